@@ -14,6 +14,7 @@ from typing import Any, Protocol, TypeVar
 
 from bdops.core.board import Board
 from bdops.core.gate import GateFacts, Reason
+from bdops.core.loss import Effect
 from bdops.core.model import Instance
 from bdops.core.plan import Step, Target
 
@@ -292,8 +293,16 @@ class Actor(Protocol[S]):
         """
         ...
 
+    def actions(self, step: Step) -> ActTable:
+        """Every action of the component, by name. Building the table does no I/O and does not read the step."""
+        ...
+
     def act(self, step: Step, name: str) -> Act:
-        """One of the component's own acts, by its name in the step."""
+        """One of `actions`."""
+        ...
+
+    def effects(self) -> Mapping[str, Effect]:
+        """What each of `actions` destroys. `restart`, `stop` and `start` need an entry only if they can lose data."""
         ...
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
@@ -384,8 +393,14 @@ class BaseActor:
     def consequences(self, state: Any, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return ()
 
+    def actions(self, step: Step) -> ActTable:
+        return {}
+
     def act(self, step: Step, name: str) -> Act:
-        raise AssertionError(f"{self.component} knows no act {name}")
+        return self.actions(step)[name]()
+
+    def effects(self) -> Mapping[str, Effect]:
+        return {}
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         return ()

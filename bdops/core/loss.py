@@ -1,0 +1,78 @@
+"""Declarations of what an action destroys or overwrites.
+
+Every action has an entry in its actor's `effects`. The job engine (`bdops.jobs.losses`) measures the losses when it
+plans, lists them, refuses those that the operator has not asked for, and measures again just before the action.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Literal
+
+if TYPE_CHECKING:
+    from bdops.core.plan import Step
+
+DATA_LOSS = "DATA_LOSS"
+LOSS_GREW = "LOSS_GREW"
+LOSS_RULES = {
+    DATA_LOSS: "the job destroys data that cannot be recovered, and the command's name does not say so",
+    LOSS_GREW: "an action would destroy more than the confirmed plan lists",
+}
+"""The rules of `--accept-risk` that apply to every system."""
+
+LossKind = Literal["deleted", "overwritten", "terminated"]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Loss:
+    """One thing that an action destroys or overwrites."""
+
+    object: str
+    """The thing with its type, such as `index logs-1`. It identifies the loss between two measurements."""
+    kind: LossKind
+    amount: int | None
+    """None means unknown. An amount that could not be read is never 0."""
+    unit: str
+    """A plural noun, such as `documents` or `bytes`."""
+    recovery: str | None = None
+    """How to get the data back, such as `restore snapshot S`. None means that the loss is permanent."""
+    saved_first: bool = False
+    """The job saves the object as it is at the time of the action, so a larger amount than planned is no risk."""
+    announced_by: tuple[str, ...] = ()
+    """Words of a command's name that ask for this loss, such as `delete` or `prune`. An undo announces nothing."""
+    rule: str = DATA_LOSS
+    """The rule of `--accept-risk` that allows the loss if it is permanent and not announced."""
+
+
+@dataclass(frozen=True, slots=True)
+class LossQuery:
+    """The step whose losses are measured."""
+
+    step: Step
+    job: Sequence[Step]
+    """All steps of the plan. An earlier one may save what this one replaces."""
+    begun: bool = False
+    """An interrupted run has begun the action. What the action itself has written since is not a loss."""
+
+
+@dataclass(frozen=True, slots=True)
+class NoLoss:
+    """The action destroys nothing, for the given reason."""
+
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class Destroys:
+    """The action can destroy or overwrite `what`.
+
+    `measure` reads the servers and returns the losses, or nothing if there are none at present. It runs when the plan
+    is made, before any earlier step has run, and again just before the action. It may raise BdopsError.
+    """
+
+    what: str
+    measure: Callable[[LossQuery], Iterable[Loss]]
+
+
+Effect = NoLoss | Destroys
