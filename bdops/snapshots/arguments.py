@@ -16,10 +16,11 @@ class OfSnapshot:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Creation(OfSnapshot):
-    """Who wants a snapshot, and why."""
+    """Who wants a snapshot, and why. With `hold`, it is held for that reason until somebody releases it."""
 
     by: str | None = None
     reason: str | None = None
+    hold: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -34,6 +35,7 @@ class Deletion(Dated):
     """A snapshot that goes, and what may be `lost` with it: in no good one any more."""
 
     lost: tuple[str, ...] = ()
+    size_bytes: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

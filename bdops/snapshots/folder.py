@@ -375,6 +375,7 @@ class SnapshotFolder:
             status="failed",
             by=args.by,
             reason=args.reason,
+            hold=args.hold,
             **more,
         )
         try:
@@ -383,7 +384,7 @@ class SnapshotFolder:
             # Where even that cannot be written the error is all there is.
             with suppress(BdopsError):
                 self._claim(args.id)
-                self.write(replace(asked, error=e.message))
+                self.write(replace(asked, error=e.message, hold=None))
             raise
         # Only a record with a digest says that bdops wrote its file: a damaged one guesses.
         earlier = done.state.get(FILE) if done and SHA256 in done.state else None

@@ -95,6 +95,7 @@ class SnapshotRecord:
             is_doubted=self.failed_drill is not None,
             hold=self.hold,
             needed=self.needed or ("it is being made" if self.status == "running" else None),
+            size_bytes=self.size_bytes,
         )
 
 

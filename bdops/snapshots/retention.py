@@ -76,6 +76,7 @@ class Candidate:
     is_doubted: bool = False
     hold: str | None = None
     needed: str | None = None
+    size_bytes: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -160,6 +160,7 @@ def prune_targets(
                     destination=destination,
                     taken_at=f.snapshot.taken_at.isoformat(),
                     lost=tuple(lost.get(f.snapshot.id, ())),
+                    size_bytes=f.snapshot.size_bytes,
                 )
             ),
         )

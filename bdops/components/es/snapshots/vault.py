@@ -177,6 +177,8 @@ class EsVault:
         if record is None or record.status == "running":
             return pending("the snapshot to end")
         _require_good(record)
+        if new.hold and not record.hold:
+            return pending("its hold to be recorded")
         noted = not new.body[GLOBAL] or parse.noted_state(answer, id)
         return DONE if noted else pending("its global state to be noted")
 
@@ -262,6 +264,8 @@ class EsVault:
                 f"the snapshot {id} is gone: it could not be finished, or somebody deleted it", where=self.destination
             )
         _require_good(record)
+        if new.hold:
+            self._write_mark(id, {"kind": "hold", "reason": new.hold})
         if body[GLOBAL]:
             # A snapshot has the global state of its end.
             self._note_state(id)
@@ -321,10 +325,12 @@ class EsVault:
         self._delete_one(id)
 
     def _mark(self, step: Step, context: ActContext) -> None:
-        """The new mark first, then the old ones away: in between the newer one counts."""
         planned = arguments_of(step, Marking)
-        id, wanted = planned.id, planned.mark
-        require_as_planned(self._one(id), planned)
+        require_as_planned(self._one(planned.id), planned)
+        self._write_mark(planned.id, planned.mark)
+
+    def _write_mark(self, id: str, wanted: Mapping[str, str]) -> None:
+        """Write the new mark before the old ones are deleted: in between, the newer one counts."""
         old = parse.marks_of(self._read(parse.marks_like(id)), id, wanted["kind"])
         name = parse.mark_name(id, wanted["kind"], datetime.now(UTC))
         if wanted["kind"] != "hold" or wanted.get("reason"):

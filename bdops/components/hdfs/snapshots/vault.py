@@ -11,7 +11,7 @@ from bdops.arguments import arguments_of
 from bdops.components.hdfs.namenode import NameNode, Nameservice
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
-from bdops.components.hdfs.snapshots.catalogue import KINDS, MADE, Catalogue, records
+from bdops.components.hdfs.snapshots.catalogue import HOLD, KINDS, MADE, Catalogue, records
 from bdops.components.hdfs.snapshots.deletion import why_oldest_alone
 from bdops.components.hdfs.snapshots.drill import Drill, FileDrill, Patience, Sample, look_at
 from bdops.components.hdfs.web_files import WebFiles
@@ -162,6 +162,8 @@ class HdfsVault:
         except BdopsError as e:
             context.say(f"what is in {path} could not be counted: {e.message}")
         made = snapshot
+        if new.hold:
+            self.service.on_active(lambda n: self._catalogue(root).write(n, made, HOLD, {"reason": new.hold}))
         self.service.on_active(lambda n: self._catalogue(root).write(n, made, MADE, note))
 
     def _make(self, root: SnapshotRoot, name: str) -> None:
