@@ -50,7 +50,7 @@ def test_a_new_one_notes_who_asked_and_why_and_takes_no_name_that_is_taken() -> 
     assert target.name == "prod-20261126-120000"
     assert target.note == "all to s3"
     assert target.args == {
-        "by": "anna", "reason": "before the move", "id": target.name, "destination": "s3"
+        "by": "anna", "reason": "before the move", "id": target.name, "destination": "s3", "hold": None
     }  # fmt: skip
     with pytest.raises(Refused):
         create(Saved((ONE,)), ONE.id, ASKED, "all to")
