@@ -9,7 +9,7 @@ from contextlib import AbstractContextManager, nullcontext
 from io import StringIO
 from typing import TYPE_CHECKING
 
-from bdops.errors import BdopsError, ConfigError, ExitCode, ReaderGone, Terminated
+from bdops.errors import BdopsError, ExitCode, ReaderGone, Terminated
 from bdops.late_methods import compile_late
 from bdops.registry import COMPONENTS
 
@@ -19,8 +19,6 @@ if TYPE_CHECKING:
 
 WAYS_IN = "`bdops doctor connect` tries every way into the servers, and says what to change"
 """The next step after whatever could not be reached, where there is an inventory."""
-PLANNER = ("numpy", "ortools", "highspy")
-"""The modules of the extra `planner`. They are three quarters of a full install, so a plain one leaves them out."""
 
 
 def main() -> None:
@@ -94,14 +92,6 @@ def run(argv: list[str]) -> int:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return int(session.exit_code)
     except Exception as e:
-        if isinstance(e, ModuleNotFoundError) and (e.name or "").partition(".")[0] in PLANNER:
-            missing = ConfigError(
-                "this command needs the planner, which is not installed",
-                code="PLANNER_MISSING",
-                hint=f"pip install 'bdops[planner]'; with pipx: pipx inject bdops {' '.join(PLANNER)}",
-            )
-            show_error(missing, session.output, session.command)
-            return _code(session, argv, missing.exit_code)
         if session.verbose >= 2:
             raise
         bug = BdopsError(

@@ -111,7 +111,7 @@ clusters:
       es:
         tls: {ca: /etc/bdops/tls/ca.pem}
         user: bdops
-        password: {keyring: bdops/es-prod} # pip install 'bdops[keyring]'
+        password: {keyring: bdops/es-prod} # needs the extra `keyring`
         snapshot_repositories: [nightly]
         hosts:
           master[1-3]: {roles: master, service: {unit: elasticsearch-master}}

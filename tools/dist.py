@@ -1,6 +1,6 @@
 """Builds what is handed out into dist/, and tries each piece in an empty environment: `make dist`.
 
-The one-file programs hold compiled libraries: they run on this kind of machine and this minor version of Python.
+The one-file program holds compiled libraries: it runs on this kind of machine and this minor version of Python.
 """
 
 from __future__ import annotations
@@ -32,11 +32,11 @@ def main() -> None:
         home = Path(folder)
         try_wheel(wheel, home)
         venv.create(home / "empty", symlinks=True)
-        for name, wanted in {"bdops": wheel, "bdops-planner": f"{wheel}[planner,watch]"}.items():
-            program = DIST / f"{name}-{__version__}-py{PYTHON}-{sys.platform}-{platform.machine()}.pyz"
-            starter = f"/usr/bin/env python{PYTHON}"
-            run(sys.executable, "-m", "shiv", "-c", "bdops", "-p", starter, "-o", program, "--no-compile", wanted)
-            try_program(program, home, path=home / "empty/bin", plans=wanted != wheel)
+        program = DIST / f"bdops-{__version__}-py{PYTHON}-{sys.platform}-{platform.machine()}.pyz"
+        starter = f"/usr/bin/env python{PYTHON}"
+        wanted = ("--constraint", ROOT / "constraints.txt", f"{wheel}[watch]")
+        run(sys.executable, "-m", "shiv", "-c", "bdops", "-p", starter, "-o", program, "--no-compile", *wanted)
+        try_program(program, home, path=home / "empty/bin")
     for file in sorted(DIST.iterdir()):
         print(f"{file.stat().st_size / 2**20:6.1f} MiB  dist/{file.name}")
 
@@ -50,10 +50,10 @@ def try_wheel(wheel: Path, home: Path) -> None:
     print(f"a plain install has {mib:.1f} MiB")
     require(mib <= MAX_INSTALL_MIB, f"that is more than {MAX_INSTALL_MIB} MiB: make the new library an extra")
     require((place / "share/man/man1/bdops.1").exists(), "the wheel has no manual page")
-    try_program(place / "bin/bdops", home, path=place / "bin", plans=False)
+    try_program(place / "bin/bdops", home, path=place / "bin")
 
 
-def try_program(program: Path, home: Path, *, path: Path, plans: bool) -> None:
+def try_program(program: Path, home: Path, *, path: Path) -> None:
     """Run a bdops that has no sources beside it, no index, and only the Python in `path`."""
     env = {"HOME": str(home), "PATH": str(path)}
 
@@ -70,7 +70,7 @@ def try_program(program: Path, home: Path, *, path: Path, plans: bool) -> None:
     said("-i", "inventory.yaml", "inventory", "validate", "-o", "json", expect='"ok"')
     state = ROOT / "tests/field/data/kafka-lag-of-one-marker.json"
     said("kafka", "check", "--state", state, expect="checks")
-    said(*PLAN, state, "-o", "json", expect='"moved_replicas"' if plans else "PLANNER_MISSING")
+    said(*PLAN, state, "-o", "json", expect='"moved_replicas"')
 
 
 def run(*argv: str | Path) -> None:

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 
+from bdops.core.extras import install_hint
 from bdops.errors import ExitCode
 from bdops.registry import COMPONENTS, component
 
@@ -256,13 +257,19 @@ def _text(node: ast.expr) -> str:
         case ast.Constant(value=value):
             return str(value or "")
         case ast.JoinedStr(values=values):
-            return "".join(_text(v) if isinstance(v, ast.Constant) else "…" for v in values)
+            return "".join(map(_text, values))
+        case ast.FormattedValue(value=ast.Call() as call):
+            return _text(call)
         case ast.BinOp(left=left, op=ast.Add(), right=right):
             return _text(left) + _text(right)
         case ast.BoolOp(values=[*_, last]):
             return _text(last)
         case ast.IfExp(body=body, orelse=orelse):
             return _text(body) or _text(orelse)
+        case ast.Call(func=ast.Name(id="install_hint"), args=[ast.Constant(value=str(extra))]):
+            return install_hint(extra)
+        case ast.Call(func=ast.Name(id="command"), args=words):
+            return " ".join(map(_text, words))
     return "…"
 
 

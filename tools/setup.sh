@@ -137,8 +137,8 @@ if [ ! -x .venv/bin/python ] || ! .venv/bin/python -m pip --version >/dev/null 2
 fi
 # Installed anew only when what is to be installed has changed.
 stamp=.venv/.installed
-if [ ! -e "$stamp" ] || [ pyproject.toml -nt "$stamp" ]; then
+if [ ! -e "$stamp" ] || [ pyproject.toml -nt "$stamp" ] || [ constraints.txt -nt "$stamp" ]; then
   say "installing bdops and its development tools into .venv"
-  .venv/bin/python -m pip install --quiet --disable-pip-version-check --editable '.[dev]' >&2
+  .venv/bin/python -m pip install --quiet --disable-pip-version-check --constraint constraints.txt --editable '.[dev]' >&2
   touch "$stamp"
 fi

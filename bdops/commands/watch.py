@@ -19,6 +19,7 @@ import typer
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument, StatesOption, parse_time
 from bdops.cli.session import Session, session_of
+from bdops.core.extras import install_hint
 from bdops.errors import BdopsError, Unreachable, UsageError
 
 if TYPE_CHECKING:
@@ -76,7 +77,7 @@ def watch(
         if find_spec("textual"):
             _on_screen(session, watcher, count)
             return
-        session.say("watching in plain lines; for the full screen: pip install 'bdops[watch]'")
+        session.say(f"Watching in plain lines. The full screen needs the extra `watch`. {install_hint('watch')}")
     _in_lines(watcher, count)
 
 

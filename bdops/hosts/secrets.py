@@ -7,6 +7,7 @@ import stat
 import subprocess
 from pathlib import Path
 
+from bdops.core.extras import install_hint
 from bdops.core.model import PropertyRef, SecretRef
 from bdops.errors import ConfigError
 
@@ -91,7 +92,7 @@ def _of_keyring(name: str) -> str:
         raise _error(
             "the secret is in a keyring, and the keyring library is not installed",
             f"keyring {name}",
-            "pip install 'bdops[keyring]'",
+            install_hint("keyring"),
         ) from None
     try:
         value = keyring.get_password(service, user)

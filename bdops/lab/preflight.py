@@ -10,6 +10,7 @@ import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+from bdops.core.extras import install_hint
 from bdops.errors import ConfigError, ConfigErrors
 from bdops.lab import jars, java, processes
 from bdops.lab.hosts import find_sshd
@@ -67,7 +68,7 @@ def _supervisor() -> None:
     if importlib.util.find_spec("supervisor") is None:
         raise ConfigError(
             "the Python package supervisor is not installed",
-            hint=f"{sys.executable} -m pip install 'bdops[lab]'",
+            hint=install_hint("lab"),
             code="LAB_NO_SUPERVISOR",
         )
 

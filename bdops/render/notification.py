@@ -7,6 +7,7 @@ import logging
 import platform
 
 from bdops.core.conclusion import Survey
+from bdops.core.extras import install_hint
 from bdops.core.past import Past
 from bdops.errors import ConfigError, OperationFailed
 from bdops.render.checks import show_survey
@@ -39,7 +40,7 @@ def send(url: str, title: str, body: str, *, where: str) -> None:
         import apprise
     except ImportError:
         raise ConfigError(
-            "notifications need the library apprise", hint="pip install 'bdops[notify]'", code="NOTIFY_MISSING"
+            "notifications need the library apprise", hint=install_hint("notify"), code="NOTIFY_MISSING"
         ) from None
     # It tells of failures in its log, and some of its lines have the URL in them.
     logger = logging.getLogger("apprise")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 import subprocess
 import sys
@@ -10,43 +9,20 @@ from pathlib import Path
 
 import pytest
 
-from bdops.__main__ import PLANNER
 from bdops.shipped import shipped_pages
-from tests.contract.cli import bdops, environment
+from tests.contract.cli import bdops
 from tools.release import release_notes
 
 ROOT = Path(__file__).parents[2]
-STATE = ROOT / "tests/field/data/kafka-lag-of-one-marker.json"
-PLANS = r"bdops\.(placement|components\.(kafka\.(planner|reassign\.planned)|es\.rebalance))\b"
-"""The modules that may need the planner."""
-IMPORT_ALL = """
-import importlib, pkgutil, bdops
-for module in pkgutil.walk_packages(bdops.__path__, "bdops."):
-    try:
-        importlib.import_module(module.name)
-    except ModuleNotFoundError:
-        print(module.name)
-"""
+INSTALL_BY_NAME = re.compile(r"(?:pipx?|uv tool) install +(?:--?[\w-]+ +)*['\"]?bdops\b(?!\S* @)")
 
 
-def without_planner(code: str, *argv: str | Path, home: Path) -> subprocess.CompletedProcess[str]:
-    hide = f"import sys; sys.modules.update(dict.fromkeys({PLANNER}))\n"
-    command = [sys.executable, "-c", hide + code, *argv]
-    return subprocess.run(command, env=environment(home), capture_output=True, text=True, timeout=200)
-
-
-def test_only_the_modules_that_plan_need_the_planner(tmp_path: Path) -> None:
-    done = without_planner(IMPORT_ALL, home=tmp_path)
-    assert "bdops.placement.model" in done.stdout, done.stderr
-    assert [name for name in done.stdout.split() if not re.match(PLANS, name)] == []
-
-
-def test_a_plan_without_the_planner_says_what_to_install(tmp_path: Path) -> None:
-    main = "from bdops.__main__ import main; main()"
-    done = without_planner(main, "kafka", "rebalance", "--state", STATE, "-o", "json", home=tmp_path)
-    (error,) = json.loads(done.stdout)["errors"]
-    assert (done.returncode, error["code"]) == (3, "PLANNER_MISSING")
-    assert "pip install 'bdops[planner]'" in error["hint"]
+def test_no_page_or_hint_installs_bdops_by_name() -> None:
+    """The name is in no package index, so anybody could publish a package under it."""
+    folders = ("bdops", "docs", "inventory", "man", "monitoring", "playbooks", "tools")
+    files = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *(f for name in folders for f in (ROOT / name).rglob("*"))]
+    texts = {file: file.read_text(errors="replace") for file in files if file.is_file() and file.suffix != ".pyc"}
+    assert [str(file.relative_to(ROOT)) for file, text in texts.items() if INSTALL_BY_NAME.search(text)] == []
 
 
 @pytest.mark.parametrize(

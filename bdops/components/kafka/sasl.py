@@ -19,6 +19,7 @@ from kafka.net.sasl import get_sasl_mechanism
 
 from bdops.components.kafka.settings import Sasl, Security
 from bdops.core.actor import Ticket
+from bdops.core.extras import install_hint
 from bdops.core.model import Kerberos, Tls
 from bdops.errors import ConfigError, NotAuthorised, Unreachable
 from bdops.hosts.kerberos import BY_THE_SERVER, KerberosLogin, host_names
@@ -96,7 +97,7 @@ def _signed_by_aws(address: str, protocol: str) -> bytes:
     try:
         from botocore.session import Session
     except ImportError:
-        raise ConfigError("SASL AWS_MSK_IAM needs the package botocore", hint="pipx inject bdops botocore") from None
+        raise ConfigError("SASL AWS_MSK_IAM needs the package botocore", hint=install_hint("aws")) from None
     try:
         session = Session()
         held = session.get_credentials()

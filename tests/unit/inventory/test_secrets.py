@@ -112,7 +112,7 @@ def test_without_the_keyring_library_the_extra_is_named(monkeypatch: pytest.Monk
     monkeypatch.setitem(sys.modules, "keyring", None)
     with pytest.raises(ConfigError, match="not installed") as caught:
         reveal(SecretRef(keyring="bdops/prod"))
-    assert caught.value.hint == "pip install 'bdops[keyring]'"
+    assert "pip install '.[keyring]'" in caught.value.hint
 
 
 def test_a_reference_to_nothing_is_an_error() -> None:

@@ -15,6 +15,7 @@ from typing import TypeVar
 
 from bdops.components.hive.client import mismatch
 from bdops.components.hive.settings import METASTORE, Settings
+from bdops.core.extras import install_hint
 from bdops.core.model import Instance, Kerberos
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
 from bdops.hosts.kerberos import BY_THE_SERVER, KerberosLogin, host_name, host_names
@@ -49,7 +50,7 @@ def require_extra() -> None:
     if missing:
         raise ConfigError(
             f"Hive needs libraries that are not installed: {', '.join(missing)}",
-            hint=f"pip install 'bdops[hive]'; with pipx: pipx inject bdops {' '.join(missing)}",
+            hint=install_hint("hive"),
             code="HIVE_EXTRA_MISSING",
         )
 
