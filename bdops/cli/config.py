@@ -41,7 +41,7 @@ def read_config() -> Config:
     if not there:
         return Config()
     from bdops.inventory.problems import Problems, raise_all
-    from bdops.inventory.yaml_source import parse_yaml, read_text
+    from bdops.user_files.yaml_source import parse_yaml, read_text
 
     errors: list[ConfigError] = []
     data = parse_yaml(read_text(file, "the config file", MAX_BYTES), str(file), errors)

@@ -17,8 +17,8 @@ from bdops.inventory.ansible_ini import Group, Groups, ansible_error, expand_hos
 from bdops.inventory.ansible_output import inventory_text
 from bdops.inventory.problems import looks_secret, raise_all
 from bdops.inventory.ranges import NAME, fold
-from bdops.inventory.yaml_data import plain
-from bdops.inventory.yaml_source import Dialect, parse_yaml, read_text
+from bdops.user_files.yaml_data import plain
+from bdops.user_files.yaml_source import Dialect, parse_yaml, read_text
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,7 +9,7 @@ from bdops.core.model import CheckOverride, Mute
 from bdops.errors import ConfigError
 from bdops.inventory.origins import LoadedInventory
 from bdops.inventory.problems import Problems, likely_or_known, raise_all
-from bdops.inventory.yaml_data import Key
+from bdops.user_files.yaml_data import Key
 
 Codes = Mapping[str, Mapping[str, str]]
 """The unit of each threshold of each check, by code and name."""

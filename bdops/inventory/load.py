@@ -14,8 +14,8 @@ from bdops.inventory.origins import LoadedInventory, Origins
 from bdops.inventory.problems import Problems, likely_or_known, position, raise_all
 from bdops.inventory.resolve import port_clashes, resolve_cluster, with_neighbours
 from bdops.inventory.shape import SettingsReader, checked_file
-from bdops.inventory.yaml_data import origin_of
-from bdops.inventory.yaml_source import parse_yaml, read_text
+from bdops.user_files.yaml_data import origin_of
+from bdops.user_files.yaml_source import parse_yaml, read_text
 
 
 def load_inventory(path: Path, settings: Mapping[str, ComponentSettings]) -> LoadedInventory:

@@ -9,7 +9,7 @@ from typing import Any
 from bdops.core.model import Inventory, SecretRef
 from bdops.errors import UsageError
 from bdops.inventory.problems import likely_or_known
-from bdops.inventory.yaml_data import Key, Origin, YamlMap, origin_of
+from bdops.user_files.yaml_data import Key, Origin, YamlMap, origin_of
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,7 +9,7 @@ from typing import Any
 
 from bdops.core.units import listed
 from bdops.errors import ConfigError, ConfigErrors
-from bdops.inventory.yaml_data import Key, origin_of, path_text
+from bdops.user_files.yaml_data import Key, origin_of, path_text
 
 SECRET_NAME = r"(?:passw|secret|token|credential|passphrase|api[_.-]?key|private[_.-]?key)"
 """What a name has in it that stands for a secret: a regular expression, whatever the case."""

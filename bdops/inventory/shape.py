@@ -19,7 +19,7 @@ from bdops.core.component import ComponentSettings
 from bdops.core.model import SecretRef
 from bdops.inventory.edge import ComponentDoc, FileDoc, InstanceDoc, RoleDoc
 from bdops.inventory.problems import Problems, likely_or_known, looks_secret
-from bdops.inventory.yaml_data import Key, plain
+from bdops.user_files.yaml_data import Key, plain
 
 D = TypeVar("D", bound=BaseModel)
 _MAX_PASSES = 20

@@ -13,8 +13,6 @@ from bdops.core.units import parse_duration, parse_size
 from bdops.errors import ConfigError
 from bdops.inventory.problems import Problems, likely_or_known, looks_secret, position, raise_all
 from bdops.inventory.shape import checked
-from bdops.inventory.yaml_data import Key, origin_of, plain
-from bdops.inventory.yaml_source import Dialect, parse_yaml, read_text
 from bdops.playbooks import values
 from bdops.playbooks.edge import ForEachDoc, ParameterDoc, PlaybookDoc, StepDoc, WaitDoc
 from bdops.playbooks.model import (
@@ -27,6 +25,8 @@ from bdops.playbooks.model import (
     Playbook,
     PlaybookStep,
 )
+from bdops.user_files.yaml_data import Key, origin_of, plain
+from bdops.user_files.yaml_source import Dialect, parse_yaml, read_text
 
 INVALID = "PLAYBOOK_INVALID"
 MAX_BYTES = 256 * 1024

@@ -20,6 +20,7 @@ SOURCES = sorted(p for p in ROOT.rglob("*.py") if not p.name.endswith("_pb2.py")
 MAY_IMPORT = {
     "errors": set(),
     "files": {"errors"},
+    "user_files": {"core", "errors"},
     "folders": {"errors"},
     "registry": {"core"},
     "arguments": {"core", "errors"},
@@ -56,6 +57,8 @@ two rooms in it that stand higher: its lab and its commands."""
 MAY_IMPORT["components/lab"] = {
     "components", "lab", "snapshots", "readings", "net", "hosts", "core", "errors", "files", "hadoop",
 }  # fmt: skip
+for reader in ("cli", "components", "inventory", "jobs", "playbooks", "readings", "snapshots"):
+    MAY_IMPORT[reader].add("user_files")
 MAY_IMPORT["commands"] = MAY_IMPORT["cli"] | {"cli", "__init__"}
 MAY_IMPORT["components/commands"] = MAY_IMPORT["cli"] | {"cli", "components", "placement"}
 

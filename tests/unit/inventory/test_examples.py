@@ -14,9 +14,9 @@ import yaml
 from bdops.inventory.load import load_inventory
 from bdops.inventory.schema import inventory_schema
 from bdops.inventory.selectors import select
-from bdops.inventory.yaml_data import plain
-from bdops.inventory.yaml_source import parse_yaml
 from bdops.registry import COMPONENTS, settings
+from bdops.user_files.yaml_data import plain
+from bdops.user_files.yaml_source import parse_yaml
 
 ROOT = Path(__file__).parents[3]
 SETTINGS = {name: settings(name) for name in COMPONENTS}

@@ -12,8 +12,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bdops.errors import ConfigError
-from bdops.inventory.yaml_data import origin_of, plain
-from bdops.inventory.yaml_source import parse_yaml, read_text
+from bdops.user_files.yaml_data import origin_of, plain
+from bdops.user_files.yaml_source import parse_yaml, read_text
 
 
 def parse(text: str) -> Any:

@@ -12,8 +12,8 @@ from bdops.components.kafka.topics import plan
 from bdops.components.kafka.topics.difference import Live, diff_report, differences
 from bdops.components.kafka.topics.file import Wanted, as_text, same, wanted_topics
 from bdops.errors import ConfigError, Refused, UsageError
-from bdops.inventory.yaml_data import origin_of
-from bdops.inventory.yaml_source import parse_yaml
+from bdops.user_files.yaml_data import origin_of
+from bdops.user_files.yaml_source import parse_yaml
 
 WEEK, DAY = "604800000", "86400000"
 DEFAULTS = {"retention.ms": WEEK, "retention.bytes": "-1", "cleanup.policy": "delete"}

@@ -127,8 +127,8 @@ def apply(
 def _loaded(argument: Path | None, option: Path | None) -> dict[str, Wanted]:
     """Raises UsageError unless just one is given, ConfigError (TOPICS_INVALID) with file and line."""
     from bdops.components.kafka.topics.file import invalid, wanted_topics
-    from bdops.inventory.yaml_data import origin_of
-    from bdops.inventory.yaml_source import parse_yaml, read_text
+    from bdops.user_files.yaml_data import origin_of
+    from bdops.user_files.yaml_source import parse_yaml, read_text
 
     file = argument or option
     if file is None or (argument and option):

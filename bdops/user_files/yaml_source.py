@@ -17,7 +17,7 @@ import yaml
 
 from bdops.core.units import format_size
 from bdops.errors import ConfigError
-from bdops.inventory.yaml_data import Origin, YamlList, YamlMap, path_text
+from bdops.user_files.yaml_data import Origin, YamlList, YamlMap, path_text
 
 MAX_FILE_BYTES = 32 * 2**20
 MAX_DEPTH = 40
