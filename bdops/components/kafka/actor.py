@@ -11,7 +11,7 @@ from functools import partial
 from typing import Any
 
 from bdops.arguments import arguments_of
-from bdops.components.kafka import alter, leaders, operations, questions, restart
+from bdops.components.kafka import alter, leaders, losses, operations, questions, restart
 from bdops.components.kafka.board import GroupBoard
 from bdops.components.kafka.checks.moves import BROKER_THROTTLES
 from bdops.components.kafka.connection import Connection
@@ -51,6 +51,7 @@ from bdops.core.actor import (
     pending,
 )
 from bdops.core.gate import GateFacts, Reason
+from bdops.core.loss import Effect
 from bdops.core.model import Deployment
 from bdops.core.plan import EMPTY, Step, Target
 from bdops.core.units import listed, plural
@@ -144,9 +145,9 @@ class KafkaActor(BaseActor):
 
     # -- acts --------------------------------------------------------------------------------------------------
 
-    def act(self, step: Step, name: str) -> Act:
+    def actions(self, step: Step) -> ActTable:
         moves = self._reassigner
-        acts: ActTable = {
+        return {
             restart.MOVE_LEADERS: lambda: Act(partial(self._move_leaders, for_good=False), self._leaders_moved),
             restart.MOVE_AWAY: lambda: Act(partial(self._move_leaders, for_good=True), self._leaders_moved),
             # The borrowed order makes another the preferred leader: a state does not tell that elections were held.
@@ -163,13 +164,16 @@ class KafkaActor(BaseActor):
             # Before Kafka 4.0 one that is down is not listed, registered or not: to forget it again costs nothing.
             UNREGISTER: lambda: Act(self._unregister, _is_forgotten, each_run=True),
             **dict.fromkeys((EMPTY, FORMER_EMPTY), lambda: Act(self._await_empty)),
-            **dict.fromkeys(operations.OPERATIONS, lambda: self._operation(operations.OPERATIONS[name])),
-            **dict.fromkeys(dirs.ACTS, lambda: dirs.dirs_act(moves, name)),
-            **dict.fromkeys(
-                SNAPSHOT_ACTS, lambda: self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
-            ),
+            **{name: partial(self._operation, operation) for name, operation in operations.OPERATIONS.items()},
+            **{name: partial(dirs.dirs_act, moves, name) for name in dirs.ACTS},
+            **{name: partial(self._snapshot_act, step, name) for name in SNAPSHOT_ACTS},
         }
-        return acts[name]()
+
+    def effects(self) -> Mapping[str, Effect]:
+        return losses.effects(self._deployment)
+
+    def _snapshot_act(self, step: Step, name: str) -> Act:
+        return self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
 
     def _operation(self, own: operations.Operation) -> Act:
         return Act(partial(own.perform, self._deployment), abandon=partial(own.stands, self._deployment))

@@ -28,10 +28,12 @@ _DESCRIBE = 8
 """Of the operations that a server says are allowed (AclOperation; KIP-430)."""
 
 
-def listed_groups(connection: Connection, broker: int, deadline: float) -> tuple[Group, ...]:
+def listed_groups(
+    connection: Connection, broker: int, deadline: float, *, with_share: bool = False
+) -> tuple[Group, ...]:
     """The groups with committed offsets of which this broker is the coordinator: consumer and Streams groups.
 
-    Raises NotAuthorised when some may be hidden from us.
+    `with_share` adds the share groups. Raises NotAuthorised when some may be hidden from us.
     """
     # Who may not describe the cluster is shown the groups that they may describe, and not told of others.
     allowed = allowed_on_cluster(connection, deadline)
@@ -54,7 +56,7 @@ def listed_groups(connection: Connection, broker: int, deadline: float) -> tuple
         )
         for g in response.groups
         # Connect and the schema registry use groups without offsets; share groups keep theirs elsewhere.
-        if g.protocol_type in ("", "consumer", "streams") and (g.group_type or "").lower() != "share"
+        if g.protocol_type in ("", "consumer", "streams", "share") and (with_share or g.protocol_type != "share")
     )
 
 

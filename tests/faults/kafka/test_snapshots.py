@@ -193,7 +193,9 @@ def test_drift_is_told_and_brought_back_and_what_came_later_stays(lab: Lab, fold
         }
         # `orders` had no retention of its own: that it has one now goes away only when it is named.
         named = ("config=topic/orders/*", "records=topic/orders", f"topic={EXTRA}")
-        done = folder.run("restore", "one", *(word for one in named for word in ("--delete", one)))
+        done = folder.run(
+            "restore", "one", "--offsets", "offset", *(word for one in named for word in ("--delete", one))
+        )
         said = " ".join(e["text"] for e in jobs.events_of(lab, "said"))
         assert "retention.ms was 777600000" in said
         assert "SCRAM" not in done.stderr, "the user is there"
@@ -271,7 +273,7 @@ def test_a_group_with_members_keeps_its_offsets(lab: Lab, folder: Folder) -> Non
         while not consumer.assignment() and time.monotonic() < deadline:
             consumer.poll(timeout_ms=200, max_records=1)
         assert consumer.assignment()
-        done = folder.run("restore", "one", "--part", "groups", "--dry-run")
+        done = folder.run("restore", "one", "--part", "groups", "--offsets", "offset", "--dry-run")
         assert "billing" in done.stderr
         assert "with members" in done.stderr
         assert "offsets" not in done.stdout

@@ -297,7 +297,7 @@ def test_offsets_of_stopped_groups_are_set_and_those_at_work_are_left() -> None:
         topics={"a": topic((1,), (1,))},
         groups={"idle": group(a_0=(9, None, 10)), "busy": group("Stable", a_0=(9, None, 10))},
     )
-    found = planned(snapshot, live, logs=Logs(ranges={"a-0": (3, 10), "a-1": (0, 50)}))
+    found = planned(snapshot, live, logs=Logs(ranges={"a-0": (3, 10), "a-1": (0, 50)}), offsets="offset")
     assert work(found) == {
         "offsets 1": {"group": "gone", "offsets": {"a-0": 3}, "previous": {"a-0": None}},
         "offsets 2": {"group": "idle", "offsets": {"a-0": 5}, "previous": {"a-0": 9}},

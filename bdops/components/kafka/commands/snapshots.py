@@ -9,7 +9,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
-from bdops.cli.rolling import DetailedExitcode
+from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks
 from bdops.cli.session import session_of
 from bdops.cli.snapshots import (
     AllByDefault,
@@ -111,8 +111,7 @@ def register(app: App) -> None:
             typer.Option(
                 "--offsets",
                 metavar="HOW",
-                help="How to restore offsets of groups: auto (by time where a topic was made anew), "
-                "offset, timestamp or none.",
+                help="Which offsets to restore: auto (only missing ones), none, or all by offset or by timestamp.",
             ),
         ] = "auto",
         delete: Annotated[
@@ -124,6 +123,7 @@ def register(app: App) -> None:
             ),
         ] = None,
         destination: Destination = None,
+        accept_risk: AcceptRisk = None,
         detailed_exitcode: DetailedExitcode = False,
     ) -> None:
         """Bring back what a snapshot has: topics, partitions, configs, quotas, ACLs, offsets of stopped groups.
@@ -136,7 +136,10 @@ def register(app: App) -> None:
         wish = planning.wish_of(part, topic, offsets, delete or ())
         snapshots = Snapshots(session_of(ctx), "kafka", selector, destination)
         snapshots.change(
-            "restore", lambda vault: planning.restore(vault, snapshot, wish), detailed_exitcode=detailed_exitcode
+            "restore",
+            lambda vault: planning.restore(vault, snapshot, wish, snapshots.occasion()),
+            detailed_exitcode=detailed_exitcode,
+            accepted=accepted_risks(["kafka"], accept_risk),
         )
 
     @verbs.command()

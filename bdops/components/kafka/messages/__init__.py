@@ -19,3 +19,19 @@ class ConsumerGroupDescribeRequest(ApiMessage, load_json=__name__):  # type: ign
 
 class ConsumerGroupDescribeResponse(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
     """Its answer."""
+
+
+class ShareGroupDescribeRequest(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
+    """The members of share groups, with their subscriptions (KIP-932; API key 77)."""
+
+
+class ShareGroupDescribeResponse(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
+    """The response to ShareGroupDescribeRequest."""
+
+
+class StreamsGroupDescribeRequest(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
+    """The topologies and members of streams groups (KIP-1071; API key 89)."""
+
+
+class StreamsGroupDescribeResponse(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
+    """The response to StreamsGroupDescribeRequest."""

@@ -136,5 +136,7 @@ def code_of(words: Mapping[int, str], word: str) -> int:
 def counts(metadata: Metadata) -> dict[str, int]:
     """How many of each part there are, for the catalogue and for people."""
     found = {name: len(metadata.part(name)) for name in PARTS if metadata.part(name)}
+    if DEFAULT in metadata.part("brokers"):
+        found["brokers"] -= 1
     partitions = sum(len(t["partitions"]) for t in metadata.part("topics").values())
     return found | ({"partitions": partitions} if partitions else {})

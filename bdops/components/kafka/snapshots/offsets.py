@@ -67,6 +67,15 @@ def offsets_of(
     return found, unknown
 
 
+def valid_offsets(live: Metadata, committed: Mapping[str, int], logs: Logs) -> set[str]:
+    """Return the partitions whose committed offset is still usable: the topic exists, and its log is not shorter."""
+    return {
+        partition
+        for partition, offset in committed.items()
+        if split_partition(partition)[0] in live.part("topics") and offset <= logs.ranges.get(partition, (0, offset))[1]
+    }
+
+
 def _will_be_new(snapshot: Metadata, live: Metadata, wish: Wish, partition: str) -> bool:
     """Whether this restore makes its topic: there all is still to be read, whatever `auto.offset.reset` says."""
     topic, _ = split_partition(partition)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import datetime
 from fnmatch import fnmatchcase
 from pathlib import Path
@@ -11,9 +11,9 @@ from pathlib import Path
 from bdops.arguments import as_json
 from bdops.components.kafka.snapshots.content import Metadata
 from bdops.components.kafka.snapshots.drill import BrokerDrill, chosen, told_of
-from bdops.components.kafka.snapshots.restore import Restore, plan_restore
+from bdops.components.kafka.snapshots.restore import OVERWRITING, Restore, plan_restore
 from bdops.components.kafka.snapshots.vault import KafkaVault, NewMetadata, Restoring, load_file
-from bdops.components.kafka.snapshots.wish import OFFSETS, RESTORED, Deletions, Wish
+from bdops.components.kafka.snapshots.wish import OF_TOPICS, OFFSETS, RESTORED, Deletions, Wish
 from bdops.core.plan import Target
 from bdops.core.result import Report
 from bdops.errors import UsageError
@@ -21,7 +21,8 @@ from bdops.snapshots.arguments import ServerDrill
 from bdops.snapshots.planning import Occasion, Proposal, creation, parts_of
 from bdops.snapshots.record import RESTORE, SnapshotRecord
 from bdops.snapshots.reports import verified_files
-from bdops.snapshots.targets import drill_target, find_good
+from bdops.snapshots.resuming import saved_for
+from bdops.snapshots.targets import create_target, drill_target, find_good
 
 LIVE = "the live cluster"
 
@@ -32,7 +33,13 @@ def find(vault: KafkaVault, name: str | None, topic: str | None = None) -> Snaps
     def has(record: SnapshotRecord) -> bool:
         return any(fnmatchcase(t, topic or "*") for t in vault.load(record).part("topics"))
 
-    return find_good(vault.records(), name, having=f"a topic like {topic}" if topic else None, has=has)
+    # The snapshot taken before a restore shows the damage that was repaired, so it is never the default.
+    records = [r for r in vault.records() if name or not r.id.startswith(_saved_prefix(vault))]
+    return find_good(records, name, having=f"a topic like {topic}" if topic else None, has=has)
+
+
+def _saved_prefix(vault: KafkaVault) -> str:
+    return f"{vault.deployment.cluster}-before-restore"
 
 
 def load(vault: KafkaVault, name: str | None, topic: str | None = None) -> tuple[str, Metadata]:
@@ -65,15 +72,29 @@ def wish_of(part: Sequence[str] | None, topic: str | None, offsets: str, delete:
     """What the options of a restore ask for. Raises UsageError."""
     if offsets not in OFFSETS:
         raise UsageError(f"--offsets {offsets}", hint=f"one of {', '.join(OFFSETS)}")
-    parts = parts_of(part, RESTORED, RESTORED)
+    parts = parts_of(part, RESTORED, RESTORED if topic is None else OF_TOPICS)
     return Wish(parts=parts, topic=topic, offsets=offsets, delete=Deletions.parse(delete))  # type: ignore[arg-type]
 
 
-def restore(vault: KafkaVault, name: str | None, wish: Wish) -> Proposal:
-    """Bring back what is wished for. Raises what `plan_restore` does."""
+def restore(vault: KafkaVault, name: str | None, wish: Wish, occasion: Occasion) -> Proposal:
+    """Plan a restore, after a snapshot of the present state if anything is replaced. Raises as `plan_restore`."""
     id, snapshot = load(vault, name, wish.topic)
     live = vault.live()
-    return restoring(id, vault.destination, plan_restore(snapshot, live, wish, vault.logs(snapshot, live, wish)))
+    planned = plan_restore(snapshot, live, wish, vault.logs(snapshot, live, wish))
+    proposal = restoring(id, vault.destination, planned)
+    if not any(work.kind in OVERWRITING for work in planned.work):
+        return proposal
+    saved = NewMetadata(
+        id=occasion.dated(_saved_prefix(vault)),
+        destination=vault.destination,
+        by=occasion.by,
+        reason=saved_for(id),
+        hold=saved_for(id),
+        # `plan_restore` has required the parts that change. A broker that is down must not block their restore.
+        partial_allowed=True,
+        timestamps=False,
+    )
+    return replace(proposal, targets=(create_target(saved, "the current metadata, held"), *proposal.targets))
 
 
 def restoring(id: str, destination: str, planned: Restore) -> Proposal:

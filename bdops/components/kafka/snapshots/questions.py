@@ -8,7 +8,7 @@ from __future__ import annotations
 import base64
 import uuid
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from kafka.protocol.admin import (
@@ -22,7 +22,7 @@ from kafka.protocol.metadata import ApiVersionsRequest
 
 from bdops import __version__
 from bdops.components.kafka.connection import Connection, raise_for
-from bdops.components.kafka.questions import all_topics
+from bdops.components.kafka.questions import all_topics, named_topics
 from bdops.components.kafka.snapshots.content import (
     CONFIG_RESOURCES,
     MECHANISMS,
@@ -46,10 +46,14 @@ _NO_AUTHORIZER = 54
 """SECURITY_DISABLED."""
 
 
-def described_topics(connection: Connection, deadline: float) -> dict[str, dict[str, Any]]:
-    """All topics with ids, replicas and leaders; without their configs. Raises NotAuthorised when some are hidden."""
+def described_topics(
+    connection: Connection, deadline: float, names: Collection[str] | None = None
+) -> dict[str, dict[str, Any]]:
+    """All topics, or the named ones, with IDs, replicas and leaders. Raises NotAuthorised when some are hidden."""
     found: dict[str, dict[str, Any]] = {}
-    for topic in all_topics(connection, deadline):
+    for topic in all_topics(connection, deadline) if names is None else named_topics(connection, names, deadline):
+        if topic.error_code == _UNKNOWN_TOPIC:
+            continue
         raise_for(topic.error_code, None, f"describe topic {topic.name}")
         found[topic.name] = {
             "id": topic_id(topic.topic_id) or "",

@@ -12,12 +12,13 @@ from typing import Any
 
 from bdops.components.kafka.checks.moves import BROKER_THROTTLES, TOPIC_THROTTLES
 from bdops.components.kafka.retention import OF_BROKERS, may_delete
-from bdops.components.kafka.snapshots.content import CONFIG_RESOURCES, DEFAULT, Metadata, code_of
-from bdops.components.kafka.snapshots.offsets import Logs, offsets_of
+from bdops.components.kafka.snapshots.content import CONFIG_RESOURCES, DEFAULT, Metadata, acl_text, code_of, quota_text
+from bdops.components.kafka.snapshots.offsets import Logs, offsets_of, valid_offsets
 from bdops.components.kafka.snapshots.wish import Wish
 from bdops.components.kafka.state import split_partition
 from bdops.components.kafka.topic_ids import Ids
-from bdops.core.units import listed, plural
+from bdops.core.shell import command
+from bdops.core.units import listed
 from bdops.errors import StateUnknown, UsageError
 
 TOPICS_AT_ONCE = 50
@@ -30,7 +31,14 @@ TEMPORARY = frozenset((*BROKER_THROTTLES, *TOPIC_THROTTLES))
 
 MIN_ISR = "min.insync.replicas"
 
-_TOPIC, _BROKER = 2, 4
+TOPIC, BROKER = 2, 4
+"""Resource types of the protocol."""
+
+DELETES_RECORDS_AT = "deletes_records_at_ms"
+"""The key of a configuration change that `--delete records=` allows to delete records. Its value is the plan's time."""
+
+OVERWRITING = frozenset({"configs", "quotas", "delete-acls", "offsets", "delete-topics"})
+"""The kinds of work that can replace or remove something."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -148,7 +156,7 @@ class _Plan:
         if other:
             self.notes.append(f"made anew since the snapshot (another id): {listed(other)}")
         fewer = [
-            f"{n} ({now}, had {before}): `bdops kafka set-replication {before} --topic {n}`"
+            f"{n} ({now}, had {before}): `{command('bdops kafka set-replication', before, '--topic', n)}`"
             for n in both
             if (now := min(map(len, _replicas(have[n])))) < (before := min(map(len, _replicas(wanted[n]))))
         ]
@@ -167,7 +175,7 @@ class _Plan:
                 raise UsageError(f"--delete topic={name}: the topic {what}", hint="bdops kafka snapshot diff")
         going = {name: have[name]["id"] for name in extra if name in self.wish.delete.topics}
         if going:
-            self._add("delete-topics", f"with their data: {listed(going)}", going)
+            self._add("delete-topics", f"with their data: {', '.join(going)}", going)
         if kept := [n for n in extra if n not in going]:
             self.notes.append(f"not in the snapshot, and left (--delete topic=...): {listed(kept)}")
 
@@ -177,7 +185,7 @@ class _Plan:
         changes: list[dict[str, Any]] = []
         extra, held, deleting = [], [], []
         for kind, name, wanted, have in self._config_resources():
-            label = f"{_KINDS[kind]}/{name or DEFAULT}"
+            label = resource_label(kind, name)
             values: dict[str, str | None] = {k: v for k, v in lasting(wanted).items() if have.get(k) != v}
             for key in have:
                 if key not in wanted:
@@ -185,23 +193,27 @@ class _Plan:
                         values[key] = None
                     else:
                         extra.append(f"{label}/{key}")
+            consent = {}
             for key in self._deleting(values, have):
                 told = f"{label}/{key} from {have.get(key, 'the default')} to {values[key] or 'the default'}"
                 if any(fnmatchcase(label, p) for p in self.wish.delete.records):
                     deleting.append(told)
+                    consent = {DELETES_RECORDS_AT: int(self.live.taken_at.timestamp() * 1000)}
                 else:
                     held.append(told)
                     del values[key]
             if values:
                 previous = {k: have.get(k) for k in values}
-                changes.append({"type": kind, "name": name, "changes": values, "previous": previous})
+                changes.append({"type": kind, "name": name, "changes": values, "previous": previous, **consent})
         for at in range(0, len(changes), CHANGES_AT_ONCE):
             part = changes[at : at + CHANGES_AT_ONCE]
             self._add(
                 "configs",
-                listed(f"{_KINDS[c['type']]}/{c['name'] or DEFAULT}" for c in part),
+                "; ".join(
+                    f"{resource_label(c['type'], c['name'])}: {_old_and_new(c['previous'], c['changes'])}" for c in part
+                ),
                 part,
-                (c["name"] for c in part if c["type"] == _TOPIC),
+                (c["name"] for c in part if c["type"] == TOPIC),
             )
         if extra:
             self.notes.append(f"set, and not in the snapshot; left (--delete config=...): {listed(extra)}")
@@ -237,7 +249,7 @@ class _Plan:
             for name, body in sorted(self.snapshot.part("topics").items()):
                 now = self.live.part("topics").get(name)
                 if now is not None and self.wish.has_topic(name):
-                    yield _TOPIC, name, body["configs"], now["configs"]
+                    yield TOPIC, name, body["configs"], now["configs"]
         if "brokers" in parts:
             gone = []
             for name, body in sorted(self.snapshot.part("brokers").items()):
@@ -245,7 +257,7 @@ class _Plan:
                 if now is None:
                     gone.append(name)
                 else:
-                    yield _BROKER, "" if name == DEFAULT else name, body["configs"], now["configs"]
+                    yield BROKER, "" if name == DEFAULT else name, body["configs"], now["configs"]
             if gone:
                 self.notes.append(f"brokers that are not there any more: {listed(gone)}")
         if "resources" in parts:
@@ -273,20 +285,24 @@ class _Plan:
                 changes.append({"entity": entity, "changes": values, "previous": {k: old.get(k) for k in values}})
         for at in range(0, len(changes), CHANGES_AT_ONCE):
             part = changes[at : at + CHANGES_AT_ONCE]
-            self._add("quotas", plural(len(part), "quota"), part)
+            described = (f"{quota_text(q['entity'])}: {_old_and_new(q['previous'], q['changes'])}" for q in part)
+            self._add("quotas", "; ".join(described), part)
         if extra:
             self.notes.append(f"quotas that are not in the snapshot; left (--delete quota=...): {listed(extra)}")
 
     def acls(self) -> None:
         wanted, have = self.snapshot.part("acls"), self.live.part("acls")
-        new = [wanted[name] for name in sorted(wanted) if name not in have]
+        missing = [wanted[name] for name in sorted(wanted) if name not in have]
+        new = [acl for acl in missing if self.wish.has_acl(acl)]
+        if skipped := [acl_text(acl) for acl in missing if not self.wish.has_acl(acl)]:
+            self.notes.append(f"missing ACLs that are not restored, as they reach beyond --topic: {listed(skipped)}")
         for at in range(0, len(new), CHANGES_AT_ONCE):
             part = new[at : at + CHANGES_AT_ONCE]
-            self._add("create-acls", plural(len(part), "ACL"), part)
-        extra = [name for name in sorted(have) if name not in wanted]
+            self._add("create-acls", "; ".join(map(acl_text, part)), part)
+        extra = [name for name in sorted(have) if name not in wanted and self.wish.has_acl(have[name])]
         going = [n for n in extra if any(fnmatchcase(n, p) for p in self.wish.delete.acls)]
         if going:
-            self._add("delete-acls", listed(going), [have[n] for n in going])
+            self._add("delete-acls", "; ".join(going), [have[n] for n in going])
         if kept := [n for n in extra if n not in going]:
             self.notes.append(f"ACLs that are not in the snapshot; left (--delete acl=...): {listed(kept)}")
 
@@ -295,20 +311,27 @@ class _Plan:
     def groups(self, logs: Logs) -> None:
         at_work = []
         untold = []
+        kept = []
         for name in sorted(self.snapshot.part("groups")):
             now = self.live.part("groups").get(name)
             offsets, unknown = offsets_of(self.snapshot, self.live, self.wish, name, logs)
             untold += [f"{name} {p}" for p in unknown]
             previous = {p: o["offset"] for p, o in (now["offsets"] if now else {}).items()}
             wanted = {p: o for p, o in offsets.items() if previous.get(p) != o}
-            if not wanted:
-                continue
-            if now is not None and now["state"] not in ("Empty", "Dead"):
+            if wanted and now is not None and now["state"] not in ("Empty", "Dead"):
                 at_work.append(name)
                 continue
+            if self.wish.offsets == "auto" and (valid := valid_offsets(self.live, previous, logs) & wanted.keys()):
+                kept.append(name)
+                wanted = {p: offset for p, offset in wanted.items() if p not in valid}
+            if not wanted:
+                continue
             items = {"group": name, "offsets": wanted, "previous": {p: previous.get(p) for p in wanted}}
-            self._add(
-                "offsets", f"{name}: {plural(len(wanted), 'partition')}", items, (split_partition(p)[0] for p in wanted)
+            note = f"group {name}: {_old_and_new(previous, wanted)}"
+            self._add("offsets", note, items, (split_partition(p)[0] for p in wanted))
+        if kept:
+            self.notes.append(
+                f"groups that keep their current offsets (--offsets offset replaces them): {listed(kept)}"
             )
         if at_work:
             self.notes.append(f"groups with members, whose offsets stay (stop their clients first): {listed(at_work)}")
@@ -345,7 +368,21 @@ class _Plan:
             self.notes.append(f"secrets of brokers are not in a snapshot, and must be set again: {listed(secrets)}")
 
 
-_KINDS: Mapping[int, str] = {_TOPIC: "topic", _BROKER: "broker", **CONFIG_RESOURCES}
+_KINDS: Mapping[int, str] = {TOPIC: "topic", BROKER: "broker", **CONFIG_RESOURCES}
+
+
+def resource_label(kind: int, name: str) -> str:
+    """Return a configuration resource as `--delete` names it, such as `topic/orders` or `broker/default`."""
+    return f"{_KINDS[kind]}/{name or DEFAULT}"
+
+
+def _old_and_new(previous: Mapping[str, object], wanted: Mapping[str, object]) -> str:
+    """Return every change, such as `orders-0 100 -> 10, orders-1 none -> 0`."""
+
+    def shown(value: object) -> object:
+        return "none" if value is None else value
+
+    return ", ".join(f"{key} {shown(previous.get(key))} -> {shown(value)}" for key, value in wanted.items())
 
 
 def lasting(configs: Mapping[str, str]) -> dict[str, str]:

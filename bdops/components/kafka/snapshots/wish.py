@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from typing import Literal
@@ -10,6 +10,8 @@ from typing import Literal
 from bdops.errors import UsageError
 
 RESTORED = ("topics", "brokers", "acls", "quotas", "groups", "resources")
+OF_TOPICS = ("topics", "acls", "groups")
+"""The parts that `--topic` can select from. It leaves out the others, unless `--part` names them."""
 OFFSETS = ("auto", "offset", "timestamp", "none")
 OffsetsBy = Literal["auto", "offset", "timestamp", "none"]
 
@@ -64,3 +66,12 @@ class Wish:
 
     def has_topic(self, name: str) -> bool:
         return self.topic is None or fnmatchcase(name, self.topic)
+
+    def has_acl(self, acl: Mapping[str, str]) -> bool:
+        """Return whether the ACL applies to selected topics only."""
+        if self.topic is None:
+            return True
+        is_open_ended = acl["pattern"] != "literal" or acl["resource_name"] == "*"
+        if acl["resource_type"] != "topic" or (is_open_ended and not self.topic.endswith("*")):
+            return False
+        return self.has_topic("" if acl["resource_name"] == "*" else acl["resource_name"])

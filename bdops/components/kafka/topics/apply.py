@@ -11,13 +11,13 @@ from bdops.components.kafka import alter
 from bdops.components.kafka.connection import Connection, Unsupported
 from bdops.components.kafka.snapshots import requests
 from bdops.components.kafka.snapshots.read import Brokers, opened_brokers
-from bdops.components.kafka.state import split_partition
 from bdops.components.kafka.topic_ids import require_same_ids
 from bdops.components.kafka.topics import plan
 from bdops.components.kafka.topics.difference import Live, changed_settings, differences
 from bdops.components.kafka.topics.file import Wanted, invalid
 from bdops.components.kafka.topics.plan import CHANGE, CREATE, DELETE, Change
 from bdops.components.kafka.topics.read import live_topics
+from bdops.components.kafka.topics.readers import readers_by_topic
 from bdops.errors import ConfigError, ConfigErrors, OperationFailed, Refused
 
 if TYPE_CHECKING:
@@ -44,7 +44,7 @@ def plan_apply(
     plan.require_deletable(delete, wanted)
     with opened_brokers(deployment, ASK_S) as brokers:
         live = live_topics(brokers, [*wanted, *delete], time.monotonic() + ASK_S, counted=delete)
-        targets = plan.apply_targets(wanted, live, delete)
+        targets = plan.apply_targets(wanted, live, delete, _now_ms())
         problems: list[ConfigError] = []
         for target in (t for t in targets if DELETE not in t.acts):
             try:
@@ -70,7 +70,12 @@ def plan_back(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ..
     if not changes:
         return ()
     with opened_brokers(deployment, ASK_S) as brokers:
-        return plan.back_targets(changes, live_topics(brokers, [c.topic for c in changes], time.monotonic() + ASK_S))
+        live = live_topics(brokers, [c.topic for c in changes], time.monotonic() + ASK_S)
+    return plan.back_targets(changes, live, _now_ms())
+
+
+def _now_ms() -> int:
+    return int(time.time() * 1000)
 
 
 def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ...]:
@@ -80,16 +85,11 @@ def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ..
     deadline = time.monotonic() + ASK_S
     with opened_brokers(deployment, ASK_S) as brokers:
         live = live_topics(brokers, names, deadline, counted=names)
-        groups, unread = brokers.groups(deadline) if any(act == DELETE for act, _ in changes) else ({}, "")
-
-    def readers(topic: str) -> Sequence[str] | str:
-        at_work = (g for g in groups if g.has_members)
-        return sorted(g.name for g in at_work if any(split_partition(p)[0] == topic for p in groups[g])) or unread
-
+        readers, unread = readers_by_topic(brokers, deadline) if any(act == DELETE for act, _ in changes) else ({}, "")
     return tuple(
         reason
         for act, change in changes
-        for reason in plan.against(act, change, live.get(change.topic), readers(change.topic) if act == DELETE else ())
+        for reason in plan.against(act, change, live.get(change.topic), readers.get(change.topic) or unread)
     )
 
 

@@ -25,7 +25,7 @@ class Change:
 
     `partitions`: how many it is to have; None: they stay. `settings` are those that change, `previous` what the topic
     had of its own instead; None is none of its own. `records`: how many the plan found in one that is deleted,
-    and `end` where its logs ended (see Live).
+    and `end` where its logs ended (see Live). `planned_at_ms` is the time of the plan, or 0 if it is unknown.
     """
 
     topic: str
@@ -34,6 +34,7 @@ class Change:
     replicas: int | None = None
     records: int | None = None
     end: int | None = None
+    planned_at_ms: int = 0
     settings: Mapping[str, str | None] = field(default_factory=dict)
     previous: Mapping[str, str | None] = field(default_factory=dict)
 
@@ -47,7 +48,9 @@ def require_deletable(names: Collection[str], wanted: Collection[str]) -> None:
             raise UsageError(f"--delete {name}: this topic belongs to Kafka itself", hint="bdops does not delete it")
 
 
-def apply_targets(wanted: Mapping[str, Wanted], live: Mapping[str, Live], delete: Sequence[str]) -> tuple[Target, ...]:
+def apply_targets(
+    wanted: Mapping[str, Wanted], live: Mapping[str, Live], delete: Sequence[str], now_ms: int = 0
+) -> tuple[Target, ...]:
     """One target for each topic that changes; deletions last. Raises UsageError for one of those that is not there."""
     targets = []
     for name, topic in sorted(wanted.items()):
@@ -59,7 +62,9 @@ def apply_targets(wanted: Mapping[str, Wanted], live: Mapping[str, Live], delete
             told = (f"{key} {value_wanted(key, value)}" for key, value in settings.items())
             targets.append(_target(CREATE, change, ", ".join((plural(topic.partitions, "partition"), copies, *told))))
         elif (changed := changed_settings(topic.settings, now)) or topic.partitions > now.partitions:
-            change = _change(name, now, changed, topic.partitions if topic.partitions > now.partitions else None)
+            change = _change(
+                name, now, changed, topic.partitions if topic.partitions > now.partitions else None, now_ms
+            )
             targets.append(_target(CHANGE, change, _told(change, now)))
     for name in dict.fromkeys(delete):
         if name not in live:
@@ -70,10 +75,10 @@ def apply_targets(wanted: Mapping[str, Wanted], live: Mapping[str, Live], delete
     return tuple(targets)
 
 
-def back_targets(changes: Sequence[Change], live: Mapping[str, Live]) -> tuple[Target, ...]:
+def back_targets(changes: Sequence[Change], live: Mapping[str, Live], now_ms: int = 0) -> tuple[Target, ...]:
     """Targets that put settings back, where they still are what the steps set. Topics and partitions stay.
 
-    They have no gate, as an undo takes no risks to accept: the note says where records go.
+    They pass the same gate as any other change.
     """
     targets: list[Target] = []
     for done in changes:
@@ -85,15 +90,17 @@ def back_targets(changes: Sequence[Change], live: Mapping[str, Live]) -> tuple[T
             targets += left_out([done.topic], f"{harm}. Undo again when more are in sync")
             del back[MIN_ISR]
         if back:
-            change = _change(done.topic, now, back, None)
+            change = _change(done.topic, now, back, None, now_ms)
             note = _told(change, now) + ("; Kafka may then delete records" if any(_keeps_less(change, now)) else "")
-            targets.append(Target(name=done.topic, acts=(CHANGE,), role="topic", note=note, args=as_json(change)))
+            targets.append(_target(CHANGE, change, note))
     return tuple(targets)
 
 
-def _change(name: str, now: Live, settings: Mapping[str, str | None], partitions: int | None) -> Change:
+def _change(name: str, now: Live, settings: Mapping[str, str | None], partitions: int | None, now_ms: int) -> Change:
     previous = {key: now.settings.get(key) for key in settings}
-    return Change(topic=name, id=now.id, partitions=partitions, settings=settings, previous=previous)
+    return Change(
+        topic=name, id=now.id, partitions=partitions, settings=settings, previous=previous, planned_at_ms=now_ms
+    )
 
 
 def _target(act: str, change: Change, note: str, rank: int = 0) -> Target:

@@ -1,0 +1,84 @@
+"""What a step of a restore overwrites or deletes."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from bdops.arguments import arguments_of
+from bdops.components.kafka.offsets.losses import committed_offsets, replaced_offsets
+from bdops.components.kafka.snapshots.content import acl_text, quota_text
+from bdops.components.kafka.snapshots.read import opened_brokers
+from bdops.components.kafka.snapshots.restore import DELETES_RECORDS_AT, TOPIC, resource_label
+from bdops.components.kafka.snapshots.vault import Restoring
+from bdops.components.kafka.topic_ids import Ids
+from bdops.components.kafka.topics.losses import MEASURE_S, deleted_topics, expired_records
+from bdops.components.kafka.topics.readers import readers_by_topic
+from bdops.core.loss import Loss, LossQuery
+from bdops.core.model import Deployment
+from bdops.snapshots.arguments import OfSnapshot
+from bdops.snapshots.record import CREATE
+
+_RESTORE = "restore"
+"""A restore deletes records only where `--delete` names them, so the command announces that loss."""
+
+
+def restore_losses(deployment: Deployment, query: LossQuery) -> Iterator[Loss]:
+    """Yield the losses of one step. Steps that only create something have none."""
+    work, recovery = arguments_of(query.step, Restoring), _recovery(query)
+    if work.kind == "delete-topics":
+        yield from deleted_topics(deployment, work.items, announced_by=_RESTORE)
+        yield from _interrupted_readers(deployment, work.items)
+    elif work.kind == "delete-acls":
+        for acl in work.items:
+            yield Loss(object=f"ACL {acl_text(acl)}", kind="deleted", amount=1, unit="ACLs", recovery=recovery)
+    elif work.kind == "offsets":
+        group = work.items["group"]
+        committed = committed_offsets(deployment, group)
+        yield from replaced_offsets(group, committed, work.items["offsets"], work.items["previous"], recovery)
+    elif work.kind == "quotas":
+        for quota in work.items:
+            yield from _overwritten(f"quota of {quota_text(quota['entity'])}", quota["previous"], recovery)
+    elif work.kind == "configs":
+        for resource in work.items:
+            label = resource_label(resource["type"], resource["name"])
+            yield from _overwritten(f"configuration {label}", resource["previous"], recovery)
+            yield from _expired(deployment, resource, label)
+
+
+def _recovery(query: LossQuery) -> str:
+    saving = next((step for step in query.job if CREATE in step.acts), None)
+    if saving is None:
+        return "the job's journal has the previous values"
+    return f"restore snapshot {arguments_of(saving, OfSnapshot).id}"
+
+
+def _overwritten(name: str, previous: Mapping[str, object], recovery: str) -> Iterator[Loss]:
+    if count := sum(value is not None for value in previous.values()):
+        yield Loss(object=name, kind="overwritten", amount=count, unit="settings", recovery=recovery)
+
+
+def _expired(deployment: Deployment, resource: Mapping[str, Any], label: str) -> Iterator[Loss]:
+    """Yield the records that restored settings expire. The loss is announced only if `--delete records=` named it."""
+    planned_at_ms = resource.get(DELETES_RECORDS_AT)
+    announced_by = () if planned_at_ms is None else (_RESTORE,)
+    if resource["type"] == TOPIC:
+        for loss in expired_records(deployment, resource["name"], resource["changes"], planned_at_ms or 0):
+            yield replace(loss, announced_by=announced_by)
+    elif announced_by:
+        name = f"topics that use the defaults of {label}"
+        yield Loss(object=name, kind="deleted", amount=None, unit="records", announced_by=announced_by)
+
+
+def _interrupted_readers(deployment: Deployment, topics: Ids) -> Iterator[Loss]:
+    with opened_brokers(deployment, MEASURE_S) as brokers:
+        readers, error = readers_by_topic(brokers, time.monotonic() + MEASURE_S)
+    for topic in topics:
+        if groups := readers.get(topic, ()):
+            name, amount = f"readers of topic {topic} ({', '.join(groups)})", len(groups)
+            yield Loss(object=name, kind="terminated", amount=amount, unit="groups", rule="KAFKA_TOPIC_IN_USE")
+        elif error:
+            name = f"readers of topic {topic}"
+            yield Loss(object=name, kind="terminated", amount=None, unit="groups", rule="KAFKA_TOPIC_IN_USE")
