@@ -4,26 +4,29 @@ from __future__ import annotations
 
 import math
 import time
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from functools import partial
 from types import MappingProxyType
 from typing import Any
 
 from bdops.arguments import arguments_of
-from bdops.components.flink import gates, restart, standing
+from bdops.components.flink import gates, losses, restart, standing
 from bdops.components.flink.read import read_state
 from bdops.components.flink.savepoints import planning, running
-from bdops.components.flink.savepoints.arguments import START, STOP, TRY_JAR, OfList
+from bdops.components.flink.savepoints.arguments import START, STOP, TRY_JAR, OfList, Starting
 from bdops.components.flink.savepoints.vault import FlinkVault
 from bdops.components.flink.savepoints.writing import failure_of
 from bdops.components.flink.settings import TASKMANAGER
 from bdops.components.flink.state import FlinkState
 from bdops.components.flink.yarn_cluster import cluster_of
-from bdops.core.actor import Act, ActContext, BaseActor, Leftover, Progress
+from bdops.core.actor import Act, ActContext, ActTable, BaseActor, Leftover, Progress
 from bdops.core.gate import GateFacts, Reason
+from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment
 from bdops.core.plan import Step, Target
 from bdops.core.units import listed
 from bdops.errors import OperationFailed, Refused, Unreachable
+from bdops.snapshots.effects import SNAPSHOT_EFFECTS
 from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, DRILL, MARK
 
 READ_S = 30.0
@@ -52,6 +55,7 @@ class FlinkActor(BaseActor):
         self.deployment = deployment
         self.cluster = cluster_of(deployment)
         self.rules = self.cluster.settings.restart
+        self._state: FlinkState | None = None
         self._seen: object = None
         self._changed_at = -math.inf
 
@@ -63,7 +67,7 @@ class FlinkActor(BaseActor):
         seen = (state.leader, state.jobs is None, [one.answers for one in state.jobmanagers or ()])
         if self._seen not in (None, seen):
             self._changed_at = time.monotonic()
-        self._seen = seen
+        self._seen, self._state = seen, state
         return state
 
     def baseline(self, state: FlinkState) -> Mapping[str, Any]:
@@ -110,10 +114,34 @@ class FlinkActor(BaseActor):
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         return tuple(planning.obstacles(self.read(timeout_s=READ_S), step))
 
-    def act(self, step: Step, name: str) -> Act:
-        if name == restart.CHECKPOINT:
-            return Act(self._checkpoint)
+    def actions(self, step: Step) -> ActTable:
+        in_vault = {name: partial(self._vault_action, step, name) for name in (TRY_JAR, STOP, START, *SNAPSHOT_EFFECTS)}
+        return {restart.CHECKPOINT: lambda: Act(self._checkpoint), **in_vault}
+
+    def _vault_action(self, step: Step, name: str) -> Act:
         return self.vault(arguments_of(step, OfList).destination).act(step, name)
+
+    def effects(self) -> Mapping[str, Effect]:
+        stop = Destroys("the tasks of running jobs", self._stop_losses)
+        return {
+            **SNAPSHOT_EFFECTS,
+            restart.CHECKPOINT: NoLoss("it triggers a checkpoint"),
+            TRY_JAR: NoLoss("Flink builds the job graph, and runs nothing"),
+            STOP: NoLoss("the job ends only after its savepoint is complete"),
+            START: Destroys("state that the new run does not restore", self._start_losses),
+            "restart": stop,
+            "stop": stop,
+        }
+
+    def _stop_losses(self, query: LossQuery) -> Iterator[Loss]:
+        return losses.interrupted_jobs(self._recent_state(), query.step.instance or "")
+
+    def _start_losses(self, query: LossQuery) -> Iterator[Loss]:
+        return losses.state_left_behind(arguments_of(query.step, Starting))
+
+    def _recent_state(self) -> FlinkState:
+        """Return the state that the plan or the safety check has just read."""
+        return self._state or self.read(timeout_s=READ_S)
 
     def _checkpoint(self, step: Step, context: ActContext) -> None:
         """It only saves work: whether the last checkpoints are good enough is for the gate to say, after this."""

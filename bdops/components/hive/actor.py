@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import nullcontext, suppress
 from dataclasses import replace
 from functools import cache, lru_cache, partial
@@ -11,7 +11,7 @@ from types import MappingProxyType
 from typing import Any
 
 from bdops.arguments import arguments_of
-from bdops.components.hive import chores, compaction_gate, kills, restart, standing
+from bdops.components.hive import chores, compaction_gate, kills, losses, restart, standing
 from bdops.components.hive.client.discovery import delete_znode, read_discovery
 from bdops.components.hive.client.server import Server as Connection
 from bdops.components.hive.client.server import StatementFailed, runs_tez_itself
@@ -22,8 +22,9 @@ from bdops.components.hive.read_web import read_web
 from bdops.components.hive.snapshots.vault import HiveVault
 from bdops.components.hive.state import HiveState, Server, SiteFile
 from bdops.components.hive.tables import mend
-from bdops.core.actor import Act, ActContext, BaseActor, Progress
+from bdops.core.actor import Act, ActContext, ActTable, BaseActor, Progress
 from bdops.core.gate import GateFacts, Permission, Reason
+from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step, Target
 from bdops.core.units import listed
@@ -32,10 +33,14 @@ from bdops.errors import BdopsError, OperationFailed, StateUnknown
 from bdops.hosts.lookups import addresses_by_dns
 from bdops.hosts.ssh import SshPool
 from bdops.snapshots.arguments import OfSnapshot
-from bdops.snapshots.record import SNAPSHOT_ACTS
+from bdops.snapshots.effects import SNAPSHOT_EFFECTS
+from bdops.snapshots.record import CLEAN_UP, CREATE, DELETE, DRILL, MARK
 
+SNAPSHOT_ACTIONS = (CREATE, DELETE, MARK, DRILL, CLEAN_UP)
 ASK_S = 20.0
 STATEMENT_S = 120.0
+MEASURE_S = 60.0
+"""How long a plan lists the files of its compactions. It can have thousands."""
 SITE_FILES_S = 15.0
 """A job asks for the state every few seconds. It need not run a command on each host so often."""
 ARRIVING_S = 5.0
@@ -62,6 +67,10 @@ class HiveActor(BaseActor):
         self._site_files: tuple[SiteFile, ...] = ()
         self._site_files_until = 0.0
         self._has_failed = False
+        self._state: HiveState | None = None
+        self._measure_until = 0.0
+        self._undrained: set[str] = set()
+        self._risks: dict[str, dict[str, str]] = {}
         self._instances = {i.name: i for i in deployment.instances}
         # Read once, not for each of a job's partitions.
         of_database = cache(partial(compaction_gate.locations, deployment))
@@ -76,7 +85,8 @@ class HiveActor(BaseActor):
         state = read_state(self._deployment, timeout_s=timeout_s, readings=READINGS - {"site_files"})
         if any(one.path and one.error and one.name not in self.down(state) for one in self._site_files):
             self._site_files_until = 0.0  # The gate asks again, and one lost packet must not pause the job.
-        return replace(state, site_files=self._site_files)
+        self._state = state = replace(state, site_files=self._site_files)
+        return state
 
     def gate(self, state: HiveState, baseline: Mapping[str, Any]) -> GateFacts:
         return gate_facts(state)
@@ -102,8 +112,7 @@ class HiveActor(BaseActor):
             return ()
         if self._has_failed and (why := compaction_gate.after_failure(self._deployment)):
             return (Reason(rule=LOCAL_TEZ, verdict=Permission.REFUSE, objects=(step.name,), harm=why),)
-        args = arguments_of(step, chores.Compact)
-        harms = compaction_gate.losses(self._deployment, args, self._locations(args.table))
+        harms = self._compaction_risks(step)
         if standing.compaction_workers(self.read(timeout_s=ASK_S)) == 0:
             harms[NO_WORKER] = f"it would wait for ever: `{standing.WORKERS}` is 0 in all servers of the inventory"
         return tuple(
@@ -117,18 +126,66 @@ class HiveActor(BaseActor):
     def vault(self, destination: str | None) -> HiveVault:
         return HiveVault.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
 
-    def act(self, step: Step, name: str) -> Act:
-        if name in SNAPSHOT_ACTS:
-            return self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
+    def actions(self, step: Step) -> ActTable:
         return {
-            restart.DRAIN: Act(self._drain, abandon=self._how_it_stands, undone=self._is_registered),
-            restart.VERIFY: Act(self._run_query),
-            kills.KILL: Act(self._kill, lambda state, s, _: kills.killed(state, arguments_of(s, kills.Kill)), True),
-            chores.COMPACT: Act(
+            **{name: partial(self._vault_action, step, name) for name in SNAPSHOT_ACTIONS},
+            restart.DRAIN: lambda: Act(self._drain, abandon=self._how_it_stands, undone=self._is_registered),
+            restart.VERIFY: lambda: Act(self._run_query),
+            kills.KILL: lambda: Act(
+                self._kill, lambda state, s, _: kills.killed(state, arguments_of(s, kills.Kill)), each_run=True
+            ),
+            chores.COMPACT: lambda: Act(
                 self._mend, abandon=lambda s: f"Hive goes on with the compaction of {s.name}, unless it has ended"
             ),
-            mend.ANALYZE: Act(self._mend),
-        }[name]
+            mend.ANALYZE: lambda: Act(self._mend),
+        }
+
+    def _vault_action(self, step: Step, name: str) -> Act:
+        return self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
+
+    def effects(self) -> Mapping[str, Effect]:
+        stop = Destroys("sessions, statements that were not drained, and compactions in progress", self._stop_losses)
+        return {
+            **{name: SNAPSHOT_EFFECTS[name] for name in SNAPSHOT_ACTIONS},
+            restart.DRAIN: NoLoss("it keeps new clients away and waits. The stop ends what is left"),
+            restart.VERIFY: NoLoss("it runs SELECT 1"),
+            kills.KILL: Destroys("a query and its transaction", self._kill_losses),
+            chores.COMPACT: Destroys("rows and files that Hive does not carry over", self._compaction_losses),
+            mend.ANALYZE: NoLoss("it computes statistics from the rows, and changes no row"),
+            "restart": stop,
+            "stop": stop,
+        }
+
+    def _kill_losses(self, query: LossQuery) -> Iterator[Loss]:
+        return losses.killed_query(self._recent_state(), arguments_of(query.step, kills.Kill))
+
+    def _stop_losses(self, query: LossQuery) -> Iterator[Loss]:
+        state = self._recent_state()
+        server = next(server for server in state.servers or () if server.name == query.step.instance)
+        yield from losses.stopped_server(state, server)
+        if (timed_out := server.name in self._undrained) or restart.DRAIN not in query.step.acts:
+            yield from losses.cut_statements(server, drain_timed_out=timed_out)
+
+    def _compaction_losses(self, query: LossQuery) -> Iterator[Loss]:
+        """Use what the step's safety check has found, or list the files while the plan's time for that lasts.
+
+        A step that is not measured in time lists no loss, so the job refuses any loss that its safety check finds.
+        """
+        step = query.step
+        self._measure_until = self._measure_until or time.monotonic() + MEASURE_S
+        if step.name not in self._risks and time.monotonic() < self._measure_until:
+            with suppress(OperationFailed):  # A table that was dropped has nothing to lose.
+                self._compaction_risks(step)
+        return losses.compacted_rows(step.name, self._risks.get(step.name, ()))
+
+    def _compaction_risks(self, step: Step) -> dict[str, str]:
+        args = arguments_of(step, chores.Compact)
+        self._risks[step.name] = compaction_gate.losses(self._deployment, args, self._locations(args.table))
+        return dict(self._risks[step.name])
+
+    def _recent_state(self) -> HiveState:
+        """Return the state that the plan or the safety check has just read."""
+        return self._state or self.read(timeout_s=ASK_S)
 
     def _drain(self, step: Step, context: ActContext) -> None:
         """Keep new clients away, and wait for those that are at work. Nothing takes that back, so it does not pause."""
@@ -139,7 +196,8 @@ class HiveActor(BaseActor):
         elif alike and not is_refused(instance, ASK_S):
             _leave_alone(instance, alike, context)
         timeout_s = instance.settings.drain_timeout_s
-        await_drained(context, instance.name, lambda: _left(instance), timeout_s=timeout_s, pauses=False)
+        if not await_drained(context, instance.name, lambda: _left(instance), timeout_s=timeout_s, pauses=False):
+            self._undrained.add(instance.name)
 
     def _is_registered(self, step: Step) -> bool:
         """Out of ZooKeeper it ends by itself, and its service manager may start it again."""

@@ -2,23 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
+from functools import cache
 from types import MappingProxyType
 from typing import Any
 
 from bdops.arguments import arguments_of
-from bdops.components.trino import restart
+from bdops.components.trino import losses, restart
 from bdops.components.trino.client import Trino
 from bdops.components.trino.gates import NO_DRAIN, READINGS, gate_facts
 from bdops.components.trino.kill import KILL, Kill
 from bdops.components.trino.read import read_server, read_servers, read_state, serving_one
 from bdops.components.trino.state import Server, TrinoState
-from bdops.core.actor import DONE, Act, ActContext, BaseActor, Progress, pending
+from bdops.core.actor import DONE, Act, ActContext, ActTable, BaseActor, Progress, pending
 from bdops.core.gate import GateFacts
+from bdops.core.loss import Destroys, Effect, Loss, LossQuery
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step, Target
 from bdops.core.units import listed, plural
-from bdops.drain import Left, await_drained
+from bdops.drain import DRAIN_DEADLINE, Left, await_drained
 from bdops.errors import BdopsError, Unreachable
 
 ASK_S = 20.0
@@ -41,9 +43,15 @@ class TrinoActor(BaseActor):
         self.rules = deployment.settings.restart
         self._deployment = deployment
         self._instances = {i.name: i for i in deployment.instances}
+        self._state: TrinoState | None = None
+        self._memory_tables = cache(self._count_memory_tables)
+        self._undrained: dict[str, str] = {}
+        """The workers that are stopped without a complete drain, each with the rule that was accepted for it."""
 
     def read(self, *, timeout_s: float) -> TrinoState:
-        return read_state(self._deployment, timeout_s=timeout_s, readings=READINGS)
+        self._state = state = read_state(self._deployment, timeout_s=timeout_s, readings=READINGS)
+        self._memory_tables.cache_clear()
+        return state
 
     def baseline(self, state: TrinoState) -> Mapping[str, Any]:
         return restart.baseline(state)
@@ -67,10 +75,62 @@ class TrinoActor(BaseActor):
         assert step.instance
         return restart.whole(state, step.instance, baseline)
 
-    def act(self, step: Step, name: str) -> Act:
-        if name == KILL:
-            return Act(self._kill, progress=_has_ended, each_run=True)
-        return Act(self._drain, abandon=self._how_it_stands, undone=self._takes_work if "stop" in step.acts else None)
+    def actions(self, step: Step) -> ActTable:
+        return {
+            KILL: lambda: Act(self._kill, progress=_has_ended, each_run=True),
+            restart.DRAIN: lambda: Act(
+                self._drain, abandon=self._how_it_stands, undone=self._takes_work if "stop" in step.acts else None
+            ),
+        }
+
+    def effects(self) -> Mapping[str, Effect]:
+        stop = Destroys("queries that were not drained, and tables of the memory connector", self._stop_losses)
+        return {
+            KILL: Destroys("a query", self._kill_losses),
+            restart.DRAIN: Destroys("the worker's rows of tables of the memory connector", self._drain_losses),
+            "restart": stop,
+            "stop": stop,
+        }
+
+    def _kill_losses(self, query: LossQuery) -> Iterator[Loss]:
+        return losses.killed_query(self._recent_state(), arguments_of(query.step, Kill).query)
+
+    def _drain_losses(self, query: LossQuery) -> Iterator[Loss]:
+        """A graceful shutdown ends the process, so the rows are lost before the stop."""
+        worker = self._recent_server(query.step)
+        if worker.failure != "refused" and not worker.starting:
+            yield from losses.memory_tables(self._memory_tables())
+
+    def _stop_losses(self, query: LossQuery) -> Iterator[Loss]:
+        server = self._recent_server(query.step)
+        if server.failure == "refused":
+            return
+        if restart.DRAIN not in query.step.acts:
+            yield from losses.coordinator_queries(self._recent_state(), server)
+            # A coordinator that hangs cannot list its tables. Its stop needs TRINO_QUERIES_RUNNING to be accepted.
+            yield from losses.memory_tables(self._memory_tables() or {})
+        elif rule := self._undrained.get(server.name):
+            yield from losses.undrained_queries(server, rule)
+
+    def _recent_state(self) -> TrinoState:
+        """Return the state that the plan or the safety check has just read."""
+        return self._state or self.read(timeout_s=ASK_S)
+
+    def _recent_server(self, step: Step) -> Server:
+        return next(server for server in self._recent_state().servers or () if server.name == step.instance)
+
+    def _count_memory_tables(self) -> dict[str, int] | None:
+        """Return None if the tables are unknown. They end with the coordinator, so one that is down has none."""
+        coordinators = {i.name for i in self._deployment.instances if "coordinator" in i.roles}
+        if all(
+            s.failure == "refused" or s.starting for s in self._recent_state().servers or () if s.name in coordinators
+        ):
+            return {}
+        try:
+            with Trino(self._coordinator(), ASK_S) as trino:
+                return losses.count_memory_tables(trino)
+        except BdopsError:
+            return None
 
     def _takes_work(self, step: Step) -> bool:
         """Its service manager may have started it again. For a restart that is all that was wanted."""
@@ -96,8 +156,9 @@ class TrinoActor(BaseActor):
                 e.hint = f"{e.hint + '. ' if e.hint else ''}With --accept-risk {NO_DRAIN} it is stopped at once"
                 raise
             context.say(f"{worker.name} could not be told to shut down ({e.message}): going on, as that is accepted")
+            self._undrained[worker.name] = NO_DRAIN
             return
-        await_drained(
+        drained = await_drained(
             context,
             worker.name,
             lambda: _left(read_server(worker, ASK_S)),
@@ -105,6 +166,8 @@ class TrinoActor(BaseActor):
             interval_s=LOOK_EVERY_S,
             pauses=False,
         )
+        if not drained:
+            self._undrained[worker.name] = DRAIN_DEADLINE
 
     def _how_it_stands(self, step: Step) -> str | None:
         assert step.instance

@@ -286,6 +286,11 @@ def trouble(result: Result) -> str | None:
     return None if result.unfinished is None else f"no answer within {format_duration(result.seconds)}"
 
 
+def identifier(name: str) -> str:
+    """Quote a name for Trino's SQL."""
+    return '"' + name.replace('"', '""') + '"'
+
+
 def system_trouble(result: Result) -> str | None:
     """The same for a query of the catalog `system`. That asks no source, so it can wait only for workers."""
     # Every query is in this state for a moment.

@@ -258,11 +258,11 @@ def _catalogs(
             return replace(catalog, probe="skipped")
         if time.monotonic() > until - 3 * LAST_WORDS_S:
             return replace(catalog, probe="unknown", error=NO_TIME)
-        waited_s, quoted = time.monotonic() - began, catalog.name.replace('"', '""')
+        waited_s, quoted = time.monotonic() - began, parse.identifier(catalog.name)
         try:
             with connect() as trino:
                 # Not SHOW SCHEMAS: that sorts on a worker, and one that hangs would look like the catalog's fault.
-                result = trino.run(f'SELECT schema_name FROM "{quoted}".information_schema.schemata')
+                result = trino.run(f"SELECT schema_name FROM {quoted}.information_schema.schemata")
         except BdopsError as e:
             return replace(catalog, probe="unknown", error=why_unread(e))
         if result.unfinished is not None and result.seconds < waited_s:
