@@ -73,6 +73,10 @@ class StillGoing(OperationFailed):
     """bdops has stopped waiting for work that the server may still do. A job begins no more beside it."""
 
 
+class FailedCleanly(OperationFailed):
+    """An action failed and has removed all that its step made. The job ends, as there is nothing to resume."""
+
+
 class UsageError(BdopsError):
     """The words of the command line do not fit together."""
 
