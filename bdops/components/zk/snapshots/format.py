@@ -18,7 +18,10 @@ VERSION = 2
 GZIP = b"\x1f\x8b"
 DIGEST_VERSION = 2
 CONTAINER = -(1 << 63)
-"""The owner of containers (EphemeralType.CONTAINER_EPHEMERAL_OWNER); TTL znodes have 0xff in its highest byte."""
+"""The owner of containers (EphemeralType.CONTAINER_EPHEMERAL_OWNER)."""
+TTL_BITS = 40
+TTL_PREFIX = -(1 << 16)
+"""The owner of a TTL znode is 0xff0000 as a signed number, followed by TTL_BITS of milliseconds (EphemeralType.TTL)."""
 SYSTEM = b"/zookeeper/"
 """The server's own znodes, its configuration and quotas, are in no digest."""
 CHUNK_BYTES = 1 << 20
@@ -70,6 +73,8 @@ class Node:
     cversion: int
     aversion: int
     owner: int
+    owner_has_session: bool = False
+    """The snapshot lists `owner` as a session. Only that tells a session of `myid` 255 from a TTL."""
 
     @property
     def name(self) -> str:
@@ -78,8 +83,15 @@ class Node:
 
     @property
     def ephemeral(self) -> bool:
-        """Containers and TTL znodes have owners with the highest bit set, which no session has (EphemeralType)."""
-        return self.owner > 0
+        """Whether a session owns it. A session ID starts with `myid`, so it is negative from `myid` 128 on."""
+        if self.owner in (0, CONTAINER):
+            return False
+        return self.owner_has_session or self.owner >> TTL_BITS != TTL_PREFIX
+
+    @property
+    def session(self) -> int:
+        """The `ephemeralOwner` that clients see, which is 0 for containers and TTL znodes."""
+        return self.owner if self.ephemeral else 0
 
     @property
     def digest(self) -> int:
@@ -107,9 +119,9 @@ class Node:
         """persistent, ephemeral, container, or TTL (its time is in the owner)."""
         if self.owner == 0:
             return "persistent"
-        if self.owner > 0:
+        if self.ephemeral:
             return "ephemeral"
-        return "container" if self.owner == CONTAINER else f"ttl {self.owner & 0xFFFFFFFFFF} ms"
+        return "container" if self.owner == CONTAINER else f"ttl {self.owner % (1 << TTL_BITS)} ms"
 
 
 @dataclass(slots=True, kw_only=True)
@@ -207,6 +219,8 @@ class SnapshotReader:
                 raise Damaged(f"{node.name} has no parent before it")
             if path:
                 stack.append(path)
+            if node.owner:
+                node.owner_has_session = node.owner in self.session_timeouts
             self._count(node)
             yield node
         if not total.znodes:
@@ -290,7 +304,7 @@ class SnapshotReader:
         total.digest += node.digest
         crc = zlib.crc32(self._acl_texts[id(node.acl)], zlib.crc32(path))
         total.acl_digest += crc
-        if node.owner > 0:
+        if node.owner and node.ephemeral:
             total.ephemerals += 1
         elif not path.startswith(SYSTEM):
             total.lasting_digest += zlib.crc32(

@@ -39,8 +39,7 @@ def merged(snapshot: Opened, logs: Sequence[Opened], *, since: int, until: int) 
         raise Damaged(f"it was begun after transaction {since:#x}, and the server is at {until:#x}")
     with snapshot() as stream:
         reader = SnapshotReader(stream)
-        # Not those that are `ephemeral` alone: sessions of a server with a myid above 127 are negative.
-        ephemerals = {node.path: node.owner for node in reader if node.owner}
+        ephemerals = {node.path: node.owner for node in reader if node.ephemeral}
     changes = Changes(dict(reader.session_timeouts), ephemerals, since)
     for log in logs:
         with log() as stream:
