@@ -15,6 +15,7 @@ from bdops.components.zk.client.probe import delete_probe, read_probes, verify_w
 from bdops.components.zk.client.session import LOGIN_FAILED, ensemble_config
 from bdops.components.zk.gates import gate_facts
 from bdops.components.zk.host_files import read_folders
+from bdops.components.zk.losses import ZkLosses
 from bdops.components.zk.read import read_state
 from bdops.components.zk.settings import Settings, ZkRestartRules
 from bdops.components.zk.state import ServerFiles, ZkState
@@ -32,6 +33,7 @@ from bdops.core.actor import (
 )
 from bdops.core.board import Board
 from bdops.core.gate import GateFacts, Reason
+from bdops.core.loss import Effect
 from bdops.core.model import Deployment, Kerberos
 from bdops.core.plan import Step, Target
 from bdops.errors import BdopsError, Unreachable
@@ -139,17 +141,20 @@ class ZkActor(BaseActor):
         assert step.instance is not None
         return restart.whole(state, step.instance)
 
-    def act(self, step: Step, name: str) -> Act:
-        acts: ActTable = {
+    def actions(self, step: Step) -> ActTable:
+        return {
             restart.VERIFY_WRITE: lambda: Act(self._verify_write),
             members.RECONFIGURE: lambda: self._reconfigurer().act(),
             purge.PURGE: lambda: Act(purge.Purger(self._pool, self._instances[step.name]).perform),
-            **dict.fromkeys(restart.REBUILD_ACTS, lambda: self._rebuild_act(step, name)),
-            **dict.fromkeys(
-                SNAPSHOT_ACTS, lambda: self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
-            ),
+            **{name: partial(self._rebuild_act, step, name) for name in restart.REBUILD_ACTS},
+            **{name: partial(self._snapshot_act, step, name) for name in SNAPSHOT_ACTS},
         }
-        return acts[name]()
+
+    def effects(self) -> Mapping[str, Effect]:
+        return ZkLosses(self._deployment, self._pool).effects()
+
+    def _snapshot_act(self, step: Step, name: str) -> Act:
+        return self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
 
     def _rebuild_act(self, step: Step, name: str) -> Act:
         from bdops.components.zk.snapshots.rebuild import Rebuild, Rebuilding

@@ -13,6 +13,7 @@ from bdops.components.zk.ensemble import servers
 from bdops.components.zk.gates import RULES, gate_facts
 from bdops.components.zk.host_files import read_files
 from bdops.components.zk.log_lines import MESSAGES
+from bdops.components.zk.losses import RULES as LOSS_RULES
 from bdops.components.zk.members import RULES as MEMBER_RULES
 from bdops.components.zk.ports import DOORS
 from bdops.components.zk.read import read_state
@@ -74,7 +75,7 @@ COMPONENT = Component(
     read_state=read_all,
     serving=serving,
     gate=gate_facts,
-    gate_rules={**RULES, **MEMBER_RULES, **NOT_SAVED_RULE},
+    gate_rules={**RULES, **MEMBER_RULES, **LOSS_RULES, **NOT_SAVED_RULE},
     gate_readings=frozenset({"servers", "files"}),
     actor=actor,
     messages=MESSAGES,

@@ -125,19 +125,22 @@ class Purger:
 
     def perform(self, step: Step, context: ActContext) -> None:
         """Looks again: it removes no more than was planned, and nothing that is needed by now."""
-        args = arguments_of(step, Purging)
-        files, whole = self._look(args)
-        if len(whole) < args.keep:
-            raise OperationFailed(
-                f"nothing was removed: only {len(whole)} of {args.keep} whole snapshots are left",
-                where=step.name,
-                code="ZK_PURGE_FAILED",
-            )
-        old = not_needed(files, min(args.before_zxid, whole[-1].zxid))
+        old = self.obsolete_files(arguments_of(step, Purging))
         for start in range(0, len(old), AT_ONCE):
             context.pause_if_due()
             self._run(_REMOVE, [f.path for f in old[start : start + AT_ONCE]])
         context.say(f"removed {amount(old)}")
+
+    def obsolete_files(self, args: Purging) -> list[DataFile]:
+        """Return the files that the planned purge would delete now."""
+        files, whole = self._look(args)
+        if len(whole) < args.keep:
+            raise OperationFailed(
+                f"nothing was removed: only {len(whole)} of {args.keep} whole snapshots are left",
+                where=self.instance.name,
+                code="ZK_PURGE_FAILED",
+            )
+        return not_needed(files, min(args.before_zxid, whole[-1].zxid))
 
     def _look(self, args: Purging) -> tuple[list[DataFile], list[DataFile]]:
         """All files, and the newest whole snapshots, as many as are to stay, the newest first."""

@@ -40,7 +40,7 @@ def test_the_tree_is_kept_then_replaced_then_all_restart_then_it_is_compared() -
     assert (kept.name, kept.acts) == ("prod-before-20260301-040506", (GATE, CREATE))
     assert kept.args == {
         "by": "anna", "reason": "before one is restored", "restored_zxid": "0x1", "id": kept.name,
-        "destination": "/backup",
+        "destination": "/backup", "hold": "before one is restored",
     }  # fmt: skip
     assert restored.acts == (GATE, RESTORE)
     assert [t.name for t in others] == ["node0", "node1", "node2"]

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
+from bdops.cli.rolling import AcceptRisk, accepted_risks
 from bdops.cli.session import session_of
 from bdops.cli.snapshots import (
     AllByDefault,
@@ -22,6 +23,9 @@ from bdops.cli.snapshots import (
     snapshots_app,
 )
 from bdops.errors import ExitCode, UsageError
+
+if TYPE_CHECKING:
+    from bdops.snapshots.planning import Proposal
 
 
 def register(app: App) -> None:
@@ -187,13 +191,26 @@ def register(app: App) -> None:
             bool,
             typer.Option("--overwrite", help="Also set data and ACLs of znodes that differ (default: leave them)."),
         ] = False,
+        destination: Destination = None,
+        accept_risk: AcceptRisk = None,
     ) -> None:
-        """Create the znodes of an export that are missing. Nothing is deleted, and nothing set unless asked for.
+        """Create the missing znodes of an export.
+
+        Nothing is deleted. With --overwrite, bdops first takes a snapshot, and holds it until you release it.
 
         Example: bdops zk snapshot import config.json --under /restored/config
         """
-        from bdops.components.zk.snapshots.planning import importing
+        from bdops.components.zk.losses import IMPORT_NOT_SAVED
+        from bdops.components.zk.snapshots.planning import can_snapshot, importing, snapshot_before_import
 
-        Snapshots(session_of(ctx), "zk", selector).change(
-            "import", lambda vault: importing(file.absolute(), under, overwrite=overwrite)
-        )
+        snapshots = Snapshots(session_of(ctx), "zk", selector, destination)
+        accepted, asked = accepted_risks(["zk"], accept_risk), snapshots.occasion()
+
+        def plan(actor: Any, state: Any) -> Proposal:
+            saves = (
+                overwrite and IMPORT_NOT_SAVED not in accepted and can_snapshot(state, snapshots.deployment.instances)
+            )
+            before = snapshot_before_import(snapshots.vault_of(actor), file, asked) if saves else None
+            return importing(file.absolute(), under, overwrite=overwrite, before=before)
+
+        snapshots.carry_out("import", plan, accepted=accepted)

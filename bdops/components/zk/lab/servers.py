@@ -70,6 +70,7 @@ def zoo_cfg(lab: Lab, host: str) -> str:
         "admin.serverAddress": lab.host(host).address,
         "admin.serverPort": ADMIN_PORT,
         "autopurge.purgeInterval": 0,
+        "extendedTypesEnabled": "true",
         **(SNAPSHOT_COMMANDS if release.version >= (3, 9) else {}),
         **(secure_settings(lab, host) if lab.secure else {}),
         **({"authProvider.sasl": SASL_PROVIDER} if _has_logins(lab) else {}),

@@ -8,10 +8,12 @@ from __future__ import annotations
 
 import base64
 import json
+import re
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
-from itertools import islice
-from pathlib import Path
+from itertools import chain, islice
+from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING, Any
 
 from bdops.components.zk.client.session import session
@@ -25,12 +27,16 @@ from bdops.files import creating
 
 if TYPE_CHECKING:
     from kazoo.client import KazooClient
+    from kazoo.protocol.states import ZnodeStat
+    from kazoo.security import ACL
 
 FORMAT = "bdops_zk_export"
 BATCH = 200
 """Znodes that are on their way at once."""
 ANSWER_S = 30.0
 SAID = 10
+TTL_KIND = re.compile(r"ttl ([1-9]\d{0,12}) ms")
+"""`Node.kind` of a TTL znode."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,7 +57,7 @@ class Exported:
     ephemerals: list[str] = field(default_factory=list)
     ephemeral_count: int = 0
     others: int = 0
-    """Containers and TTL znodes: they are exported, and come back as plain ones."""
+    """Containers and TTL znodes: an import creates them as such."""
 
     def report(self, file: Path) -> Report:
         facts = {
@@ -67,10 +73,13 @@ class Exported:
 def export_lines(nodes: Iterable[Node], root: str, source: str, told: Exported) -> Iterator[bytes]:
     """The document, in pieces. `told` fills meanwhile. Pure."""
     top = "/" + root.strip("/")
-    head = {FORMAT: 1, "root": top, "source": source}
+    parents: dict[str, list[list[Any]]] = {}
+    subtree = below(_noting_parents(nodes, top, parents), root)
+    first = list(islice(subtree, 1))  # All parents of the root come before it.
+    head = {FORMAT: 1, "root": top, "source": source, **({"parents": parents} if parents else {})}
     yield json.dumps(head)[:-1].encode() + b', "znodes": ['
     between = b"\n"
-    for node in below(nodes, root):
+    for node in chain(first, subtree):
         if node.ephemeral:
             told.ephemeral_count += 1
             if len(told.ephemerals) < SAID:
@@ -83,6 +92,23 @@ def export_lines(nodes: Iterable[Node], root: str, source: str, told: Exported) 
     yield b'\n], "ephemerals_left_out": %d}\n' % told.ephemeral_count
 
 
+def _noting_parents(nodes: Iterable[Node], root: str, parents: dict[str, list[list[Any]]]) -> Iterator[Node]:
+    """Pass the znodes through, and record the ACL of each znode between `/` and `root` in `parents`."""
+    below_root = root.encode()
+    for node in nodes:
+        if node.path and below_root.startswith(node.path + b"/"):
+            parents[node.name] = _acl_to_json(node.acl)
+        yield node
+
+
+def _acl_to_json(acl: Iterable[Acl]) -> list[list[Any]]:
+    return [[a.perms, a.scheme, a.id] for a in acl]
+
+
+def _acl_from_json(acl: Iterable[Any]) -> tuple[Acl, ...]:
+    return tuple(Acl(int(perms), str(scheme), str(id)) for perms, scheme, id in acl)
+
+
 def _to_json(node: Node, top: str) -> dict[str, Any]:
     relative = node.name[len(top.rstrip("/")) :] or "/"
     body: dict[str, Any] = {"path": relative}
@@ -91,7 +117,7 @@ def _to_json(node: Node, top: str) -> dict[str, Any]:
             body["data"] = node.data.decode("utf-8")
         except UnicodeDecodeError:
             body["data_base64"] = base64.b64encode(node.data).decode()
-    body["acl"] = [[a.perms, a.scheme, a.id] for a in node.acl]
+    body["acl"] = _acl_to_json(node.acl)
     if node.kind != "persistent":
         body["kind"] = node.kind
     return body
@@ -105,18 +131,32 @@ def read_export(lines: Iterable[str], where: str) -> Iterator[Entry]:
         text = line.strip().rstrip(",")
         try:
             if number == 1:
-                if json.loads(text.removesuffix("[") + "[]}").get(FORMAT) != 1:
-                    raise ValueError("it is no export of version 1")
+                _header(text)
             elif text.startswith("]"):
                 json.loads("{" + text[1:].lstrip(",") if text != "]}" else "{}")
                 ended = True
             elif text:
                 found += 1
                 yield _entry(json.loads(text))
-        except (ValueError, KeyError, TypeError, AttributeError) as e:
+        except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as e:
             raise ConfigError(f"line {number} is not of an export: {e}", where=where, code="EXPORT_INVALID") from None
     if not ended:
         raise ConfigError(f"it ends in the middle, after {found} znodes", where=where, code="EXPORT_INVALID")
+
+
+@dataclass(frozen=True, slots=True)
+class _Header:
+    """The first line of an export. `parents` has the ACL of each znode above `root`; older exports have none."""
+
+    root: str
+    parents: Mapping[str, tuple[Acl, ...]]
+
+
+def _header(line: str) -> _Header:
+    head = json.loads(line.strip().removesuffix("[") + "[]}")
+    if head.get(FORMAT) != 1:
+        raise ValueError("it is no export of version 1")
+    return _Header(str(head["root"]), {path: _acl_from_json(acl) for path, acl in head.get("parents", {}).items()})
 
 
 def _entry(body: Mapping[str, Any]) -> Entry:
@@ -127,8 +167,11 @@ def _entry(body: Mapping[str, Any]) -> Entry:
     data = body["data"].encode() if "data" in body else None
     if "data_base64" in body:
         data = base64.b64decode(body["data_base64"], validate=True)
-    acl = tuple(Acl(int(perms), str(scheme), str(id)) for perms, scheme, id in body["acl"])
-    return Entry(path=path, data=data, acl=acl, kind=body.get("kind", "persistent"))
+    acl = _acl_from_json(body["acl"])
+    kind = body.get("kind", "persistent")
+    if kind not in ("persistent", "container") and not TTL_KIND.fullmatch(kind):
+        raise ValueError(f"{kind!r} is not a kind of znode that can be imported")
+    return Entry(path=path, data=data, acl=acl, kind=kind)
 
 
 def check_export(file: Path) -> tuple[str, int]:
@@ -138,10 +181,10 @@ def check_export(file: Path) -> tuple[str, int]:
             head = lines.readline()
             lines.seek(0)
             count = sum(1 for _ in read_export(lines, str(file)))
-        return str(json.loads(head.strip().removesuffix("[") + "[]}")["root"]), count
+        return _header(head).root, count
     except OSError as e:
         raise ConfigError(f"it cannot be read: {e.strerror or e}", where=str(file)) from None
-    except (UnicodeDecodeError, KeyError) as e:
+    except UnicodeDecodeError as e:
         raise ConfigError(f"it is no export: {e}", where=str(file), code="EXPORT_INVALID") from None
 
 
@@ -184,15 +227,69 @@ def put_in(deployment: Deployment, file: Path, under: str, *, overwrite: bool, c
     total = Imported()
     base = "/" + under.strip("/")
     with session(deployment.instances, timeout_s=ANSWER_S) as client, file.open(encoding="utf-8") as lines:
-        if base != "/":
-            parent = base.rpartition("/")[0] or "/"
-            _result(client.ensure_path_async(parent), parent)
+        _create_parents(client, base, _header(lines.readline()).parents)
+        lines.seek(0)
         entries = read_export(lines, str(file))
         while batch := list(islice(entries, BATCH)):
             _batch(client, [(_joined(base, e.path), e) for e in batch], overwrite, total)
             context.waiting(f"znodes: {total}")
             context.wait(0)
     return total
+
+
+def _create_parents(client: KazooClient, base: str, acls: Mapping[str, tuple[Acl, ...]]) -> None:
+    """Create the missing znodes above `base`. A parent's ACL decides who may delete its children, so it is restored."""
+    from kazoo.exceptions import NodeExistsError
+
+    for parent in map(str, reversed(PurePosixPath(base).parents[:-1])):
+        if not _exists(client, parent):
+            acl = _acls(acls[parent]) if parent in acls else None
+            with suppress(NodeExistsError):
+                _result(client.create_async(parent, acl=acl), parent, NodeExistsError)
+
+
+def _exists(client: KazooClient, path: str) -> bool:
+    """From ZooKeeper 3.9.2 on, `exists` needs the READ permission of a znode that exists (ZOOKEEPER-2590)."""
+    try:
+        return _result(client.exists_async(path), path) is not None
+    except NotAuthorised:
+        return True
+
+
+def count_overwritten(deployment: Deployment, file: Path, under: str) -> int:
+    """Return the number of existing znodes whose data or ACL an import with `overwrite` would replace."""
+    from kazoo.exceptions import NoNodeError
+
+    count = 0
+    with session(deployment.instances, timeout_s=ANSWER_S) as client, file.open(encoding="utf-8") as lines:
+        entries = read_export(lines, str(file))
+        while batch := [(_joined(under, entry.path), entry) for entry in islice(entries, BATCH)]:
+            requests = [(path, entry, client.get_async(path), client.get_acls_async(path)) for path, entry in batch]
+            for path, entry, data, acl in requests:
+                with suppress(NoNodeError):
+                    live = _LiveZnode(*_result(data, path, NoNodeError), _result(acl, path, NoNodeError)[0])
+                    count += not live.ephemeral and not (live.has_data(entry) and live.has_acl(entry))
+    return count
+
+
+@dataclass(frozen=True, slots=True)
+class _LiveZnode:
+    """A znode as a client reads it, to be compared with an entry of an export."""
+
+    data: bytes | None
+    stat: ZnodeStat
+    acl: list[ACL]
+
+    @property
+    def ephemeral(self) -> bool:
+        """Clients see the owner 0 for containers and TTL znodes. A session ID may be negative."""
+        return bool(self.stat.ephemeralOwner)
+
+    def has_data(self, entry: Entry) -> bool:
+        return (self.data or b"") == (entry.data or b"")
+
+    def has_acl(self, entry: Entry) -> bool:
+        return {Acl(a.perms, a.id.scheme, a.id.id) for a in self.acl} == set(entry.acl)
 
 
 def _joined(base: str, path: str) -> str:
@@ -203,14 +300,11 @@ def _batch(client: KazooClient, batch: list[tuple[str, Entry]], overwrite: bool,
     """All creations at once: a session's requests are carried out in their order, so parents are there in time."""
     from kazoo.exceptions import NodeExistsError
 
-    asked = [
-        (path, entry, None if path == "/" else client.create_async(path, entry.data or b"", acl=_acls(entry.acl)))
-        for path, entry in batch
-    ]
+    asked = [(path, entry, None if path == "/" else _create_async(client, path, entry)) for path, entry in batch]
     for path, entry, answer in asked:
         try:
             if answer is not None:
-                _result(answer, path)
+                _result(answer, path, NodeExistsError)
                 total.created += 1
                 continue
         except NodeExistsError:
@@ -218,23 +312,32 @@ def _batch(client: KazooClient, batch: list[tuple[str, Entry]], overwrite: bool,
         _existing(client, path, entry, overwrite, total)
 
 
+def _create_async(client: KazooClient, path: str, entry: Entry) -> Any:
+    from bdops.components.zk.client.create import create_container_async, create_ttl_async
+
+    acl = _acls(entry.acl)
+    if entry.kind == "container":
+        return create_container_async(client, path, entry.data, acl)
+    if ttl := TTL_KIND.fullmatch(entry.kind):
+        return create_ttl_async(client, path, entry.data, acl, int(ttl[1]))
+    return client.create_async(path, entry.data, acl=acl)
+
+
 def _existing(client: KazooClient, path: str, entry: Entry, overwrite: bool, total: Imported) -> None:
-    data, stat = _result(client.get_async(path), path)
-    acls, acl_stat = _result(client.get_acls_async(path), path)
-    same_data = (data or b"") == (entry.data or b"")
-    same_acl = {Acl(a.perms, a.id.scheme, a.id.id) for a in acls} == set(entry.acl)
+    live = _LiveZnode(*_result(client.get_async(path), path), _result(client.get_acls_async(path), path)[0])
+    same_data, same_acl = live.has_data(entry), live.has_acl(entry)
     if same_data and same_acl:
         total.same += 1
-    elif not overwrite or stat.ephemeralOwner > 0:
+    elif not overwrite or live.ephemeral:
         total.left += 1
         if len(total.left_paths) < SAID:
             total.left_paths.append(path)
     else:
         # By version: what somebody else sets in between is not lost without a word.
         if not same_data:
-            _result(client.set_async(path, entry.data or b"", version=stat.version), path)
+            _result(client.set_async(path, entry.data, version=live.stat.version), path)
         if not same_acl:
-            _result(client.set_acls_async(path, _acls(entry.acl), version=acl_stat.aversion), path)
+            _result(client.set_acls_async(path, _acls(entry.acl), version=live.stat.aversion), path)
         total.changed += 1
 
 
@@ -244,27 +347,34 @@ def _acls(acl: Iterable[Acl]) -> list[Any]:
     return [ACL(a.perms, Id(a.scheme, a.id)) for a in acl]
 
 
-def _result(answer: Any, path: str) -> Any:
+def _result(answer: Any, path: str, *expected: type[Exception]) -> Any:
+    """Wait for an answer. Errors become BdopsErrors, except the `expected` ones."""
     from kazoo.exceptions import (
         AuthFailedError,
         ConnectionLoss,
         KazooException,
         NoAuthError,
-        NodeExistsError,
         SessionClosedRequireSaslError,
         SessionExpiredError,
+        UnimplementedError,
     )
     from kazoo.handlers.threading import KazooTimeoutError
 
     try:
         return answer.get(timeout=ANSWER_S)
-    except NodeExistsError:
+    except expected:
         raise
+    except UnimplementedError:
+        raise OperationFailed(
+            f"the server cannot create {path} as a TTL znode or container",
+            hint="Set `extendedTypesEnabled=true` in zoo.cfg, restart the servers, and run `bdops jobs resume`.",
+            code="ZK_IMPORT_FAILED",
+        ) from None
     except (AuthFailedError, SessionClosedRequireSaslError):
         raise  # `session` has the words
     except NoAuthError:
         raise NotAuthorised(
-            f"the ACL does not let us write {path}",
+            f"the ACL does not let us read or write {path}",
             hint="`user` and `password`, or `sasl`, of the zk settings must be somebody whom it names",
             code="ZK_NO_AUTH",
         ) from None

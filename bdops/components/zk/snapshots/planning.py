@@ -22,7 +22,7 @@ from bdops.core.result import Report
 from bdops.errors import ConfigError
 from bdops.hosts.files import local_file
 from bdops.hosts.ssh import SshPool
-from bdops.snapshots.arguments import ServerDrill
+from bdops.snapshots.arguments import Creation, ServerDrill
 from bdops.snapshots.planning import Occasion, Proposal, create
 from bdops.snapshots.record import COMPARE, SnapshotRecord
 from bdops.snapshots.reports import verified_files
@@ -36,11 +36,16 @@ def creating(vault: ZkVault, state: ZkState, id: str, asked: Occasion) -> Propos
     return create(vault, id, asked, "the whole tree to")
 
 
-def require_way(state: ZkState, instances: Sequence[Instance]) -> None:
-    """Raise ConfigError where no server sends snapshots, and no host lets us copy its files. Pure."""
+def can_snapshot(state: ZkState, instances: Sequence[Instance]) -> bool:
+    """Return False if no running server sends snapshots or allows an SSH login to copy its files."""
     known = {instance.name: instance for instance in instances}
     servers = [(known[server.name], server.version) for server in in_order(state)]
-    if servers and all(i.host.ssh.none and not sends_snapshots(version, i.settings) for i, version in servers):
+    return not servers or any(not i.host.ssh.none or sends_snapshots(version, i.settings) for i, version in servers)
+
+
+def require_way(state: ZkState, instances: Sequence[Instance]) -> None:
+    """Raise ConfigError where no server sends snapshots, and no host lets us copy its files. Pure."""
+    if not can_snapshot(state, instances):
         raise ConfigError(
             "no server sends snapshots, and their hosts take no logins (`ssh: none`), so that no files can be copied",
             hint="ZooKeeper sends them from 3.9 on, at the `admin_port` of the inventory. `bdops zk snapshot export "
@@ -94,6 +99,7 @@ def replacing(record: SnapshotRecord, cluster: str, restarts: Sequence[Target], 
         destination=record.destination,
         by=asked.by,
         reason=saved_for(record.id),
+        hold=saved_for(record.id),
         restored_zxid=zxid,
     )
     kept = create_target(before, "what is there now")
@@ -115,8 +121,15 @@ def replacing(record: SnapshotRecord, cluster: str, restarts: Sequence[Target], 
     return Proposal(targets, replaces=f"all that {cluster} has")
 
 
-def importing(file: Path, under: str | None, *, overwrite: bool) -> Proposal:
-    """Create the znodes of an export. Raises ConfigError when the file is none."""
+def snapshot_before_import(vault: ZkVault, file: Path, asked: Occasion) -> Creation:
+    """Describe the held snapshot that saves the znodes which an import overwrites."""
+    reason = saved_for(file.name)
+    name = asked.dated(f"{vault.deployment.cluster}-before")
+    return Creation(id=name, destination=vault.destination, by=asked.by, reason=reason, hold=reason)
+
+
+def importing(file: Path, under: str | None, *, overwrite: bool, before: Creation | None = None) -> Proposal:
+    """Create the znodes of an export, after taking the snapshot `before`. Raises ConfigError for an invalid file."""
     root, count = check_export(file)
     where = under or root
     args = Import(
@@ -128,7 +141,10 @@ def importing(file: Path, under: str | None, *, overwrite: bool) -> Proposal:
         sha256=local_file(file).sha256,
     )
     note = f"{count:,} znodes at {where}; those that differ are {'set' if overwrite else 'left'}"
-    return Proposal((restore_target(args, note),))
+    target = restore_target(args, note)
+    if before is None:
+        return Proposal((target,))
+    return Proposal((create_target(before, "the present tree, held until it is released"), replace(target, rank=1)))
 
 
 @contextmanager

@@ -54,7 +54,7 @@ RULES: Mapping[str, str] = {
 class Restored(Dated):
     """What the steps are told that put a snapshot in place of the tree: its last transaction, for the gate.
 
-    `before` is the snapshot that the job takes of the present tree.
+    `before` is the held snapshot that the job takes of the present tree.
     """
 
     restored_zxid: str
