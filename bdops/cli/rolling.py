@@ -225,9 +225,11 @@ def accepted_risks(components: Sequence[str], codes: Collection[str] | None) -> 
         return ()
     from difflib import get_close_matches
 
+    from bdops.core.loss import LOSS_RULES
     from bdops.registry import component as component_of
 
     known = {rule: meaning for name in components for rule, meaning in component_of(name).gate_rules.items()}
+    known |= LOSS_RULES
     for code in codes:
         if code not in known:
             near = get_close_matches(code.upper(), known, n=1)

@@ -8,10 +8,12 @@ from functools import partial
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
 
+from bdops.core.timeouts import using_timeout
 from bdops.errors import UsageError
 from bdops.hosts.ssh import SshPool
 from bdops.jobs.launch import Site
 from bdops.jobs.lease import lease_hosts
+from bdops.jobs.planning import READ_TIMEOUT_S
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
@@ -41,7 +43,11 @@ def opened_site(
         raise UsageError(f"cluster {cluster} has no {', '.join(missing)}", hint="bdops inventory show")
     components = [name for name in components if name not in READ_ONLY]
     with ExitStack() as stack:
-        pool = stack.enter_context(SshPool(found.hosts))
+        given_s = session.timeout_s if "timeout_s" in session.given else None
+        # A timeout from the config file is meant for checks: it extends a job's deadlines, and shortens none.
+        timeout_s = given_s or (session.timeout_s if session.timeout_s > READ_TIMEOUT_S else None)
+        stack.enter_context(using_timeout(timeout_s))
+        pool = stack.enter_context(SshPool(found.hosts, min_timeout_s=timeout_s or 0.0))
 
         def actor(name: str) -> Actor[Any]:
             make = component_of(name).actor

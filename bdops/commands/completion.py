@@ -129,6 +129,7 @@ def command_tree() -> dict[str, Any]:
 
 def _words() -> dict[str, list[str]]:
     """The names that bdops itself gives, by kind; those of one component by `COMPONENT KIND`."""
+    from bdops.core.loss import LOSS_RULES
     from bdops.lab.recipes import available, recipe
     from bdops.registry import COMPONENTS, component
 
@@ -139,8 +140,8 @@ def _words() -> dict[str, list[str]]:
         "release": [*in_labs, *(f"{name}={r.name}" for name in in_labs for r in recipe(name).releases if r.name)],
         "fault": [fault.name for name in in_labs for fault in recipe(name).faults],
         "code": [check.code for system in systems.values() for check in system.checks],
-        "risk": sorted({rule for system in systems.values() for rule in system.gate_rules}),
-        **{f"{name} risk": sorted(systems[name].gate_rules) for name in COMPONENTS},
+        "risk": sorted({rule for system in systems.values() for rule in system.gate_rules} | LOSS_RULES.keys()),
+        **{f"{name} risk": sorted({*systems[name].gate_rules, *LOSS_RULES}) for name in COMPONENTS},
     }
 
 

@@ -226,6 +226,7 @@ def resume(
     """
     from bdops.cli.changes import run_and_conclude, store, tell_what_ends
     from bdops.commands.playbook import site_of
+    from bdops.core.loss import LOSS_RULES
     from bdops.errors import UsageError
     from bdops.jobs.executor import Limits
 
@@ -238,9 +239,9 @@ def resume(
     within_s = rolling.window_s(session, within, between)
     if within_s is not None and "playbook" in plan.components:
         raise UsageError("a window is not for a playbook: how long its steps take is not known", hint="--stop-after")
-    if accept_risk and "playbook" in plan.components:
+    if "playbook" in plan.components and set(accept_risk or ()) - LOSS_RULES.keys():
         raise UsageError("--accept-risk is not for a playbook", hint="accept_risk of the step, in the playbook's file")
-    accepted = rolling.accepted_risks(plan.components, accept_risk)
+    accepted = rolling.accepted_risks([name for name in plan.components if name != "playbook"], accept_risk)
     limits = Limits(stop_after=stop_after, within_s=within_s, accepted=accepted)
     with site_of(session, plan) as site:
         tell_what_ends(session, site, plan, state)
@@ -288,7 +289,7 @@ def abort(ctx: typer.Context, job: JobArgument = None) -> None:
 
 
 @app.command()
-def undo(ctx: typer.Context, job: JOB) -> None:
+def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -> None:
     """Close a job and take back what it did: settings, what it stopped, replicas that it moved.
 
     A restart has nothing else to take back. Example: bdops jobs undo 20261201-180000-kafka-stop
@@ -306,6 +307,7 @@ def undo(ctx: typer.Context, job: JOB) -> None:
     if "playbook" in found.plan().components:
         hint = f"`bdops jobs show {found.id} -v` names the job of each step; `bdops jobs abort` closes it as it is"
         raise UsageError("a playbook is not taken back as a whole", hint=hint)
+    accepted = rolling.accepted_risks(found.plan().components, accept_risk)
     if not found.state().is_over and session.dry_run:
         session.say(f"job {found.id} is open: it would be closed first, and what it borrowed would be put back")
     elif not found.state().is_over:
@@ -314,7 +316,7 @@ def undo(ctx: typer.Context, job: JOB) -> None:
     with site_of(session, plan) as site:
         staying: list[Target] = []
         parts = undoing_parts(plan, found.state(), site, staying.append)
-        planned = plan_for(session, site, f"undo {plan.command}", parts, {})
+        planned = plan_for(session, site, f"undo {plan.command}", parts, {"accepted": accepted})
         left = [f"not taken back: {one.name}: {one.note}" for one in staying]
         if left and not planned.plan.steps:
             raise Refused(

@@ -120,15 +120,17 @@ def _planned(
 
 
 def _with_review(session: Session, site: Site, planned: Planned, previews: list[tuple[Step, Planned]]) -> Planned:
-    """The playbook's plan, with the consequences, waits and accepted risks of its operations."""
+    """The playbook's plan, with the consequences, losses, waits and accepted risks of its operations."""
     from dataclasses import replace
 
     from bdops.cli.review import reviewed
     from bdops.core.review import Review
+    from bdops.jobs.planning import Planned
 
     session.review = Review(consequences=tuple(f"{s.name}: {c}" for s, p in previews for c in p.plan.consequences))
     waits, accepted = (r for _, p in previews for r in p.waits), (r for _, p in previews for r in p.accepted)
-    planned = replace(planned, waits=tuple(waits), accepted=tuple(accepted))
+    losses = tuple(replace(entry, step=s.id, action="operation") for s, p in previews for entry in p.plan.losses)
+    planned = Planned(plan=replace(planned.plan, losses=losses), waits=tuple(waits), accepted=tuple(accepted))
     return replace(planned, plan=reviewed(session, planned, site))
 
 
@@ -313,7 +315,7 @@ def _show(session: Session, planned: Planned, previews: list[tuple[Step, Planned
                     "step": step.id,
                     "name": step.name,
                     **{k.lstrip("_"): v for k, v in r.facts.items()},
-                    "waves": list(r.tables[0].rows),
+                    **{table.name: list(table.rows) for table in r.tables},
                 }
                 for step, r in reports
             ]

@@ -6,9 +6,11 @@ plans, lists them, refuses those that the operator has not asked for, and measur
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal
+
+from bdops.core.units import format_size
 
 if TYPE_CHECKING:
     from bdops.core.plan import Step
@@ -22,6 +24,7 @@ LOSS_RULES = {
 """The rules of `--accept-risk` that apply to every system."""
 
 LossKind = Literal["deleted", "overwritten", "terminated"]
+"""`terminated` is for running work, such as queries. Work comes and goes, so its amount is not held to the plan's."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,6 +47,19 @@ class Loss:
     rule: str = DATA_LOSS
     """The rule of `--accept-risk` that allows the loss if it is permanent and not announced."""
 
+    @property
+    def key(self) -> tuple[str, str, str]:
+        return self.object, self.kind, self.unit
+
+
+@dataclass(frozen=True, slots=True)
+class PlannedLoss:
+    """A loss as the plan lists it, with the ID of its step and the name of its action."""
+
+    step: str
+    action: str
+    loss: Loss
+
 
 @dataclass(frozen=True, slots=True)
 class LossQuery:
@@ -54,6 +70,8 @@ class LossQuery:
     """All steps of the plan. An earlier one may save what this one replaces."""
     begun: bool = False
     """An interrupted run has begun the action. What the action itself has written since is not a loss."""
+    accepted: Collection[str] = ()
+    """The rules of `--accept-risk`. Some actions destroy something only if a risk is accepted."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,3 +94,16 @@ class Destroys:
 
 
 Effect = NoLoss | Destroys
+
+
+def describe_amount(loss: Loss) -> str:
+    """Return the amount with its unit, such as `1,204 documents`."""
+    if loss.amount is None:
+        return f"an unknown number of {loss.unit}"
+    return format_size(loss.amount) if loss.unit == "bytes" else f"{loss.amount:,} {loss.unit}"
+
+
+def describe_loss(loss: Loss) -> str:
+    """Return the amount, the kind and the way back."""
+    recovery = f"to recover: {loss.recovery}" if loss.recovery else "this cannot be undone"
+    return f"{describe_amount(loss)} will be {loss.kind} ({recovery})"

@@ -14,8 +14,12 @@ from dataclasses import asdict, dataclass, field, fields
 from typing import Any, Literal
 
 from bdops.core.gate import GateFacts
+from bdops.core.loss import Loss, PlannedLoss
 from bdops.core.units import listed
 from bdops.core.waves import Candidate, WaveMode, plan_waves
+
+PLAN_VERSION = 2
+"""Version 2 added `losses`."""
 
 SERVICE_ACTS = frozenset({"restart", "stop", "start"})
 """The acts that go through the service manager, the same for all components."""
@@ -133,7 +137,7 @@ class Plan:
     restarted. `baseline` are each component's measurements before, `down` the instances that did not serve.
     """
 
-    version: int = 1
+    version: int = PLAN_VERSION
     command: str
     cluster: str
     waves: tuple[tuple[Step, ...], ...]
@@ -150,6 +154,8 @@ class Plan:
     options: Mapping[str, Any] = field(default_factory=dict)
     review: Mapping[str, Any] = field(default_factory=dict)
     """A core.review.Review as JSON values."""
+    losses: tuple[PlannedLoss, ...] = ()
+    """What the steps destroy or overwrite, as measured when the plan was made."""
 
     @property
     def steps(self) -> tuple[Step, ...]:
@@ -164,6 +170,8 @@ class Plan:
         """SHA-256 of the canonical JSON: what the journal says which plan it is of."""
         # Written and read first: keys that are numbers come back as texts, which sort otherwise.
         as_read = json.loads(json.dumps(asdict(self)))
+        if self.version == 1:
+            del as_read["losses"]
         return hashlib.sha256(json.dumps(as_read, sort_keys=True).encode()).hexdigest()
 
 
@@ -176,14 +184,20 @@ def load_plan(text: str) -> Plan:
     """The plan of `dump_plan`. Raises ValueError when the text is not one, or of another version."""
     try:
         data = json.loads(text)
-        if data["version"] != 1:
-            raise ValueError(f"a plan of version {data['version']}; this bdops reads version 1")
+        if data["version"] not in range(1, PLAN_VERSION + 1):
+            raise ValueError(f"a plan of version {data['version']}; this bdops reads versions up to {PLAN_VERSION}")
         waves = tuple(tuple(Step(**{**s, "acts": tuple(s["acts"])}) for s in wave) for wave in data["waves"])
         lists = {f: tuple(data[f]) for f in ("down", "accepted", "consequences")}
         known = {f.name: data[f.name] for f in fields(Plan) if f.name in data}
-        return Plan(**{**known, **lists, "waves": waves})
+        losses = tuple(map(_load_loss, data.get("losses", ())))
+        return Plan(**{**known, **lists, "waves": waves, "losses": losses})
     except (KeyError, TypeError, AttributeError) as e:
         raise ValueError(f"not a plan: {e}") from None
+
+
+def _load_loss(data: Mapping[str, Any]) -> PlannedLoss:
+    loss = Loss(**{**data["loss"], "announced_by": tuple(data["loss"]["announced_by"])})
+    return PlannedLoss(data["step"], data["action"], loss)
 
 
 def steps_in_waves(

@@ -50,10 +50,11 @@ def turns_s(hosts: int, timeout_s: float) -> float:
 class SshPool:
     """The connections of one run of bdops, by host. Safe to use from several threads; close it at the end.
 
-    `hosts` are those that a `jump` may name.
+    `hosts` are those that a `jump` may name. `min_timeout_s` extends the deadline of every command.
     """
 
-    def __init__(self, hosts: Iterable[Host] = ()) -> None:
+    def __init__(self, hosts: Iterable[Host] = (), *, min_timeout_s: float = 0.0) -> None:
+        self._min_timeout_s = min_timeout_s
         self._hosts = {h.name: h for h in hosts}
         self._lock = threading.Lock()
         self._locks: dict[tuple[str, int, str], threading.Lock] = {}
@@ -113,6 +114,7 @@ class SshPool:
         CommandTimeout (SSH_COMMAND_TIMEOUT) when the command does not end by its deadline; it may then
         still run on the host. An exit status other than 0 is not an error here.
         """
+        timeout_s = max(timeout_s, self._min_timeout_s)
         end = time.monotonic() + timeout_s
         with self.session(host, timeout_s=timeout_s) as transport:
             return run_command(

@@ -18,7 +18,7 @@ from bdops.jobs import forecast
 from bdops.jobs.control import Deadline, LeaveNow, Paused
 from bdops.jobs.independent import Streak, first_failure
 from bdops.jobs.run import Run
-from bdops.jobs.steps import GateRefused, abandon, carry_out_step
+from bdops.jobs.steps import GateRefused, LossRefused, abandon, carry_out_step
 
 RESTORE_TIMEOUT_S = 30.0
 STOPPED = frozenset({"PAUSED_ON_REQUEST", "NOT_APPROVED", "LEASE_LOST", "JOURNAL_UNWRITABLE"})
@@ -87,7 +87,7 @@ def _conclude(run: Run, error: BdopsError | None, left: list[tuple[Borrowed, Bdo
             hint=f"bdops jobs resume {run.job_id} tries again",
             code="NOT_RESTORED",
         )
-    if isinstance(error, GateRefused) and not run.state.has_acted:
+    if isinstance(error, GateRefused) and not isinstance(error, LossRefused) and not run.state.has_acted:
         run.note("aborted", why=error.message, code=error.code)
         return Outcome(exit_code=ExitCode.REFUSED, error=error)
     try:

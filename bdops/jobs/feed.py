@@ -7,6 +7,7 @@ import time
 from typing import Any
 
 from bdops.core.actor import Actor
+from bdops.core.timeouts import collection_timeout
 from bdops.errors import NotAuthorised
 
 READ_TIMEOUT_S = 15.0
@@ -30,7 +31,7 @@ class Feed:
         with self._lock:
             if self._state is None or self._began < wanted:
                 began = time.monotonic()
-                state = self.actor.read(timeout_s=READ_TIMEOUT_S)
+                state = self.actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
                 # Kept only then: another step that waits here would take it for what is true.
                 if state.unread or self.actor.down(state):
                     self._require_ticket()

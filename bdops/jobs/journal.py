@@ -18,6 +18,14 @@ from bdops.errors import ConfigError, OperationFailed
 Event = Mapping[str, Any]
 """`n` counts from 1, `at` is UTC in ISO 8601, `event` is its kind; the rest depends on the kind."""
 
+JOURNAL_VERSION = 1
+"""Each `started` event has it; an event without `version` is of version 1. A new kind of event needs a new version."""
+EVENT_KINDS = frozenset({
+    "started", "paused", "aborted", "done", "wave_started", "deferred", "step_started", "step_done", "step_failed",
+    "reopened", "child", "gate_passed", "act_announced", "act_ended", "verified", "said", "log_fetched", "borrowed",
+    "given_back", "kept", "restored",
+})  # fmt: skip
+
 
 class Journal:
     """One job's journal, open for appending: by one process at a time (the job's lock), from any of its threads."""
@@ -28,8 +36,8 @@ class Journal:
         self._on_event = on_event
         self._lock = threading.Lock()
         try:
-            self._file = os.open(path, os.O_RDWR | os.O_CREAT | os.O_APPEND | os.O_CLOEXEC, 0o600)
             self.events: list[Event] = list(read_journal(path))
+            self._file = os.open(path, os.O_RDWR | os.O_CREAT | os.O_APPEND | os.O_CLOEXEC, 0o600)
             self._end = _whole_lines(path)
             os.ftruncate(self._file, self._end)
         except OSError as e:
@@ -72,7 +80,10 @@ class Journal:
 
 
 def read_journal(path: Path) -> list[Event]:
-    """The events so far; none when there is no file. Raises ConfigError (JOURNAL_DAMAGED) for any other line."""
+    """The events so far; none when there is no file.
+
+    Raises ConfigError for a line that is no event (JOURNAL_DAMAGED), or is of a later release (JOURNAL_VERSION).
+    """
     try:
         raw = path.read_bytes()
     except FileNotFoundError:
@@ -92,8 +103,20 @@ def read_journal(path: Path) -> list[Event]:
                 hint="`bdops doctor` shows what the job may have left on the cluster",
                 code="JOURNAL_DAMAGED",
             ) from None
+        _require_supported(event, f"{path}:{number}")
         events.append(event)
     return events
+
+
+def _require_supported(event: Event, where: str) -> None:
+    """Skipping an event of a later release could repeat an action, or forget a setting that must be restored."""
+    if (version := event.get("version", 1)) not in range(1, JOURNAL_VERSION + 1):
+        problem = f"the journal has format version {version}, and this bdops reads versions up to {JOURNAL_VERSION}"
+    elif event["event"] not in EVENT_KINDS:
+        problem = f"the journal has the event {event['event']!r}, which this bdops does not know"
+    else:
+        return
+    raise ConfigError(problem, where=where, hint="Use the bdops release that ran this job.", code="JOURNAL_VERSION")
 
 
 def last_kind(path: Path | str) -> str | None:

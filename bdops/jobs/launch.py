@@ -14,6 +14,7 @@ from bdops.core.actor import Actor
 from bdops.core.board import Board, Owner
 from bdops.core.model import Cluster, Deployment, Instance
 from bdops.core.plan import Plan, Step
+from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ExitCode, OperationFailed, Refused, StateUnknown, Unreachable
 from bdops.hosts.ssh import SshPool
@@ -21,7 +22,7 @@ from bdops.jobs import forecast
 from bdops.jobs.control import Control, ControlWithin
 from bdops.jobs.executor import Limits, Outcome, execute
 from bdops.jobs.fold import JobState, fold
-from bdops.jobs.journal import Event, Journal
+from bdops.jobs.journal import JOURNAL_VERSION, Event, Journal
 from bdops.jobs.lease import Lease, LentLease, NoLease, by_this_process
 from bdops.jobs.planning import READ_TIMEOUT_S, stale_differences
 from bdops.jobs.run import Run
@@ -108,6 +109,7 @@ def run_within(job: Job, site: Site, listener: Listener, parent: Run) -> Outcome
     Raises what `run_job` does.
     """
     plan = job.plan()
+    plan = replace(plan, accepted=tuple(dict.fromkeys((*plan.accepted, *parent.plan.accepted))))
     control = ControlWithin(parent.control)
     with job.locked():
         require_fresh(plan, site)
@@ -152,7 +154,7 @@ def opened(
                 control=control,
                 waiting=listener.waiting,
             )
-            run.note("started", by=by, plan=plan.digest)
+            run.note("started", by=by, plan=plan.digest, version=JOURNAL_VERSION)
         except BaseException:
             lease.drop()
             raise
@@ -176,7 +178,8 @@ def require_same_clusters(plan: Plan, site: Site) -> None:
     for component, planned in plan.identities.items():
         if planned is None:
             continue  # the plan is for what has lost its data, and maybe its id
-        found = site.actors[component].identity(site.actors[component].read(timeout_s=READ_TIMEOUT_S))
+        actor = site.actors[component]
+        found = actor.identity(actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S)))
         if found is None:
             raise StateUnknown(f"the id of the {component} cluster cannot be read", code="CLUSTER_ID_UNKNOWN")
         if found != planned:

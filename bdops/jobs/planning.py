@@ -14,6 +14,7 @@ from bdops.core.actor import Actor, NextStart
 from bdops.core.gate import Answer, GateFacts, Permission, Reason, describe, judge
 from bdops.core.model import Deployment, Instance, SecretRef
 from bdops.core.plan import EMPTY, SERVICE_ACTS, Plan, Step, Target, steps_in_waves
+from bdops.core.timeouts import collection_timeout
 from bdops.core.units import listed, plural
 from bdops.core.waves import WaveMode
 from bdops.errors import BdopsError, Refused, StateUnknown
@@ -23,6 +24,7 @@ from bdops.hosts.ssh import SshPool
 from bdops.hosts.stop_timeouts import stop_timeout
 from bdops.jobs.control import Deadline
 from bdops.jobs.independent import first_answers
+from bdops.jobs.losses import judge_plan, measure_plan
 from bdops.jobs.stopping import running_answer, start_answer, start_words, stop_answer, untold_words
 
 READ_TIMEOUT_S = 30.0
@@ -147,6 +149,10 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
         *((step, start_answer(step, starts, down, options.accepted)) for step in steps),
     ]
     accepted += _judge(of_hosts, down)[1]
+    losses = measure_plan(actors, steps, options.accepted)
+    deciding, passed_over = _split_independent(judge_plan(command, steps, losses, options.accepted), steps)
+    consequences += (f"a step will be refused: {describe(found.reasons[0])}" for _, found in passed_over)
+    accepted += _judge(deciding, {})[1]
     plan = Plan(
         command=command,
         cluster=cluster,
@@ -161,9 +167,20 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
         down=tuple(sorted(down)),
         accepted=options.accepted,
         consequences=tuple(consequences),
+        losses=losses,
         options={"inventory": options.inventory, "mode": options.mode, **({"beside": True} if options.beside else {})},
     )
     return Planned(plan=plan, waits=waits, accepted=accepted)
+
+
+def _split_independent(
+    answers: Sequence[tuple[Step, Answer]], steps: Sequence[Step]
+) -> tuple[list[tuple[Step, Answer]], list[tuple[Step, Answer]]]:
+    """Separate the refusals of independent steps, which the job passes over unless nothing else is left to do."""
+    passed_over = [(step, found) for step, found in answers if step.group and found.reasons]
+    if len(passed_over) == len(steps):
+        return passed_over, []
+    return [(step, found) for step, found in answers if not (step.group and found.reasons)], passed_over
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -190,7 +207,7 @@ def _settled_reading(part: Part, accepted: Collection[str]) -> _Reading:
 
 
 def _read(part: Part) -> _Reading:
-    state = part.actor.read(timeout_s=READ_TIMEOUT_S)
+    state = part.actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
     identity = None if part.nameless else part.actor.identity(state)
     if identity is None and not part.nameless:
         why = "; ".join(f"{name}: {reason}" for name, reason in list(state.unread.items())[:4])
@@ -254,7 +271,7 @@ def refusal(reasons: list[Reason]) -> Refused:
     overrides = sorted({r.override for r in reasons if r.override})
     hard = [r for r in reasons if not r.override]
     shown = "; ".join(describe(r) + (f" [{listed(r.instances, 4)}]" if r.instances else "") for r in reasons[:6])
-    hint = "mend what is named first, then ask again"
+    hint = "Fix these problems, then run the command again"
     if not hard:
         hint = f"if that is acceptable: {' '.join(overrides)}"
     elif any(r.instances for r in hard):

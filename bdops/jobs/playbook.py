@@ -16,7 +16,8 @@ from pathlib import Path
 from typing import Any, Protocol
 
 from bdops.arguments import arguments_of
-from bdops.core.actor import Act, ActContext, RestartRules, StatelessActor
+from bdops.core.actor import Act, ActContext, ActTable, RestartRules, StatelessActor
+from bdops.core.loss import Effect, NoLoss, describe_loss
 from bdops.core.plan import Plan, Step
 from bdops.core.playbook_step import PlaybookArguments, Wait
 from bdops.core.units import format_duration, plural
@@ -25,6 +26,7 @@ from bdops.files import replacing
 from bdops.jobs.control import Deadline
 from bdops.jobs.executor import STOPPED
 from bdops.jobs.launch import Listener, Site, abort_within, ending_tickets, run_within
+from bdops.jobs.losses import limit_to_preview
 from bdops.jobs.planning import Planned
 from bdops.jobs.run import Run
 from bdops.jobs.store import Job, JobStore
@@ -34,6 +36,12 @@ SIGNAL_SLICE_S = 0.3
 """How soon a wait between two checks sees that it is to pause."""
 MAX_RESULT_BYTES = 8 << 20
 """Of one operation; what is more is told, and left out."""
+
+EFFECTS: Mapping[str, Effect] = {
+    "operation": NoLoss("The operation runs as a job of its own, which measures its losses."),
+    "archive": NoLoss("The archive is a new file, named after the job."),
+    **dict.fromkeys(("wait-for", "approve", "say", "skip"), NoLoss("The step changes nothing.")),
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -93,9 +101,12 @@ class PlaybookActor(StatelessActor):
 
     # -- the steps -----------------------------------------------------------------------------------------
 
-    def act(self, step: Step, name: str) -> Act:
+    def actions(self, step: Step) -> ActTable:
         """Only a step's own end tells: `perform` finds out what a former run has done of it."""
-        return Act(partial(self._carry_out_step, name), abandon=self._close_job)
+        return {name: partial(Act, partial(self._carry_out_step, name), abandon=self._close_job) for name in EFFECTS}
+
+    def effects(self) -> Mapping[str, Effect]:
+        return EFFECTS
 
     def _carry_out_step(self, act: str, step: Step, context: ActContext) -> None:
         """Carry out a step, or what is left of it. Raises BdopsError when it fails, LeaveNow when told to leave."""
@@ -186,7 +197,11 @@ class PlaybookActor(StatelessActor):
 
         def take(planned: Planned, site: Site) -> None:
             if planned.plan.steps:
-                made.append(self._store.create(planned.plan))
+                for entry in planned.plan.losses:
+                    context.say(f"{entry.loss.object}: {describe_loss(entry.loss)}")
+                previewed = (entry.loss for entry in self._joined.plan.losses if entry.step == step.id)
+                late = arguments_of(step, PlaybookArguments).late
+                made.append(self._store.create(planned.plan if late else limit_to_preview(planned.plan, previewed)))
                 self._joined.note("child", step=step.id, job=made[-1].id, command=planned.plan.command)
                 self._carry_out(made[-1], site, context)
 

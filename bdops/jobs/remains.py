@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from bdops.core.actor import Leftover
 from bdops.core.model import Host
+from bdops.core.timeouts import collection_timeout
 from bdops.errors import BdopsError
 from bdops.hosts.acts import forget_act, read_act
 from bdops.hosts.ssh import SshPool
@@ -68,7 +69,7 @@ def read_remains(site: Site, store: JobStore) -> Remains:
     unread: dict[str, str] = {}
     leftovers: list[Leftover] = []
     for name, actor in site.actors.items():
-        state = actor.read(timeout_s=READ_TIMEOUT_S)
+        state = actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
         unread |= {f"{name}: {what}": why for what, why in state.unread.items()}
         leftovers += actor.leftovers(state)
     leases = read_leases(site.pool, site.cluster.name, site.cluster.hosts)

@@ -14,6 +14,7 @@ from bdops.core.actor import Actor
 from bdops.core.gate import Permission, Reason, describe, judge
 from bdops.core.plan import EMPTY, GATE, Plan, Step, dump_plan, load_plan
 from bdops.core.review import Review
+from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_duration, listed, plural
 from bdops.errors import BdopsError, ConfigError, Refused, UsageError
 from bdops.files import writing
@@ -139,7 +140,7 @@ def require_unused(plan: Plan, store: JobStore) -> None:
 
 def require_fresh(plan: Plan, now: datetime, *, accepted: bool) -> None:
     """Raises Refused for a plan that is too old, unless OLD is `accepted`; UsageError where that is not needed."""
-    loses = bool(review_of(plan).loss)
+    loses = bool(review_of(plan).loss) or any(planned.loss.recovery is None for planned in plan.losses)
     age_s = (now - datetime.fromisoformat(plan.made_at)).total_seconds()
     limit_s = MAX_AGE_OF_LOSS_S if loses else MAX_AGE_S
     if age_s > limit_s and not accepted:
@@ -167,7 +168,7 @@ def still_holding(plan: Plan, site: Site, *, unchecked: bool = False) -> Plan:
     for component in plan.components:
         actor, steps = site.actors[component], [s for s in plan.steps if s.component == component]
         actor.read_for({act for step in steps for act in step.acts})
-        state = actor.read(timeout_s=READ_TIMEOUT_S)
+        state = actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
         down = actor.down(state)
         changes += [f"{name} is down now: {why}" for name, why in down.items() if name not in plan.down]
         mine = {i.name for d in site.deployments if d.component == component for i in d.instances}

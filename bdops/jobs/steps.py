@@ -11,12 +11,14 @@ from typing import Any
 from bdops.core import gate
 from bdops.core.actor import DONE, Progress, RestartRules, pending
 from bdops.core.gate import Answer, Permission, describe, judge
+from bdops.core.loss import LOSS_GREW, LossQuery
 from bdops.core.plan import EMPTY, GATE, SERVICE_ACTS, TAKES_DOWN, Step
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ExitCode, OperationFailed, Refused
 from bdops.hosts import service_acts as services
 from bdops.hosts.processes import ProcessIdentity
 from bdops.hosts.stop_timeouts import stop_timeout
+from bdops.jobs import losses
 from bdops.jobs.control import Deadline
 from bdops.jobs.run import Context, Run
 from bdops.jobs.stopping import start_answer, start_words, stop_answer
@@ -56,6 +58,15 @@ class GateRefused(Refused):
         self.answer = answer
 
 
+class LossRefused(GateRefused):
+    """An action would destroy something that the operator has not confirmed."""
+
+    def __init__(self, step: Step, answer: Answer) -> None:
+        super().__init__(step, answer, 0)
+        more = f", and {len(answer.reasons) - 1} more" if len(answer.reasons) > 1 else ""
+        self.message = f"{step.name} stopped before an unconfirmed loss: {describe(answer.reasons[0])}{more}"
+
+
 class Disturbed(BdopsError):
     """An instance that is no part of the steps in hand went down: nothing more is taken down."""
 
@@ -84,6 +95,7 @@ def carry_out_step(run: Run, step: Step) -> None:
                 _require_patient_manager(run, step)
             if act in TAKES_DOWN:
                 _repeat_what_is_undone(run, step, step.acts[:index])
+            _require_confirmed_losses(run, step, act)
             _perform(run, step, act, anew=act in run.state.step(step.id).attempts and _is_undone(run, step, act))
         # A new process says that the act was done, not that the server is whole again.
         if not already or act in SERVICE_ACTS:
@@ -96,6 +108,18 @@ def carry_out_step(run: Run, step: Step) -> None:
         left_down="stop" in step.acts,
         seconds=round(time.monotonic() - began, 3),
     )
+
+
+def _require_confirmed_losses(run: Run, step: Step, act: str) -> None:
+    """Measure the action's losses again. Raises LossRefused unless the confirmed plan covers them."""
+    query = LossQuery(step, run.plan.steps, begun=act in run.state.step(step.id).attempts, accepted=run.plan.accepted)
+    measured = losses.measure(run.actors[step.component], act, query)
+    answer = losses.judge_action(run.plan, step, act, measured)
+    if answer.reasons:
+        raise LossRefused(step, answer)
+    for reason in answer.accepted:
+        if reason.rule == LOSS_GREW:
+            run.note("said", step=step.id, text=f"accepted {describe(reason)}")
 
 
 def _empty_again(run: Run, step: Step, act: str) -> bool:

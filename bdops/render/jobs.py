@@ -12,6 +12,7 @@ from contextlib import suppress
 from typing import Any, TextIO
 
 from bdops.core.gate import Reason, describe
+from bdops.core.loss import describe_amount
 from bdops.core.plan import Plan, Step
 from bdops.core.result import Column, Report, Table
 from bdops.core.shown import shown
@@ -57,11 +58,34 @@ def plan_report(
     if paused:
         facts["paused jobs"] = "; ".join(paused) + "; `bdops jobs resume JOB` goes on with one, `abort` closes it"
     facts["_consequences"] = list(plan.consequences)
+    if not plan.losses:
+        facts["_losses"] = []
+    waves = Table(name="waves", columns=columns, rows=rows, empty="", fold="name")
     return Report(
         summary=f"{plural(len(steps), 'step')} in {plural(len(plan.waves), 'wave')}" if steps else "nothing to do",
         facts=facts,
-        tables=(Table(name="waves", columns=columns, rows=rows, empty="", fold="name"),),
+        tables=(waves, losses_table(plan)) if plan.losses else (waves,),
     )
+
+
+def losses_table(plan: Plan) -> Table:
+    """Return what the plan destroys or overwrites. In JSON, an unknown `amount` is null, and so is no `recovery`."""
+    rows = [
+        {
+            "step": entry.step,
+            "action": entry.action,
+            "object": entry.loss.object,
+            "kind": entry.loss.kind,
+            "amount": entry.loss.amount,
+            "unit": entry.loss.unit,
+            "recovery": entry.loss.recovery,
+            "size": describe_amount(entry.loss),
+            "way_back": entry.loss.recovery or "cannot be undone",
+        }
+        for entry in plan.losses
+    ]
+    columns = (Column("object"), Column("kind", "will be"), Column("size", "amount"), Column("way_back", "recovery"))
+    return Table(name="losses", title="Losses", columns=columns, rows=rows)
 
 
 class Indented(io.StringIO):

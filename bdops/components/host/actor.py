@@ -6,7 +6,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from bdops.arguments import arguments_of, as_json
-from bdops.core.actor import Act, ActContext, RestartRules, StatelessActor
+from bdops.core.actor import Act, ActContext, ActTable, RestartRules, StatelessActor
+from bdops.core.loss import Effect, NoLoss
 from bdops.core.model import Cluster, Host
 from bdops.core.plan import Step, Target
 from bdops.errors import OperationFailed
@@ -48,9 +49,12 @@ class HostActor(StatelessActor):
             args=as_json(Command(host=host, argv=tuple(argv), boot_id=self._boot_id(self._hosts[host]))),
         )
 
-    def act(self, step: Step, name: str) -> Act:
+    def actions(self, step: Step) -> ActTable:
         """Only the command's own end tells: a resume adopts it on the host, or finds that it never began."""
-        return Act(self._run)
+        return {"run": lambda: Act(self._run)}
+
+    def effects(self) -> Mapping[str, Effect]:
+        return {"run": NoLoss("It runs the operator's own command, which the plan shows.")}
 
     def outdated(self, state: object, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
         """A restart since the plan would be taken for the one that the command was to cause."""

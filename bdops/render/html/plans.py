@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
+from bdops.core.loss import describe_loss
 from bdops.core.plan import GATE, Plan
 from bdops.core.review import Review
 from bdops.core.units import format_duration
@@ -42,6 +43,7 @@ def plan_view(plan: Plan, review: Review, rules: Mapping[str, str]) -> dict[str,
         "figures": figures,
         "expected": expected,
         "consequences": (*plan.consequences, *review.consequences),
+        "losses": [(entry.loss.object, describe_loss(entry.loss)) for entry in plan.losses],
         "gated": sum(GATE in step.acts or step.last_gated >= 0 for step in plan.steps),
         "risks": list(dict.fromkeys((*plan.accepted, *(reason.rule for reason in review.accepted)))),
         "rules": rules,

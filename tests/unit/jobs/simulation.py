@@ -20,6 +20,7 @@ from bdops.core.actor import (
     DONE,
     Act,
     ActContext,
+    ActTable,
     BaseActor,
     Borrowed,
     Leftover,
@@ -29,6 +30,7 @@ from bdops.core.actor import (
     pending,
 )
 from bdops.core.gate import Budget, GateFacts
+from bdops.core.loss import Effect, NoLoss
 from bdops.core.model import Host, Instance, Service, Ssh
 from bdops.core.plan import EMPTY, Plan, Step, Target, steps_in_waves
 from bdops.core.quorum import Quorum
@@ -162,13 +164,15 @@ class SimActor(BaseActor):
     def back(self, state: Seen, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         return DONE if step.instance in state.serving else pending("it serves")
 
-    def act(self, step: Step, name: str) -> Act:
-        acts = {
-            "off": Act(self._off, self._is_off, each_run=True, abandon=lambda _: f"it is {self.world.setting}"),
-            EMPTY: Act(self._off),
-            "on": Act(self._on, lambda *_: DONE),
+    def actions(self, step: Step) -> ActTable:
+        return {
+            "off": lambda: Act(self._off, self._is_off, each_run=True, abandon=lambda _: f"it is {self.world.setting}"),
+            EMPTY: lambda: Act(self._off),
+            "on": lambda: Act(self._on, lambda *_: DONE),
         }
-        return acts[name]
+
+    def effects(self) -> Mapping[str, Effect]:
+        return dict.fromkeys(("off", EMPTY, "on"), NoLoss("The setting is restored."))
 
     def _is_off(self, state: Seen, step: Step, baseline: Mapping[str, Any]) -> Progress:
         return DONE if state.setting == "primaries" else pending("the setting")
