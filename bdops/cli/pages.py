@@ -9,9 +9,9 @@ from datetime import UTC, datetime
 from itertools import chain, islice
 from typing import TYPE_CHECKING, Any
 
+from bdops.core.redaction import redact
 from bdops.errors import BdopsError
 from bdops.files import writing
-from bdops.playbooks.redact import redacted_text
 from bdops.render.figures import KEPT_ROWS, figures_of
 from bdops.render.html.page import page
 
@@ -121,7 +121,7 @@ def write_last_page(session: Session, error: BdopsError | None) -> None:
 
 def _write(session: Session, template: str, **values: Any) -> None:
     assert session.html is not None
-    text = page(template, redacted_text, command=session.command, written_at=datetime.now(UTC), **values)
+    text = page(template, redact, command=session.command, written_at=datetime.now(UTC), **values)
     with writing(session.html, "the report") as file:
         file.write(text.encode())
     if "html" not in session.written:

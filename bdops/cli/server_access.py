@@ -10,6 +10,7 @@ from contextlib import contextmanager
 from bdops.cli.on_hosts import folded, require_logins
 from bdops.cli.session import Session
 from bdops.core.model import Instance
+from bdops.core.redaction import redact
 from bdops.core.shown import shown
 from bdops.errors import BdopsError, ConfigError, UsageError
 from bdops.hosts.login import login_argv
@@ -17,7 +18,6 @@ from bdops.hosts.logs import LogSource, follow_log, log_source, service_source
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.ssh_command import command_line
 from bdops.inventory.selectors import select_cluster_hosts
-from bdops.playbooks.redact import redacted_text
 
 
 def pool_for(session: Session, instance: Instance) -> SshPool:
@@ -32,7 +32,7 @@ def source_of(session: Session, pool: SshPool, instance: Instance, *, of_service
 
 def safe_line(line: str) -> str:
     """A line of a log without secrets, and without codes that a terminal would obey."""
-    return shown(redacted_text(line.removesuffix("\r")), lines=True)
+    return shown(redact(line.removesuffix("\r")), lines=True)
 
 
 @contextmanager

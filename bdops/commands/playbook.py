@@ -19,13 +19,13 @@ from bdops.cli.site import opened_site
 from bdops.commands import operations
 from bdops.core.checks import Severity
 from bdops.core.playbook_step import PlaybookArguments, Wait
+from bdops.core.redaction import redact, redact_config, redact_data
 from bdops.errors import BdopsError, ExitCode, OperationFailed
 from bdops.files import replacing
 from bdops.jobs.launch import Listener, Site
 from bdops.jobs.planning import Planned
 from bdops.jobs.playbook import Found, PlaybookActor
 from bdops.playbooks.planning import readable, ready
-from bdops.playbooks.redact import redacted, redacted_text
 from bdops.render.jobs import Indented, JobProgress
 
 if TYPE_CHECKING:
@@ -64,13 +64,13 @@ class Commands:
         if verb == "check":
             result = operations.surveyed(self._session, component or None, args.given.get("selector") or None)
             severity, data = operations.check_data(result)
-            return Found(exit_code=severity.exit_code, data=redacted(data), summary=operations.told_checks(data))
+            return Found(exit_code=severity.exit_code, data=redact_data(data), summary=operations.told_checks(data))
         self._session.reason = self._session.reason or reason
         session = operations.call(self._session, operation, args.given, take, operations.stderr_line)
         summary, data = operations.data_of(session)
         if failed := [h for h in data.get("hosts", ()) if isinstance(h, dict) and h.get("outcome") != "ok"]:
             summary += "; " + "; ".join(_of_host(h) for h in failed[:3])
-        return Found(exit_code=int(session.exit_code), data=redacted(data), summary=redacted_text(summary))
+        return Found(exit_code=int(session.exit_code), data=redact_data(data), summary=redact(summary))
 
     def site(self, plan: Plan) -> AbstractContextManager[Site]:
         return opened_site(self._session, plan.cluster, plan.components)
@@ -90,12 +90,12 @@ class Commands:
             found = [Severity(c["severity"]) for c in data["checks"]]
             least = Severity(wait.at_least).rank
             noticed = any(s is not Severity.UNKNOWN and s.rank >= least for s in found)
-            return None if noticed else f"{', '.join(wait.codes) or 'the checks'} to say more", redacted(data)
+            return None if noticed else f"{', '.join(wait.codes) or 'the checks'} to say more", redact_data(data)
         if severity.rank <= Severity(wait.at_most).rank:
-            return None, redacted(data)
+            return None, redact_data(data)
         bad = [c for c in data["checks"] if Severity(c["severity"]).rank > Severity(wait.at_most).rank]
         words = "; ".join(f"{c['code']} of {c['subject']}: {c['summary']}" for c in bad[:3])
-        return words or "no check of this name has an answer", redacted(data)
+        return words or "no check of this name has an answer", redact_data(data)
 
     def approve(self, question: str, told_to_stop: Callable[[], bool]) -> str:
         who, question = getpass.getuser(), readable(question)
@@ -152,9 +152,9 @@ def _files(results: Mapping[str, Any]) -> list[tuple[str, str]]:
             for row in rows:
                 of = f"{base}/{_file_name(str(row.get('host') or row.get('instance')))}"
                 texts = {**(row.get("texts") or {}), ".txt": (row.get("stdout") or "") + (row.get("stderr") or "")}
-                files += [(f"{of}{_file_name(n, '/')}", redacted_text(text)) for n, text in texts.items() if text]
+                files += [(f"{of}{_file_name(n, '/')}", redact_config(text)) for n, text in texts.items() if text]
         # Before it is JSON: a pattern that knows no quotes would leave none.
-        files.append((f"{base}.json", json.dumps(redacted(rest), indent=1, ensure_ascii=False) + "\n"))
+        files.append((f"{base}.json", json.dumps(redact_data(rest), indent=1, ensure_ascii=False) + "\n"))
     return files
 
 

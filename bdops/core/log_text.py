@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 
 from bdops.core.java_traces import without_frames
-from bdops.core.masked import masked
+from bdops.core.redaction import redact
 
 _SHIPPED = re.compile(
     r"(?:[\w.-]+ +\| ?|\[pod/\S+\] |\w{3} [ \d]\d [\d:]{8} (?:\S+ )?\S+\[\d+\]: "
@@ -94,7 +94,7 @@ def unwrapped(lines: Sequence[str]) -> list[str]:
             whole.append(line)
         else:
             # Before they meet: a last `password:` would take the name of the next secret for its value.
-            whole[-1] = f"{whole[-1].rstrip()} {masked(line)}"
+            whole[-1] = f"{whole[-1].rstrip()} {redact(line)}"
     return whole
 
 
@@ -139,7 +139,7 @@ def shortened(line: str, marks: Iterable[str] = ()) -> str:
 
     A long line loses what wraps: its start stays, what is around the first of the marks, and its deepest cause or end.
     """
-    text = re.sub(r"^\[[^]]*\]\[(\w+) *\]\[[^]]*\] *(?:\[[^]]*\] )?", r"\1 ", masked(line.strip()))
+    text = re.sub(r"^\[[^]]*\]\[(\w+) *\]\[[^]]*\] *(?:\[[^]]*\] )?", r"\1 ", redact(line.strip()))
     text = re.sub(r"^\W*(?:\d{4}-\d\d-\d\d|\d\d/\d\d/\d\d)[T ][\d:,.]+\S*\s*", "", text)
     text = re.sub(r"^\[myid:[^]]*\]\s*-?\s*(\w+)\s+(?:\[.*?\]\s+-\s+)?", r"\1 ", text)
     names = found.start() if (found := _OF_CLASSES.search(text)) else len(text)

@@ -7,8 +7,8 @@ from contextlib import suppress
 from functools import partial
 
 from bdops.core.log_messages import LogMessages, ServerLog, telling
-from bdops.core.masked import masked
 from bdops.core.model import Deployment, Instance
+from bdops.core.redaction import redact
 from bdops.errors import StateUnknown
 from bdops.hosts.service_acts import own_log, service_log, service_of
 from bdops.hosts.ssh import SshPool
@@ -47,7 +47,7 @@ def _log_of(pool: SshPool, instance: Instance, known: LogMessages) -> ServerLog:
     if not journal and not own:
         raise StateUnknown("no log of it of the last 30 days is on its host: see `log_dir` in the inventory")
     told = (*telling(own, known), *telling(journal, known))
-    return ServerLog(name=instance.name, lines=each_once([masked(line) for line in told]))
+    return ServerLog(name=instance.name, lines=each_once([redact(line) for line in told]))
 
 
 def each_once(lines: Sequence[str]) -> tuple[str, ...]:

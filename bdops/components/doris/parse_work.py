@@ -12,7 +12,7 @@ from bdops.components.doris.parse import database_name, moment
 from bdops.components.doris.sql import Row
 from bdops.components.doris.standing import FRESH_S, LOADS_WINDOW
 from bdops.components.doris.state import LATE, OFFSET_END, Commit, Job, JobKind, Loads, OpenLoad, RoutineLoad
-from bdops.core.masked import masked
+from bdops.core.redaction import redact
 
 HELD_BY: dict[str, tuple[JobKind, ...]] = {
     "SCHEMA_CHANGE": ("schema change",),
@@ -36,7 +36,7 @@ _NO_FAILURE = re.compile(
 
 def one_line(text: str) -> str | None:
     """An error without its stack, and without secrets."""
-    line = masked(" ".join(_STACK.sub("", _FRAME.sub("", text)).split()))
+    line = redact(" ".join(_STACK.sub("", _FRAME.sub("", text)).split()))
     if len(line) > HEAD_CHARS + TAIL_CHARS:
         return f"{line[:HEAD_CHARS]} ... {line[-TAIL_CHARS:]}"
     return line or None

@@ -13,7 +13,7 @@ from typing import Any
 
 from bdops.components.flink.state import Checkpoint, Checkpoints, Failure, Job, Setup, TaskManager
 from bdops.core.java_traces import calls_of, thrown_in
-from bdops.core.masked import masked
+from bdops.core.redaction import redact
 
 Json = Mapping[str, Any]
 CALLS_KEPT = 25
@@ -63,7 +63,7 @@ def outer_messages(stack: str) -> tuple[str, ...]:
 
 def shown(line: str) -> str:
     """Without packages and secrets, and without the middle of a long one."""
-    text = _PACKAGE.sub("", masked(line)).strip()
+    text = _PACKAGE.sub("", redact(line)).strip()
     return text if len(text) <= SHOWN_CHARS else f"{text[: SHOWN_CHARS - END_CHARS]}...{text[-END_CHARS:]}"
 
 
@@ -201,7 +201,7 @@ def _checkpoint(told: Json, now_ms: float) -> Checkpoint:
 
 def task_name(vertex: Json) -> str:
     """Of a task of `/jobs/ID`. That of an SQL job may quote a table's options."""
-    return masked(vertex["name"])
+    return redact(vertex["name"])
 
 
 def late_task(checkpoint: Json, details: Json) -> str | None:

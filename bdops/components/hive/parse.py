@@ -13,7 +13,7 @@ from typing import Any
 from bdops.components.hive.log_lines import MESSAGES
 from bdops.components.hive.state import Compaction, Lock, Metrics, Query, Session, Transaction, Transactions
 from bdops.core.log_messages import told_by
-from bdops.core.masked import masked, masked_as_in
+from bdops.core.redaction import redact, redact_as_in
 
 STAGE = "stage"
 """The key under which FrontPage adds to an entry of `/api/v1/queries` what only the query's own page tells."""
@@ -40,7 +40,7 @@ _THROWN = re.compile(r"\b(?:[a-z]\w*\.){1,20}[A-Z]\w*(?:Exception|Error)\b(?=((?
 
 def one_line(text: str | None) -> str:
     """The start of a statement or an error, without the passwords that table properties may have."""
-    return masked(" ".join((text or "")[: 8 * SHOWN_CHARS].split()))[:SHOWN_CHARS]
+    return redact(" ".join((text or "")[: 8 * SHOWN_CHARS].split()))[:SHOWN_CHARS]
 
 
 def root_error(text: str | None) -> str | None:
@@ -69,7 +69,7 @@ def _known_message(text: str, *, kept: str) -> str:
     if not known or known.lines_in(kept):
         return ""
     lines = (*known.lines_in(text[:SEARCHED_CHARS]), *text[:SEARCHED_CHARS].splitlines())
-    line = masked(next((one for one in lines if any(mark in one for mark in known.marks)), ""))
+    line = redact(next((one for one in lines if any(mark in one for mark in known.marks)), ""))
     at = max(line.find(mark) for mark in known.marks)
     # From the start of a word, with a few before it: they often name the file or the container.
     before = line[max(at - 80, 0) : at].partition(" ")[2] if at > 80 else line[:at]
@@ -164,7 +164,7 @@ def _runtime_s(query: Mapping[str, Any]) -> float | None:
 def _with_closed_comments(sql: str) -> str:
     """In one line, a `--` before a statement would seem to take all of it."""
     start = re.match(r"(?:\s*--.*\n)+", sql[: 8 * SHOWN_CHARS])
-    return f"/* {masked(start[0]).replace('*', '.')} */ {sql[start.end() :]}" if start else sql
+    return f"/* {redact(start[0]).replace('*', '.')} */ {sql[start.end() :]}" if start else sql
 
 
 def queries(page: Sequence[Mapping[str, Any]]) -> tuple[Query, ...]:
@@ -177,7 +177,7 @@ def queries(page: Sequence[Mapping[str, Any]]) -> tuple[Query, ...]:
             sql=one_line(_with_closed_comments(shown.get("queryString") or "")),
             elapsed_s=None if one.get("elapsedTime") is None else one["elapsedTime"] / 1000,
             ended_at=moment(one.get("endTime")),
-            error=root_error(masked_as_in(shown.get("errorMessage") or "", shown.get("queryString") or "")),
+            error=root_error(redact_as_in(shown.get("errorMessage") or "", shown.get("queryString") or "")),
             session=one.get("sessionId"),
             runtime_s=_runtime_s(one),
             operation=one.get("operationId"),

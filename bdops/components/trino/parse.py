@@ -12,7 +12,7 @@ from typing import Any
 
 from bdops.components.trino.client import SOURCE, Result
 from bdops.components.trino.state import NO_WORKERS, UNFINISHED, Catalog, Ended, Failure, Group, Memory, Node, Query
-from bdops.core.masked import masked
+from bdops.core.redaction import redact
 from bdops.core.units import format_duration
 
 SQL_CHARS, MESSAGE_CHARS = 300, 400
@@ -255,7 +255,7 @@ def message(failure: Mapping[str, Any]) -> str:
     first, cause = failure.get("message") or failure.get("type") or "", failure
     while cause.get("cause"):
         cause = cause["cause"]
-    shown, deepest = _ends_of(first, MESSAGE_CHARS), masked(" ".join((cause.get("message") or "").split()))
+    shown, deepest = _ends_of(first, MESSAGE_CHARS), redact(" ".join((cause.get("message") or "").split()))
     # The class may be all that tells: an UnknownHostException has only the name, and many have no message.
     kind = (cause.get("type") or "").rpartition(".")[2]
     kind = "" if kind in _SAY_NOTHING or kind in shown else kind
@@ -326,11 +326,11 @@ def draining_s(log: Sequence[str], now: datetime) -> float | None:
 
 
 def _short(text: str, chars: int) -> str:
-    words = masked(" ".join(text[: 4 * chars].split()))
+    words = redact(" ".join(text[: 4 * chars].split()))
     return words if len(words) <= chars else f"{words[:chars]}..."
 
 
 def _ends_of(text: str, chars: int) -> str:
     """Without its middle: a long path or URL comes first, and the reason last."""
-    words = masked(" ".join(text.split()))
+    words = redact(" ".join(text.split()))
     return words if len(words) <= chars else f"{words[: chars // 2]}...{words[-chars // 2 :]}"

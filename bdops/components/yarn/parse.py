@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from bdops.components.yarn.state import App, LabelShare, Manager, Node, NodeManager, Queue, Totals, Want
-from bdops.core.masked import masked
+from bdops.core.redaction import redact
 
 Json = Mapping[str, Any]
 DIAGNOSTICS_CHARS = 2000
@@ -243,7 +243,7 @@ def _one_frame(stack: re.Match[str]) -> str:
 
 def _diagnostics(value: Any) -> str:
     """With one frame of each stack (Java's own say the least), and of a long text both ends and the deepest cause."""
-    text = masked(re.sub(f"(?:{_FRAME})+", _one_frame, _text(value)))
+    text = redact(re.sub(f"(?:{_FRAME})+", _one_frame, _text(value)))
     if len(text) <= DIAGNOSTICS_CHARS:
         return text
     half, third = DIAGNOSTICS_CHARS // 2, DIAGNOSTICS_CHARS // 3 - 5

@@ -111,8 +111,8 @@ def look(
 
 def _evidence_report(results: Sequence[HostResult[list[Evidence]]]) -> Report:
     """A row for each instance, secrets hidden."""
+    from bdops.core.redaction import redact_config
     from bdops.core.result import Column, Report, Table
-    from bdops.playbooks.redact import redacted_text
 
     rows = [
         {
@@ -120,7 +120,7 @@ def _evidence_report(results: Sequence[HostResult[list[Evidence]]]) -> Report:
             "pid": e.pid,
             "has": sorted(e.texts),
             "missing": "; ".join(f"{name}: {why}" for name, why in e.missing.items()),
-            "texts": {name: redacted_text(text) for name, text in e.texts.items()},
+            "texts": {name: redact_config(text) for name, text in e.texts.items()},
         }
         for result in results
         for e in result.value or ()

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.playbooks.redact import HIDDEN, redacted, redacted_text
+from bdops.core.redaction import HIDDEN, redact_config, redact_data
 
 SECRET = "hunter2"
 
@@ -35,8 +35,8 @@ SECRET = "hunter2"
     ],
 )
 def test_a_secret_is_hidden(text: str) -> None:
-    assert SECRET not in redacted_text(text)
-    assert HIDDEN in redacted_text(text)
+    assert SECRET not in redact_config(text)
+    assert HIDDEN in redact_config(text)
 
 
 @pytest.mark.parametrize(
@@ -44,11 +44,11 @@ def test_a_secret_is_hidden(text: str) -> None:
     ["broker.id=3", "log.dirs=/data/kafka", "2026-11-26 INFO leader elected", "a: b", "http://node1:9870/jmx"],
 )
 def test_what_is_none_stays(text: str) -> None:
-    assert redacted_text(text) == text
+    assert redact_config(text) == text
 
 
 def test_data_is_redacted_by_its_names_and_its_texts() -> None:
-    found = redacted({"password": "hunter2", "rows": [{"line": "token=hunter2"}], "count": 3, "token": None})
+    found = redact_data({"password": "hunter2", "rows": [{"line": "token=hunter2"}], "count": 3, "token": None})
     assert found == {"password": HIDDEN, "rows": [{"line": f"token={HIDDEN}"}], "count": 3, "token": None}
 
 
@@ -61,7 +61,7 @@ def test_data_is_redacted_by_its_names_and_its_texts() -> None:
 def test_a_long_log_of_anything_takes_linear_time(text: str) -> None:
     def seconds(length: int) -> float:
         began = time.process_time()
-        redacted_text(text[:length])
+        redact_config(text[:length])
         return time.process_time() - began
 
     # 40 times the text would take 1,600 times as long with a pattern that is quadratic.
@@ -70,11 +70,11 @@ def test_a_long_log_of_anything_takes_linear_time(text: str) -> None:
 
 @given(st.text())
 def test_what_is_redacted_once_is_redacted(text: str) -> None:
-    once = redacted_text(text)
-    assert redacted_text(once) == once
+    once = redact_config(text)
+    assert redact_config(once) == once
 
 
 def test_names_of_secrets_are_the_same_for_data_and_for_text() -> None:
-    assert redacted({"api-key": SECRET, "private.key": SECRET, "tokens": 5}) == {
+    assert redact_data({"api-key": SECRET, "private.key": SECRET, "tokens": 5}) == {
         "api-key": HIDDEN, "private.key": HIDDEN, "tokens": 5,
     }  # fmt: skip

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.core.masked import masked
+from bdops.core.redaction import redact
 
 
 @pytest.mark.parametrize(
@@ -44,8 +44,8 @@ from bdops.core.masked import masked
     ],
 )
 def test_the_password_goes_and_the_rest_stays(command: str) -> None:
-    assert "hunter2" not in masked(command)
-    assert "-verbose" in masked(command)
+    assert "hunter2" not in redact(command)
+    assert "-verbose" in redact(command)
 
 
 @pytest.mark.parametrize(
@@ -59,11 +59,11 @@ def test_the_password_goes_and_the_rest_stays(command: str) -> None:
     ],
 )
 def test_a_cause_stays(text: str) -> None:
-    assert masked(text) == text
+    assert redact(text) == text
 
 
 @pytest.mark.parametrize(
     "header", ['-H "Authorization":"Basic {}" ', "{{'Authorization': 'Bearer {}'}}", "{{Authorization=[Basic {}]}}"]
 )
 def test_a_header_is_hidden_in_quotes_and_maps_too(header: str) -> None:
-    assert masked(header.format("YWRtaW46cHc=")) == header.format("***")
+    assert redact(header.format("YWRtaW46cHc=")) == header.format("***")

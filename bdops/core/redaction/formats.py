@@ -1,0 +1,149 @@
+"""Parsers for configuration formats: properties, JAAS, XML and YAML. Each returns its text without the secret values.
+
+They keep the layout and the comments, and they read what a strict parser rejects or skips: a file that is cut short,
+a setting that is commented out, the output of grep or diff, a fragment in a log. Each makes one pass.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator
+
+from bdops.core.redaction.names import HIDDEN, is_placeholder, may_name_secret
+
+Span = tuple[int, int]
+
+QUOTED = (
+    r"""\\++"(?:[^"\\\n]|\\++(?!"))*+(?:\\++")?|\\'[^'\n]*+'?|&quot;(?:(?!&quot;).)*+(?:&quot;)?"""
+    r"""|"(?:[^"\\\n]|\\[\s\S])*+"?|'(?:''|\\'(?![\s,;)]|\Z)|[^'\n])*+'?"""
+)
+"""A quoted string, also one inside another string or in XML, and one whose end is missing."""
+
+_PREFIX = r"^(?:[\w./-]*/[\w.-]++:)?(?:\d++:)?[ \t#!+<>-]*+(?:export +|set +)?"
+"""What comes before a key: the file and line of grep, the mark of diff, a comment sign."""
+_REST = r"(?P<value>(?:\\\r?\n|\\.|[^\r\n])*+)"
+_PROPERTY = _PREFIX + r"(?P<name>(?:[\w.-]|\\\S)++)(?P<sign>[ \t]*+=[ \t]*+|:(?=\S)|[ \t]++(?=\S++[ \t\r]*$))"
+
+_GAP = r"(?:\s|\\[nrt]?|//[^\n]*+|/\*(?:[^*]|\*(?!/))*+(?:\*/)?)*+"
+_JAAS_MODULE = r"(?i)(?:LoginModule|\.\w++)(?:\s|\\)++(?:required|requisite|sufficient|optional)\b"
+_JAAS_OPTION = rf"""{_GAP}(?P<name>[\w.@$-]++|"[^"\n]*+")\s*+=\s*+(?P<value>{QUOTED}|[^\s;]++)"""
+_JAAS_USER = rf"""(?m){_PREFIX}(?://\s*+)?user_[\w.@-]++[ \t]*+=[ \t]*+(?P<value>(?=["']){QUOTED})"""
+
+_XML_TEXT = r"(?:<!\[CDATA\[(?:[^\]]|\](?!\]>))*+(?:\]\]>)?|<!--(?:[^-]|-(?!->))*+(?:-->)?|[^<])*+"
+_XML_LEAF = rf"</?property\b|<(?P<tag>[\w.:-]++)(?:\s[^<>]*+)?(?<!/)>(?P<text>(?:(?<=<value>){_XML_TEXT}|[^<]*+))"
+_XML_ATTRIBUTE = r"""(?<=\s)(name|key|value)\s*+=\s*+("[^"]*+"|'[^']*+')"""
+
+_YAML_KEY = r"""(?:[\w./-]*/[\w.-]++:)?[ \t#+-]*+(?P<name>[\w.-]++|"[^"]*+"|'[^']*+')[ \t]*+:(?:[ \t]++|$)"""
+
+
+def hide(text: str, spans: Iterable[Span]) -> str:
+    """Replace each span of the text, unless it holds a placeholder."""
+    pieces, done = [], 0
+    for start, end in sorted(spans):
+        if start >= done and not is_placeholder(text[start:end]):
+            pieces += [text[done:start], HIDDEN]
+            done = end
+    return "".join((*pieces, text[done:]))
+
+
+def redact_properties(text: str, is_secret: Callable[[str, str], bool]) -> str:
+    """Redact Java properties, INI and environment files. A value runs to the end of its last continuation line.
+
+    `is_secret` gets a key and its separator.
+    """
+    return hide(text, _property_values(text, is_secret))
+
+
+def _property_values(text: str, is_secret: Callable[[str, str], bool]) -> Iterator[Span]:
+    done, rest = 0, re.compile(_REST)
+    for key in re.finditer(_PROPERTY, text, re.MULTILINE):
+        if key.start() >= done and is_secret(key["name"], key["sign"].strip()):
+            value = rest.match(text, key.end())
+            assert value is not None
+            done = value.end()
+            yield value.span()
+
+
+def redact_jaas(text: str) -> str:
+    """Redact the options of JAAS login modules. The value of `user_NAME` is that user's password."""
+    return hide(text, (*_jaas_values(text), *(user.span("value") for user in re.finditer(_JAAS_USER, text))))
+
+
+def _jaas_values(text: str) -> Iterator[Span]:
+    at, modules, options = 0, re.compile(_JAAS_MODULE), re.compile(_JAAS_OPTION)
+    while module := modules.search(text, at):
+        at = module.end()
+        while option := options.match(text, at):
+            at, name = option.end(), option["name"].strip('"')
+            if name.startswith("user_") or may_name_secret(name):
+                yield option.span("value")
+        at = re.compile(_GAP).match(text, at).end()  # type: ignore[union-attr]
+
+
+def redact_xml(text: str) -> str:
+    """Redact Hadoop's `<property>` elements in any order, `<password>` elements, and name and value attributes."""
+    return hide(text, (*_xml_elements(text), *_xml_attributes(text)))
+
+
+def _xml_elements(text: str) -> Iterator[Span]:
+    name: str | None = None
+    value: Span | None = None
+    for leaf in re.finditer(_XML_LEAF, text):
+        tag = leaf["tag"]
+        if tag is None:
+            name = value = None
+        elif tag in ("name", "key"):
+            name = leaf["text"].strip()
+        elif tag == "value":
+            value = leaf.span("text")
+        elif may_name_secret(tag) and text.startswith(f"</{tag}", leaf.end()):
+            yield leaf.span("text")
+        if name is not None and value is not None:
+            if may_name_secret(name):
+                yield value
+            value = None
+
+
+def _xml_attributes(text: str) -> Iterator[Span]:
+    for tag in re.finditer(r"<\w++\s[^<]*+", text):
+        found = {each[1]: each for each in re.compile(_XML_ATTRIBUTE).finditer(text, *tag.span())}
+        name = found.get("name") or found.get("key")
+        if name and "value" in found and may_name_secret(name[2]):
+            yield found["value"].start(2) + 1, found["value"].end(2) - 1
+
+
+def redact_yaml(text: str) -> str:
+    """Redact YAML in block style. A nested key is judged by its whole path, and a value may span several lines."""
+    return hide(text, _yaml_values(text))
+
+
+def _yaml_values(text: str) -> Iterator[Span]:
+    parents: list[tuple[int, str]] = []
+    secret: tuple[int, int, int] | None = None  # The column of the key, and the span of its value so far.
+    named = ""  # In a list of `name` and `value` pairs.
+    keys = re.compile(_YAML_KEY)
+    for line in re.finditer(r"[^\r\n]*[^\s]", re.sub(r"(?m)^[ \t]++$", lambda blank: "\n" * len(blank[0]), text)):
+        key = keys.match(line[0])
+        if secret:
+            column, start, end = secret
+            indent = len(line[0]) - len(line[0].lstrip())
+            is_empty = start == end
+            is_item = is_empty and indent == column and line[0].lstrip().startswith("- ")
+            if (indent > column or is_item) and not (is_empty and key):
+                secret = (column, line.start() + indent if is_empty else start, line.end())
+                continue
+            yield start, end
+            secret = None
+        if not key:
+            continue
+        column, name, value = key.start("name"), key["name"].strip("\"'"), line[0][key.end() :]
+        while parents and parents[-1][0] >= column:
+            parents.pop()
+        path = ".".join((*(parent for _, parent in parents[-2:]), name))
+        if may_name_secret(named if name == "value" and named else path) and not name.endswith("InvalidToken"):
+            secret = (column, line.start() + key.end(), line.end())
+        named = value if name in ("name", "key") else ""
+        if not value:
+            parents.append((column, name))
+    if secret:
+        yield secret[1:]

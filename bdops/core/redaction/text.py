@@ -1,0 +1,154 @@
+"""Secrets in running text: error messages, log lines, command lines, URLs and SQL.
+
+Such text also speaks of tokens and passwords (`InvalidToken: expired`), and of topics with such words in their names.
+Those words are the diagnosis, so they stay.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from functools import reduce
+
+from bdops.core.redaction.formats import QUOTED, Span, hide, redact_jaas, redact_properties, redact_xml
+from bdops.core.redaction.known import without_known
+from bdops.core.redaction.names import HIDDEN, is_secret_name, may_name_secret
+
+
+class Verbatim(str):
+    """Text that the user asked for byte for byte. Printing or showing it does not redact it."""
+
+    __slots__ = ()
+
+    def __str__(self) -> str:
+        return self
+
+
+_SIGNS = re.compile(
+    r"pass|key|pw|secret|token|cred|identified|user[_.]?info|user_|://|jdbc:|auth|digest|aes_|sig=|signature="
+    r"""|sas[._]|loginmodule|[ "'-]-[puw]"""
+)
+"""Lower-case text without any of these has no secret that can be recognized. Most text is done after this search."""
+
+_ASSIGNMENT = r"""(?<![\w.-])(?P<name>[\w.-]++)(?P<quote>\\*+["'])? {0,20}+(?P<sign>=>?|:) {0,20}+"""
+_BARE = r"""(?:[^\s,;&"'<`]|[,;&]++(?![\w.-]{1,80}+=|amp;|[\s"'<`]|\Z)|["'<`](?=\w))++"""
+"""An unquoted value. A `;`, `,` or `&` belongs to it, unless another assignment or a space follows."""
+_VALUE = rf"""(?:-- [^'"]{{0,200}})?(?:{QUOTED})|\{{[^\s}}]{{1,200}}\}}[^\s,;&"'<]*|(?:<(?=\w++[^\w>]))?{_BARE}"""
+_THEN = r"""(?: {1,20}+|["'], ?+)(?!-)"""
+"""Between an option and its value, in a command line or in a printed list."""
+_OPTION = rf"""(?<![^\s"'])(?P<name>--?[A-Za-z][\w.-]*+){_THEN}"""
+_WORD = rf"(?:{QUOTED}|[^\s`]+)"
+_ARGUMENTS = reduce(lambda inner, _: rf"(?:{QUOTED}|`[^`]*`|[^()]|\({inner}\)?)*+", range(6), "")
+"""Everything up to the bracket that closes a call."""
+
+_PATTERNS = (
+    ("identified", rf"\b(?<!unique index )identified (?:with \w+ )?by (?:password )?({QUOTED})"),
+    ("password", rf"(?:\bpassword ?\( ?|\b(?:with|encrypted|login) password )({QUOTED})"),
+    ("aes_", rf"\baes_(?:en|de)crypt\s{{0,20}}\(({_ARGUMENTS})"),
+    *(
+        (sign, rf"""\b{program}[ "'][^\n]{{0,500}}?(?<=[ "'])(?-i:{option}){_THEN}({_WORD})""")
+        for sign, program, option in (
+            ("beeline", "beeline", "-p"),
+            ("sshpass", "sshpass", "-p"),
+            ("ldap", "ldap[a-z]{3,6}", "-w"),
+            ("credential", "credential", "-value"),
+        )
+    ),
+    (" -p", rf"\b(?:mysql|mariadb)\w{{0,20}} [^\n]{{0,500}}?(?<= )(?-i:-p(?!assWord ))(?!-)({_WORD})"),
+    ("curl", rf"""\bcurl[ "'][^\n]{{0,500}}?(?<=[ "'])(?:-u|--user)(?:{_THEN})?[^\s:]{{1,200}}:([^\s`]+)"""),
+    (
+        "digest",
+        r"""(?:\b(?:addauth|authorization:) digest |\bdigest:)[^\s:]{1,200}:([^\s:"'<`]+)""",
+    ),
+    (" pass:", r" -pass\w{0,4} pass:(\S+)"),
+    ("@", r"(?:://[^/\s:@]{0,200}:(?!\d{1,5}[;,]\w{1,40}=)|\bjdbc:oracle:\w{1,10}:[^/\s@]{1,200}/)([^/\s]{1,500})@"),
+    ("s3", r"\bs3[an]?://[^/\s:@]{1,200}:(?!\d{1,5}/)([\w/+=%]{1,200})@"),  # An AWS secret may contain a slash.
+    ("sig", r"""[?&](?:sig|[\w-]{0,20}signature)=([^\s&"']+)"""),
+    ("hooks.slack", r"hooks\.slack\.com/services/([\w/]+)"),
+    (
+        "authorization",
+        r"""\bauthorization[\\"']{0,2} ?[:=] {0,20}[\\"'\[]{0,3}(?:basic|bearer|negotiate|apikey) {1,20}([^\s"'\]]+)""",
+    ),
+    ("private key", r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----((?:[^-]|-(?!----))*+)"),
+)
+"""A word that must be in the lower-case text, and a pattern whose group is the secret."""
+
+_LONGEST_STATEMENT = 20_000
+_IN_QUOTES = r"""(?<=['"])[^'"]{4,500}+(?=['"])"""
+"""Between any two quotes: an apostrophe in a comment would upset their pairs."""
+
+
+def redact(text: str) -> str:
+    """Return the text with `***` for each secret. Call it before shortening a text, which may cut off the name."""
+    if type(text) is Verbatim:
+        return text
+    text = without_known(text)
+    lower = text.lower()
+    if not _SIGNS.search(lower):
+        return text
+    if "<" in text:
+        text = redact_xml(text)
+    if "=" in text:
+        text = redact_jaas(redact_properties(text, _is_secret_property))
+    for sign, pattern in _PATTERNS:
+        if sign in lower:
+            text = hide(text, (found.span(1) for found in re.finditer(pattern, text, re.IGNORECASE)))
+    text = hide(text, _assigned_values(text))
+    return hide(text, _option_values(text)) if "-" in text else text
+
+
+def may_have_secret(text: str) -> bool:
+    """A quick test. If it is false for serialized data, the data need no redaction."""
+    return bool(_SIGNS.search(text.lower())) or without_known(text) != text
+
+
+def redact_as_in(error: str, statement: str) -> str:
+    """Hide each quoted text in an error that `redact` hides in its statement. The error quotes it without its name."""
+    statement = statement[:_LONGEST_STATEMENT]
+    if not error or (redacted := redact(statement)) == statement:
+        return error
+    hidden = {quoted for quoted in re.findall(_IN_QUOTES, statement) if quoted not in redacted}
+    return re.sub(_IN_QUOTES, lambda found: HIDDEN if found[0] in hidden else found[0], error)
+
+
+def _is_secret_property(name: str, sign: str) -> bool:
+    return sign == "=" and "." in name and is_secret_name(name)
+
+
+def _assigned_values(text: str) -> Iterator[Span]:
+    done = 0
+    for key in re.finditer(_ASSIGNMENT, text):
+        if key.start() < done or not may_name_secret(key["name"]) or key["name"].lower() == "authorization":
+            continue
+        if value := re.compile(_VALUE).match(text, key.end()):
+            done = value.end() if _is_secret_assignment(key, value) else done
+            if done == value.end():
+                yield value.span()
+
+
+def _is_secret_assignment(key: re.Match[str], value: re.Match[str]) -> bool:
+    name, word = key["name"], value[0]
+    if key["sign"] != ":" or key["quote"]:
+        is_directory = name == "PWD" and word.startswith("/")
+        return not is_directory and (is_secret_name(name) or not word.rstrip(")]}.").isdecimal())
+    # After a colon there may be a sentence about a topic, or the port of a host.
+    if not is_secret_name(name) or not key[0].endswith(" ") or word.rstrip(")") in ("YES", "NO"):
+        return False
+    is_quoted, is_mixed = word[0] in "\"'", bool(re.search(r"[A-Za-z]\d|\d[A-Za-z]{3}|\w[!$%^*#]", word))
+    if name.lower().endswith(("token", "credential", "credentials")):
+        return is_quoted or (is_mixed and len(word) >= 16)
+    if name.lower().endswith("s") and not name.lower().endswith("pass"):  # "new passwords: alice, bob"
+        return is_quoted
+    is_last = value.string[value.end() : value.end() + 1] in ("", "\n", "\r", ",")
+    return is_quoted or is_mixed or (is_last and ("." in name or name.isalpha()))
+
+
+def _option_values(text: str) -> Iterator[Span]:
+    done = 0
+    for option in re.finditer(_OPTION, text):
+        name = option["name"]
+        is_secret = is_secret_name(name) and (name.startswith("--") or "pass" in name.lower())
+        if is_secret and option.start() >= done and (value := re.compile(_WORD).match(text, option.end())):
+            done = value.end()
+            if not value[0].startswith("pass:"):
+                yield value.span()
