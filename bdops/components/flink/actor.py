@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 import time
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from datetime import UTC, datetime
 from functools import partial
 from types import MappingProxyType
 from typing import Any
@@ -30,6 +31,7 @@ from bdops.snapshots.effects import SNAPSHOT_EFFECTS
 from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, DRILL, MARK
 
 READ_S = 30.0
+UPGRADE_GAP_S = 600.0
 REGISTER_S = 60.0
 """After a change among the JobManagers the TaskManagers have so long to find the leader."""
 
@@ -137,7 +139,18 @@ class FlinkActor(BaseActor):
         return losses.interrupted_jobs(self._recent_state(), query.step.instance or "")
 
     def _start_losses(self, query: LossQuery) -> Iterator[Loss]:
-        return losses.state_left_behind(arguments_of(query.step, Starting))
+        starting = arguments_of(query.step, Starting)
+        yield from losses.state_left_behind(starting)
+        if not self._has_just_stopped(query, starting):
+            yield from losses.forgotten_runs(self._recent_state(), starting)
+
+    def _has_just_stopped(self, query: LossQuery, starting: Starting) -> bool:
+        """Whether this upgrade stopped the job minutes ago. A change of the leader must not leave it stopped."""
+        if not starting.id or not any(STOP in step.acts and step.args.get("id") == starting.id for step in query.job):
+            return False
+        record = self.vault(starting.destination).files.find(starting.id)
+        age_s = (datetime.now(UTC) - record.taken_at).total_seconds() - (record.duration_s or 0) if record else 0
+        return age_s < UPGRADE_GAP_S
 
     def _recent_state(self) -> FlinkState:
         """Return the state that the plan or the safety check has just read."""

@@ -111,6 +111,10 @@ class FlinkCluster:
         with self.reading() as rest:
             return checkpoints_of(rest, id, time.time() * 1000)
 
+    def parallelism(self, id: str) -> int | None:
+        """Return the default parallelism of a job, or None if Flink has forgotten the job."""
+        return parse.job_parallelism(self.find(f"/jobs/{id}/config") or {})
+
     def failures(self, id: str) -> tuple[Failure, ...]:
         return parse.failures(self.call("GET", f"/jobs/{id}/exceptions"), time.time() * 1000)
 

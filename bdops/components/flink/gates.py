@@ -17,6 +17,7 @@ from bdops.components.flink.checks.steps import ENDS
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
 from bdops.components.flink.state import FlinkState, Job, TaskManager
 from bdops.core.gate import SERVER_RUNS_RULE, Budget, GateFacts, Member, Obstacle, Permission, Pool
+from bdops.core.shell import command
 from bdops.core.units import format_duration, listed
 
 UNKNOWN, NO_STANDBY, JOBS_LOST, NO_TAKEOVER = (
@@ -30,6 +31,7 @@ NO_ROOM, UNSTEADY, CHECKPOINT_OLD = "FLINK_NO_ROOM", "FLINK_JOB_UNSTEADY", "FLIN
 NO_CHECKPOINTS, NO_RESTART = "FLINK_NO_CHECKPOINTS", "FLINK_NO_RESTART"
 TWICE, OLD_STATE, LOCAL_STATE = "FLINK_JOB_TWICE", "FLINK_OLD_STATE", "FLINK_LOCAL_STATE"
 REPLACED, SAVING = "FLINK_JOB_REPLACED", "FLINK_SAVEPOINT_IN_HAND"
+STATE_UNCONFIRMED, DRILL_COMMITS = "FLINK_STATE_UNCONFIRMED", "FLINK_DRILL_COMMITS"
 
 READINGS = frozenset({"jobmanagers", "leader", "taskmanagers", "jobs", "stuck_results"})
 
@@ -50,6 +52,8 @@ RULES = {
     TWICE: "another job of the same name runs: there would be two",
     REPLACED: "the job of the plan has ended, and another of its name has run since",
     OLD_STATE: "the job has newer state than it would start from: it would do its work again, or lose it",
+    STATE_UNCONFIRMED: "Flink has forgotten the job's last known run, so a later run with newer state is not ruled out",
+    DRILL_COMMITS: "the job of a restore test has a sink that can commit or abort the real job's transactions",
 }
 
 
@@ -154,7 +158,7 @@ def _stuck(job: Job) -> str:
     if job.state in ENDS and job.in_state_s >= (ENDING.warning or 0):
         step = "a restart of that task's TaskManager ends it, and restarts the other jobs there"
         return f"{since}: a task hangs. Take a thread dump; {step}"
-    return f"{since}: see `bdops why {job.id}`" if job.in_state_s >= (STUCK.warning or 0) else ""
+    return f"{since}: see `{command('bdops why', job.id)}`" if job.in_state_s >= (STUCK.warning or 0) else ""
 
 
 def _restarts(state: FlinkState) -> dict[str, str]:

@@ -12,6 +12,7 @@ from bdops.components.flink.settings import TASKMANAGER
 from bdops.components.flink.standing import short
 from bdops.components.flink.state import FlinkState, Job
 from bdops.core.result import Column, Report, Status, Table
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 from bdops.errors import StateUnknown
 
@@ -83,7 +84,9 @@ def jobs(state: FlinkState, *, ended: bool = False) -> Report:
     """One row a job that is live or declared; with `ended` also all that Flink remembers. Raises StateUnknown."""
     if state.jobs is None:
         why = state.unread.get("jobs", "not read")
-        raise StateUnknown(f"the jobs are not known: {why}", hint=f"bdops flink status {state.cluster}/flink")
+        raise StateUnknown(
+            f"the jobs are not known: {why}", hint=command("bdops flink status", f"{state.cluster}/flink")
+        )
     last = standing.last_runs(state.jobs)
     notable = {job.id for job in last.values() if job.name in state.declared or job.state == "FAILED"}
     shown = [job for job in state.jobs if ended or not job.ended or job.id in notable]

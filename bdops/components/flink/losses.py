@@ -43,6 +43,24 @@ def _why_permanent(state: FlinkState, job: Job, instance: str) -> str | None:
     return gates.NO_RESTART if job.restarts is False and instance in gates.holders(state)[job.id] else None
 
 
+def forgotten_runs(state: FlinkState, starting: Starting) -> Iterator[Loss]:
+    """Yield the state of a later run that Flink may have forgotten, as it has forgotten the last known run.
+
+    Flink forgets ended jobs after `jobstore.expiration-time`, and when the leader changes.
+    """
+    remembered = {job.id for job in state.jobs or ()}
+    if starting.previous_run and remembered.isdisjoint((starting.previous_run, starting.launch.job_id)):
+        yield Loss(
+            object=f"newer state of job {starting.launch.job}, if it ran again after {starting.previous_run}, "
+            "which Flink has forgotten",
+            kind="overwritten",
+            amount=None,
+            unit="bytes",
+            announced_by=("start",) if starting.named else (),
+            rule=gates.STATE_UNCONFIRMED,
+        )
+
+
 def state_left_behind(starting: Starting) -> Iterator[Loss]:
     """Yield the state that the new run of a job does not restore."""
     job, source = starting.launch.job, starting.path or starting.id

@@ -264,7 +264,12 @@ def with_config(job: Job, told: Json, *, restarts_by_default: bool) -> Job:
     config = told.get("execution-config", {})
     strategy = config.get("restart-strategy") or "Cluster level"
     restarts = restarts_by_default if strategy.startswith("Cluster level") else "deactivated" not in strategy
-    return replace(job, restarts=restarts, parallelism=max(0, config.get("job-parallelism", 0)) or None)
+    return replace(job, restarts=restarts, parallelism=job_parallelism(told))
+
+
+def job_parallelism(config: Json) -> int | None:
+    """Return the default parallelism in `/jobs/ID/config`."""
+    return max(0, config.get("execution-config", {}).get("job-parallelism", 0)) or None
 
 
 def stuck_results(told: Json) -> tuple[str, ...]:

@@ -25,9 +25,9 @@ class JobSettings:
     entry_class: str | None = None
     """The class with `main`; null: the one that the jar's manifest names."""
     args: tuple[str, ...] = ()
-    """The arguments of `main`. Plans and Flink's logs show them: put no secret there."""
+    """The arguments of `main`. They are read when the job is submitted, and no plan or journal has them."""
     parallelism: int | None = None
-    """null: the job's own, or the cluster's default."""
+    """null: the parallelism that the job last ran with, or for its first start the cluster's default."""
     drill_args: tuple[str, ...] | None = None
     """The arguments of a drill, instead of `args`. With them the job must write nowhere that matters, and commit no
     offsets; null: no drill of this job is possible."""

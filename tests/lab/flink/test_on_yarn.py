@@ -158,7 +158,8 @@ def test_a_job_runs_in_one_of_two_sessions_and_never_in_both(site: Site) -> None
         with site.counting(jobs=2):
             site.ok(*STOP)
             site.yarn.kill("second")
-            site.ok(*START, declared=here)
+            assert site.error(*START, declared=here)["code"] == "FLINK_STATE_UNCONFIRMED"
+            site.ok(*START, "--accept-risk", "FLINK_STATE_UNCONFIRMED", declared=here)
     finally:
         site.yarn.kill("second")
 
@@ -198,6 +199,7 @@ def test_in_application_mode_savepoints_work_and_the_commands_for_an_upgrade_do(
             assert site.error("flink", "job", "stop", job, "--yes")["code"] == "FLINK_APPLICATION_MODE"
             refused = site.error("flink", "job", "upgrade", job, "--yes", declared=declared)
         stop, run = (shlex.split(command)[1:] for command in re.findall("`(.*?)`", refused["hint"]))
+        run += [job, str(yarn.shared(job))]
         with counting_in(yarn.lab, yarn.shared(job), lambda: yarn.live_jobs(ids[-1]), jobs=2):
             path = re.findall(r"Savepoint completed. Path: (\S+)", yarn.flink("alone", stop))[0]
             last = commits(yarn.shared(job))[-1].job

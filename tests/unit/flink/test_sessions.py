@@ -85,7 +85,7 @@ def test_application_mode_is_refused_with_flink_s_own_commands() -> None:
     assert sessions.not_in_a_session(TWO.name, "abc", "hdfs:///sp", LAUNCH).hint == (
         "`flink stop -t yarn-application -Dyarn.application.id=application_1_0002 -p hdfs:///sp abc`, then with the "
         "path that it prints `flink run -t yarn-application -Dyarn.application.name=two -s SAVEPOINT -p 2 "
-        "/orders.jar --to 'a b'`"
+        "/orders.jar`, followed by the job's arguments from the inventory"
     )
     assert parse.setup([{"key": "execution.target", "value": "embedded"}], {}).dedicated
     assert not parse.setup([{"key": "execution.target", "value": "yarn-session"}], {}).dedicated

@@ -10,6 +10,7 @@ from bdops.components.flink.checks import steps
 from bdops.components.flink.failures import advice, reason
 from bdops.components.flink.state import FlinkState, Job, Vertex
 from bdops.core.checks import WORTH_A_LOOK, with_step
+from bdops.core.shell import command
 from bdops.core.units import format_duration, format_size, listed, plural
 
 Look = tuple[str, str]
@@ -51,7 +52,7 @@ VERSIONS = "one cluster needs one version: a standby of another may not recover 
 OUTLIVES = (
     "it keeps its container, mostly for a client that never fetched the result. Ask its owner whether its program "
     "has more to do: a kill ends that too. If not, note the job's last checkpoint and error, which are forgotten with "
-    "it, then `bdops yarn kill {id}`"
+    "it, then `{kill}`"
 )
 NEVER_RAN = "the job's page Exceptions has why: give that stack to `bdops flink log FILE`. The earlier run goes on"
 IN_TMP = "move `execution.checkpointing.dir` to storage that all hosts share: hosts and pods clear /tmp"
@@ -343,4 +344,4 @@ def outliving(state: FlinkState) -> Iterator[Look]:
             continue
         if (idle_s := min(job.in_state_s for job in jobs)) >= SETTLED_S:
             said = f"{one.name} still runs in YARN, {format_duration(idle_s)} after its last job ended"
-            yield said, OUTLIVES.format(id=named[-1])
+            yield said, OUTLIVES.format(kill=command("bdops yarn kill", named[-1]))

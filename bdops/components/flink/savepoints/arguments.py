@@ -20,6 +20,8 @@ class OfList:
 class Launch:
     """How a job is started. `job_id` is chosen with the plan: Flink takes no second job with the same one.
 
+    args: None, which refers to the job's `args` or `drill_args` in the inventory. They may hold passwords, so they are
+    read when the job is submitted. Only plans of earlier releases have the values.
     drop_state: state for which the jar has no operator is left out, instead of failing the start.
     application: on YARN, the session. It is chosen with the plan too: another one would take the same id again.
     """
@@ -29,7 +31,7 @@ class Launch:
     jar: str
     sha256: str
     entry_class: str | None = None
-    args: tuple[str, ...] = ()
+    args: tuple[str, ...] | None = None
     parallelism: int | None = None
     drop_state: bool = False
     application: str | None = None
@@ -41,6 +43,7 @@ class Saving(Creation):
 
     request: of this the id of the request to Flink is made. last: no other job of its name runs, so that a
     stop's savepoint is the newest state. beside: the ids of those that do. application: on YARN, the job's.
+    parallelism: the job's default parallelism, with which `job start` starts it again.
     """
 
     job: str
@@ -51,6 +54,7 @@ class Saving(Creation):
     beside: tuple[str, ...] = ()
     then: Launch | None = None
     application: str | None = None
+    parallelism: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,6 +63,8 @@ class Starting:
 
     older: why that is not the job's newest state; None where it is.
     known: the ids of the job's runs that the plan knew of. Any other one may have newer state.
+    previous_run: the id of the last known run. While Flink remembers it, Flink also remembers any later run.
+    named: the operator chose the state with `--from`.
     """
 
     launch: Launch
@@ -67,3 +73,5 @@ class Starting:
     path: str | None = None
     older: str | None = None
     known: tuple[str, ...] = ()
+    previous_run: str | None = None
+    named: bool = False

@@ -17,6 +17,8 @@ from bdops.snapshots.record import SnapshotRecord, newest_good, newest_proved
 from bdops.snapshots.standing import READ_S, SnapshotStanding
 
 JOB, JOB_ID, PATH = "job", "job_id", "path"
+PARALLELISM = "parallelism"
+"""The default parallelism of the job that wrote it."""
 FINAL = "final"
 """The job stopped with it: it is the job's newest state, until another job goes on from it."""
 BESIDE = "beside"

@@ -15,10 +15,14 @@ from bdops.snapshots.record import SnapshotRecord, newest_good
 
 @dataclass(frozen=True, slots=True)
 class Newest:
-    """`path` is None where the newest state cannot be had or is not known. `words` say what it is, or why not."""
+    """`path` is None where the newest state cannot be had or is not known. `words` say what it is, or why not.
+
+    `run` is the id of the last known run, which left the state at `path`.
+    """
 
     words: str
     path: str | None = None
+    run: str | None = None
 
 
 def newest_state(records: Sequence[SnapshotRecord], runs: Sequence[Job]) -> Newest | None:
@@ -35,17 +39,17 @@ def newest_state(records: Sequence[SnapshotRecord], runs: Sequence[Job]) -> Newe
     for run in runs:
         found = run.checkpoints
         if found and (path := final_path(found)):
-            return Newest(f"the savepoint with which it stopped, {path}", path)
+            return Newest(f"the savepoint with which it stopped, {path}", path, run.id)
         if record and record.state.get(FINAL) and record.state.get(JOB_ID) == run.id:
             break  # It stopped with that. For some seconds Flink's cache still tells the checkpoints from before.
         if found and found.completed:
             if path := found.completed.path:
-                return Newest(f"the last checkpoint of its run {run.id}, {path}", path)
+                return Newest(f"the last checkpoint of its run {run.id}, {path}", path, run.id)
             return Newest(f"it ended {run.state} as {run.id}, and its checkpoints were not kept")
         if found and found.restored and found.interval_s is None:
             return Newest(f"it ended {run.state} as {run.id}, and wrote no checkpoints")
         if found and found.restored and found.restored.path:
-            return Newest(f"what its run {run.id} started from, {found.restored.path}", found.restored.path)
+            return Newest(f"what its run {run.id} started from, {found.restored.path}", found.restored.path, run.id)
     if record is None:
         return None
     if not record.state.get(FINAL):
@@ -53,7 +57,8 @@ def newest_state(records: Sequence[SnapshotRecord], runs: Sequence[Job]) -> Newe
     # A run that Flink remembers, and that is not named above, has done nothing.
     if (started := record.state.get(STARTED_AS)) and started not in {run.id for run in runs}:
         return Newest(f"it went on from its last savepoint, {record.id}, as {started}, which Flink has forgotten")
-    return Newest(f"the savepoint with which it stopped, {record.state[PATH]}", record.state[PATH])
+    path = record.state[PATH]
+    return Newest(f"the savepoint with which it stopped, {path}", path, started or record.state.get(JOB_ID))
 
 
 def rivals(records: Sequence[SnapshotRecord], runs: Sequence[Job]) -> dict[str, Newest]:

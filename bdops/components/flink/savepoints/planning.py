@@ -18,24 +18,26 @@ from bdops.components.flink import gates, standing
 from bdops.components.flink.cluster import version_of
 from bdops.components.flink.savepoints import sessions
 from bdops.components.flink.savepoints.arguments import START, STOP, TRY_JAR, Launch, Saving, Starting
-from bdops.components.flink.savepoints.catalogue import JOB, PATH, of_job
+from bdops.components.flink.savepoints.catalogue import JOB, JOB_ID, PARALLELISM, PATH, of_job
 from bdops.components.flink.savepoints.choice import Newest, newest_state, rivals, run_ids
-from bdops.components.flink.savepoints.running import same_place, sha256_of
+from bdops.components.flink.savepoints.running import program_args, same_place, sha256_of
 from bdops.components.flink.savepoints.vault import FlinkVault
 from bdops.components.flink.settings import JobSettings
 from bdops.components.flink.state import DRILL_MARK, FlinkState, Job, Setup
 from bdops.core.gate import Permission, Reason
 from bdops.core.plan import GATE, INDEPENDENT, Step, Target
+from bdops.core.shell import command
 from bdops.core.units import format_duration, listed, plural
 from bdops.errors import ConfigError, Refused, StateUnknown, UsageError
 from bdops.snapshots.arguments import OfSnapshot
 from bdops.snapshots.folder import checked_name
 from bdops.snapshots.planning import Occasion
-from bdops.snapshots.record import CREATE, DRILL, SnapshotRecord
-from bdops.snapshots.targets import drill_target, find_good, require_new
+from bdops.snapshots.record import CREATE, DRILL, SnapshotRecord, newest_good
+from bdops.snapshots.targets import drill_target, find_good, hold_target, require_new
 
 OLDEST = (1, 15)
 """Since then a request for a savepoint can be made again without a second one coming of it."""
+DROPPED_STATE = "it has the state that --drop-state left out"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,7 +53,7 @@ def require_acts(state: FlinkState) -> None:
     """Raises Refused where bdops changes no jobs, and StateUnknown where they were not read."""
     if state.jobs is None:
         why = f"the jobs are not known: {state.unread.get('jobs')}"
-        raise StateUnknown(why, where=f"{state.cluster}/flink", hint=f"bdops why {state.cluster}/flink")
+        raise StateUnknown(why, where=f"{state.cluster}/flink", hint=command("bdops why", f"{state.cluster}/flink"))
     if not state.on_yarn:
         _require_reach(state, None)
 
@@ -106,6 +108,7 @@ def _saving(vault: FlinkVault, state: FlinkState, job: Job, asked: Occasion, nam
         last=alone,
         beside=beside,
         application=job.jobmanager,
+        parallelism=job.parallelism,
     )
 
 
@@ -130,13 +133,7 @@ def _launch(vault: FlinkVault, state: FlinkState, job: str, wishes: Wishes, *, d
     jar = wishes.jar or (Path(settings.jar) if settings.jar else None)
     if jar is None:
         raise UsageError(f"no jar of {job} is known", hint="--jar FILE, or `jar` of the job in the inventory")
-    args = settings.drill_args if drill else settings.args
-    if args is None or (drill and args == settings.args):
-        raise ConfigError(
-            f"a drill would run {job} beside the real one, and write where that does",
-            hint="set `drill_args` of the job: other arguments than `args`, with which it writes nowhere that matters",
-            code="FLINK_NO_DRILL",
-        )
+    program_args(settings, job, drill=drill)
     _require_jars(state)
     jar, id = jar.expanduser().absolute(), secrets.token_hex(16)
     return Launch(
@@ -145,7 +142,6 @@ def _launch(vault: FlinkVault, state: FlinkState, job: str, wishes: Wishes, *, d
         jar=str(jar),
         sha256=sha256_of(jar),
         entry_class=settings.entry_class,
-        args=args,
         parallelism=wishes.parallelism or settings.parallelism,
         drop_state=wishes.drop_state,
     )
@@ -189,8 +185,9 @@ def creations(
 
 def failed_jobs(state: FlinkState) -> dict[str, str]:
     """Why jobs of the inventory get no savepoint, by name. One that was stopped on purpose is not among them."""
+    why = command("bdops why", f"{state.cluster}/flink")
     return {
-        name: f"it has failed, and does not run. See `bdops why {state.cluster}/flink`"
+        name: f"it has failed, and does not run. See `{why}`"
         for name, job in standing.last_runs(state.jobs or ()).items()
         if name in state.declared and job.state == "FAILED" and not job.batch
     }
@@ -207,7 +204,7 @@ def _stop_target(state: FlinkState, saving: Saving) -> Target:
 def _start_target(starting: Starting, source: str) -> Target:
     launch = starting.launch
     dropped = "; state without an operator is dropped" if launch.drop_state else ""
-    parallelism = f" with parallelism {launch.parallelism}" if launch.parallelism else ""
+    parallelism = f" with parallelism {launch.parallelism}" if launch.parallelism else " with the default parallelism"
     session = f" in {launch.application}" if launch.application else ""
     note = f"{launch.jar} as {launch.job_id}{session}{parallelism}, {source}{dropped}"
     return Target(name=f"start {launch.job}", acts=(GATE, START), rank=1, role="job", note=note, args=as_json(starting))
@@ -227,9 +224,9 @@ def upgrading(vault: FlinkVault, state: FlinkState, word: str, wishes: Wishes, a
     launch = _launch(vault, state, job.name, wishes)
     # Else it would get the cluster's default, which is mostly 1.
     launch = replace(launch, parallelism=launch.parallelism or job.parallelism, application=job.jobmanager)
-    saving = replace(_saving(vault, state, job, asked), then=launch)
+    saving = replace(_saving(vault, state, job, asked), then=launch, hold=DROPPED_STATE if launch.drop_state else None)
     known = run_ids(vault.files.records(), state.jobs or (), job.name)
-    starting = Starting(launch=launch, destination=vault.destination, id=saving.id, known=known)
+    starting = Starting(launch=launch, destination=vault.destination, id=saving.id, known=known, previous_run=job.id)
     return [_stop_target(state, saving), _start_target(starting, f"from {saving.id}")]
 
 
@@ -245,7 +242,7 @@ def starting(
     launch = _launch(vault, state, job, wishes)
     if standing.live(state, job) and not (source or fresh or wishes != Wishes()):
         return []
-    records = of_job(vault.files.records(), job)
+    records, named = of_job(vault.files.records(), job), source is not None
     runs = vault.ended_runs(job)
     newest, several = newest_state(records, runs), rivals(records, runs)
     if state.on_yarn and (unseen := _unseen_run(vault, state, job, records, runs)):
@@ -268,6 +265,7 @@ def starting(
     older = None
     if newest and not any(same_place(one.path, path) for one in (newest, *several.values())):
         older = f"its newest state is {newest.words}" if newest.path else newest.words
+    launch = replace(launch, parallelism=launch.parallelism or _last_parallelism(vault, record, records, runs, newest))
     live = standing.live(state, job)
     found = Starting(
         launch=replace(launch, application=live[0].jobmanager) if live else _placed(vault, state, launch, path),
@@ -276,9 +274,30 @@ def starting(
         path=path,
         older=older,
         known=run_ids(records, runs, job),
+        previous_run=next((one.run for one in (newest, *several.values()) if one and same_place(one.path, path)), None),
+        named=named,
     )
     age = f" ({format_duration((state.taken_at - record.taken_at).total_seconds())} old)" if record else ""
-    return [_start_target(found, f"from {path}{age}" if path else "without state")]
+    holds = [hold_target(record, DROPPED_STATE)] if record and launch.drop_state and not record.hold else []
+    return [*holds, _start_target(found, f"from {path}{age}" if path else "without state")]
+
+
+def _last_parallelism(
+    vault: FlinkVault,
+    source: SnapshotRecord | None,
+    records: Sequence[SnapshotRecord],
+    runs: Sequence[Job],
+    newest: Newest | None,
+) -> int | None:
+    """Return the parallelism of the run whose state is restored, or else of the job's last savepoint."""
+    if source and (recorded := source.state.get(PARALLELISM)):
+        return int(recorded)
+    wanted = source.state.get(JOB_ID) if source else newest and newest.run
+    for run in runs:
+        if run.id == wanted:
+            return run.parallelism or vault.cluster.at(run.jobmanager).parallelism(run.id)
+    last = newest_good(records)
+    return last.state.get(PARALLELISM) if last else None
 
 
 def _unseen_run(

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Iterable, Iterator
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
@@ -11,14 +12,17 @@ from typing import Any
 from bdops.components.flink.client import Rejected, Rest, unreadable_jar
 from bdops.components.flink.cluster import ASK_S, ApplicationEnded, FlinkCluster
 from bdops.components.flink.failures import reason
-from bdops.components.flink.gates import MAX_PARALLELISM
+from bdops.components.flink.gates import DRILL_COMMITS, MAX_PARALLELISM
 from bdops.components.flink.parse import Json, root_cause
 from bdops.components.flink.savepoints.arguments import Launch
+from bdops.components.flink.settings import JobSettings
 from bdops.components.flink.standing import doing
-from bdops.components.flink.state import Checkpoints, Job
+from bdops.components.flink.state import DRILL_MARK, Checkpoints, Job
 from bdops.core.actor import ActContext
+from bdops.core.redaction import redact_data, remember_secret
+from bdops.core.shell import command
 from bdops.core.units import listed
-from bdops.errors import BdopsError, OperationFailed
+from bdops.errors import BdopsError, ConfigError, OperationFailed
 
 MOST_FAILURES = 3
 """A job that has failed so often before its first checkpoint is not waited for."""
@@ -80,8 +84,52 @@ def _uploaded(cluster: FlinkCluster, launch: Launch, context: ActContext) -> Ite
             remove_jars(cluster, launch)
 
 
-def _program(launch: Launch) -> dict[str, Any]:
-    return {"entryClass": launch.entry_class, "programArgsList": list(launch.args), "parallelism": launch.parallelism}
+def program_args(settings: JobSettings, job: str, *, drill: bool) -> tuple[str, ...]:
+    """Return the arguments of the job's `main`. Raises ConfigError for a restore test without its own."""
+    args = settings.drill_args if drill else settings.args
+    if args is None or (drill and args == settings.args):
+        raise ConfigError(
+            f"a drill would run {job} beside the real one, and write where that does",
+            hint="set `drill_args` of the job: other arguments than `args`, with which it writes nowhere that matters",
+            code="FLINK_NO_DRILL",
+        )
+    return args
+
+
+def launch_args(jobs: Mapping[str, JobSettings], launch: Launch) -> tuple[str, ...]:
+    """Resolve the plan's reference to the arguments of a job. Raises ConfigError."""
+    if launch.args is not None:
+        return launch.args
+    if launch.job not in jobs:
+        hint = "Add the job to the inventory again, then run `bdops jobs resume`"
+        raise ConfigError(f"the inventory has no job {launch.job!r}", hint=hint, code="FLINK_JOB_NOT_DECLARED")
+    return program_args(jobs[launch.job], launch.job, drill=launch.job_id.startswith(DRILL_MARK))
+
+
+def _program(cluster: FlinkCluster, launch: Launch) -> dict[str, Any]:
+    args = launch_args(cluster.settings.jobs, launch)
+    for given, shown in zip(args, redact_data(args), strict=True):
+        if given != shown:
+            remember_secret(given)  # Flink's errors quote arguments without their option.
+    return {"entryClass": launch.entry_class, "programArgsList": list(args), "parallelism": launch.parallelism}
+
+
+def committers(nodes: Iterable[Json]) -> list[str]:
+    """Return the two-phase-commit sinks among the nodes of a job graph, by the name of their last operator."""
+    operators = (line for node in nodes for line in node.get("description", "").split("<br/>"))
+    return [name.lstrip(" :+-") for name in operators if re.search(r": (Global )?Committer\b", name)]
+
+
+def _require_no_committer(rest: Rest, jar: str, program: Mapping[str, Any], launch: Launch) -> None:
+    """The restored state of such a sink names the real job's transactions and unfinished files."""
+    if sinks := committers(rest.call("POST", f"{jar}/plan", program)["plan"]["nodes"]):
+        raise OperationFailed(
+            f"the restore test was not started: {listed(sinks, 3)} could commit or abort the real job's transactions",
+            where=launch.job,
+            hint="Let `drill_args` replace that sink by one that discards. "
+            f"If the sink has another `uid` and target, add --accept-risk {DRILL_COMMITS}",
+            code="FLINK_DRILL_COMMITS",
+        )
 
 
 def try_jar(cluster: FlinkCluster, launch: Launch, old_id: str, context: ActContext) -> None:
@@ -89,7 +137,7 @@ def try_jar(cluster: FlinkCluster, launch: Launch, old_id: str, context: ActCont
     hint = "nothing was changed. `bdops jobs abort`, and mend the jar or the job's `args` in the inventory"
     with _uploaded(cluster, launch, context) as (rest, jar):
         try:
-            plan = rest.call("POST", f"{jar}/plan", _program(launch))["plan"]
+            plan = rest.call("POST", f"{jar}/plan", _program(cluster, launch))["plan"]
         except Rejected as e:
             if e.status == 503:
                 raise
@@ -130,8 +178,11 @@ def submit(
         remove_jars(cluster, launch)
         return
     with _uploaded(cluster, launch, context) as (rest, jar):
+        program = _program(cluster, launch)
+        if launch.job_id.startswith(DRILL_MARK) and not context.accepts(DRILL_COMMITS):
+            _require_no_committer(rest, jar, program, launch)
         asked = {
-            **_program(launch),
+            **program,
             "jobId": launch.job_id,
             "savepointPath": path,
             "allowNonRestoredState": launch.drop_state,
@@ -227,7 +278,7 @@ def _alive(cluster: FlinkCluster, launch: Launch) -> Job | None:
             f"{launch.job} {doing(job)}" + ("" if job.ended else f", and has failed {len(failures)} times") + why,
             where=launch.job_id,
             hint="if the cause is outside, mend it and `bdops jobs resume`. Else cancel it (`flink cancel ID`), "
-            f"`bdops jobs abort`, and `bdops flink job start {launch.job} --jar OLD_JAR`",
+            f"`bdops jobs abort`, and `{command('bdops flink job start', launch.job, '--jar', 'OLD_JAR')}`",
             code="FLINK_JOB_FAILS",
         )
     return job

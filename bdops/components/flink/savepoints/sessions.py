@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 import re
-import shlex
 from fnmatch import fnmatchcase
 
 from bdops.components.flink import standing
 from bdops.components.flink.savepoints.arguments import Launch
 from bdops.components.flink.state import FlinkState, JobManager
+from bdops.core.shell import command
 from bdops.core.units import listed
 from bdops.errors import ConfigError, Refused, StateUnknown
+
+THEN_ARGS = ", followed by the job's arguments from the inventory"
+"""They may hold passwords, so no hint prints them."""
 
 
 def untold(state: FlinkState) -> dict[str, str]:
@@ -73,11 +76,11 @@ def session_for(
     found = [job.jobmanager for job in standing.live(state, launch.job) if job.jobmanager in every][:1]
     found = found or [name for name in every if any(fnmatchcase(w, pattern or "*") for w in name_and_id(name))]
     if not found:
-        command = run_command(launch, path, own_name(launch.job, pattern, among))
+        run = run_command(launch, path, own_name(launch.job, pattern, among))
         raise Refused(
             f"no session{f' like {pattern!r}' if pattern else ''} runs on YARN, and bdops starts no application",
             where=launch.job,
-            hint=f"start a session; or in application mode: `{command}`",
+            hint=f"start a session; or in application mode: `{run}`{THEN_ARGS}",
             code="FLINK_NO_SESSION",
         )
     if len(found) > 1:
@@ -93,12 +96,12 @@ def session_for(
 def not_in_a_session(application: str, job_id: str, folder: str, launch: Launch | None) -> Refused:
     """For the stop of a job that bdops could not start again. `launch`: what was to come after it."""
     name, id = name_and_id(application)
-    stop = ["flink", "stop", "-t", "yarn-application", f"-Dyarn.application.id={id}", "-p", folder, job_id]
-    run = f", then with the path that it prints `{run_command(launch, 'SAVEPOINT', name)}`" if launch else ""
+    stop = command("flink stop -t yarn-application", f"-Dyarn.application.id={id}", "-p", folder, job_id)
+    run = f", then with the path that it prints `{run_command(launch, 'SAVEPOINT', name)}`{THEN_ARGS}" if launch else ""
     return Refused(
         "this application takes no jars, so bdops could not start the job again. Nothing was stopped",
         where=application,
-        hint=f"`{shlex.join(stop)}`{run}",
+        hint=f"`{stop}`{run}",
         code="FLINK_APPLICATION_MODE",
     )
 
@@ -117,7 +120,7 @@ def own_name(job: str, pattern: str | None, among: str) -> str:
 
 def run_command(launch: Launch, path: str | None, name: str) -> str:
     """What starts a job in application mode, as Flink 2 has it. `name`: of the application."""
-    words = ["flink", "run", "-t", "yarn-application", f"-Dyarn.application.name={name}"]
+    words = [f"-Dyarn.application.name={name}"]
     for option, value in (("-s", path), ("-c", launch.entry_class), ("-p", launch.parallelism)):
         words += [option, str(value)] if value else []
-    return shlex.join([*words, *(["-n"] if launch.drop_state else []), launch.jar, *launch.args])
+    return command("flink run -t yarn-application", *words, *(["-n"] if launch.drop_state else []), launch.jar)

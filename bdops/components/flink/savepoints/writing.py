@@ -16,6 +16,7 @@ from bdops.components.flink.parse import root_cause
 from bdops.components.flink.savepoints.arguments import Saving
 from bdops.components.flink.state import Checkpoints, Job
 from bdops.core.actor import ActContext
+from bdops.core.shell import command
 from bdops.errors import OperationFailed
 
 WRITTEN_ANYWAY = "A savepoint has been created at"
@@ -102,7 +103,8 @@ class Request:
             raise OperationFailed(
                 f"{saving.job} is {job.state}, and has not written the savepoint",
                 where=saving.job_id,
-                hint=f"`bdops jobs abort`. `bdops flink job start {saving.job} --dry-run` says what state there is",
+                hint=f"`bdops jobs abort`. `{command('bdops flink job start', saving.job, '--dry-run')}` "
+                "says what state there is",
                 code="FLINK_JOB_ENDED",
             )
         raise self._forgotten()
@@ -113,7 +115,7 @@ class Request:
             f"Flink does not remember {saving.job} any more, nor whether it wrote the savepoint",
             where=saving.job_id,
             hint=f"look for the newest savepoint-{saving.job_id[:6]}-* in {saving.folder}. "
-            f"Then `bdops jobs abort`, and `bdops flink job start {saving.job} --from PATH`",
+            f"Then `bdops jobs abort`, and `{command('bdops flink job start', saving.job, '--from', 'PATH')}`",
             code="FLINK_JOB_FORGOTTEN",
         )
 

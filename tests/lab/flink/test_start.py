@@ -1,0 +1,58 @@
+"""`flink job start` on a real cluster: parallelism, arguments, and state that Flink cannot confirm as the newest."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from bdops.components.flink.lab import servers as flink
+from bdops.components.flink.settings import JOBMANAGER
+from bdops.lab.lab import Lab
+from tests.conftest import Bdops
+from tests.faults import jobs
+from tests.lab.flink.tally import counting
+from tests.lab.flink.test_jobs import START, UPGRADE, error_of, flink_lab, ok, with_job
+
+__all__ = ["flink_lab"]
+
+STOP = ("flink", "job", "stop", flink.JOB, "--yes")
+CANARY = "canary-7Hq2x9"
+
+
+def parallelism(lab: Lab) -> int:
+    (running,) = flink.live_jobs(lab)
+    return flink.ask(lab, f"/jobs/{running['jid']}/config")["execution-config"]["job-parallelism"]
+
+
+def test_a_password_in_the_arguments_reaches_no_plan_or_journal(
+    flink_lab: Lab, optional_bdops: Bdops, tmp_path: Path
+) -> None:
+    inventory = with_job(flink_lab, tmp_path, args=[*flink.job_args(flink_lab), "tally", "--password", CANARY])
+    plan = tmp_path / "plan.json"
+    with counting(flink_lab, jobs=2):
+        runs = [
+            ok(optional_bdops(*UPGRADE, *inventory, *more)) for more in (("--dry-run", "--plan-out", str(plan)), ())
+        ]
+    written = [plan, *(file for file in jobs.job_folders(flink_lab)[0].rglob("*") if file.is_file())]
+    assert [file for file in written if CANARY.encode() in file.read_bytes()] == []
+    assert [run for run in runs if CANARY in run.stdout + run.stderr] == []
+
+
+def test_a_job_keeps_its_parallelism_and_needs_consent_once_flink_has_forgotten_it(
+    flink_lab: Lab, optional_bdops: Bdops, tmp_path: Path
+) -> None:
+    lab, bdops = flink_lab, optional_bdops
+    inventory, before = with_job(lab, tmp_path, parallelism=None), parallelism(lab)
+    assert before > 1
+    with counting(lab, jobs=3):
+        ok(bdops(*STOP, *inventory))
+        ok(bdops(*START, *inventory))
+        assert parallelism(lab) == before
+        ok(bdops(*STOP, *inventory))
+        for change in (lab.stop, lab.start):
+            for host in flink.HOSTS[JOBMANAGER]:
+                change(JOBMANAGER, host)
+        lab.wait("the TaskManagers", lambda: flink.ask(lab, "/overview")["taskmanagers"] == 3, flink.START_S)
+        assert flink.ask(lab, "/jobs/overview")["jobs"] == []
+        assert error_of(bdops, *START, *inventory)["code"] == "FLINK_STATE_UNCONFIRMED"
+        ok(bdops(*START, *inventory, "--accept-risk", "FLINK_STATE_UNCONFIRMED"))
+    assert parallelism(lab) == before
