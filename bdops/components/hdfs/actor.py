@@ -8,13 +8,12 @@ import time
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import ExitStack, suppress
 from dataclasses import replace
-from datetime import UTC, datetime
 from functools import partial
 from typing import Any
 
 from bdops.arguments import arguments_of
+from bdops.components.hdfs import losses, restart
 from bdops.components.hdfs import progress as verify
-from bdops.components.hdfs import restart
 from bdops.components.hdfs.balancing import balancer, bandwidth
 from bdops.components.hdfs.board import directories
 from bdops.components.hdfs.decommission import leaving, replication, stop, streams
@@ -61,6 +60,7 @@ from bdops.core.actor import (
 )
 from bdops.core.board import Board
 from bdops.core.gate import GateFacts, Reason
+from bdops.core.loss import Effect
 from bdops.core.model import Deployment
 from bdops.core.plan import GATE, Step, Target
 from bdops.errors import (
@@ -78,7 +78,8 @@ from bdops.hosts.ssh import SshPool
 from bdops.net.notices import NoticeBoard
 from bdops.readings.reading import read_all, why_unread
 from bdops.snapshots.arguments import OfSnapshot
-from bdops.snapshots.record import SNAPSHOT_ACTS, SnapshotRecord, Vault
+from bdops.snapshots.planning import Occasion
+from bdops.snapshots.record import RESTORE, SNAPSHOT_ACTS, SnapshotRecord, Vault
 
 READ_LIMIT_S = 6.0
 """A reading waits no longer for a server that hangs: it is asked for once a second while something is waited for."""
@@ -235,8 +236,8 @@ class HdfsActor(BaseActor):
 
     # -- acting --------------------------------------------------------------------------------------------
 
-    def act(self, step: Step, name: str) -> Act:
-        acts: ActTable = {
+    def actions(self, step: Step) -> ActTable:
+        return {
             "failover": lambda: Act(self._fail_over, lambda state, s, _: verify.failed_over(self.view(state), s)),
             "shutdown-upgrade": lambda: Act(self._shut_down, self._is_shut_down),
             "roll-edits": lambda: Act(self._roll_edits, self._takes_edits),
@@ -247,13 +248,22 @@ class HdfsActor(BaseActor):
             balancer.BALANCE: lambda: self.balancer().act(),
             evening.EVEN: lambda: self.evener().act(),
             **dict.fromkeys(changing.ACTS, lambda: self.changer().act()),
-            **dict.fromkeys(leaving.ACTS, lambda: self._leaver().act(name)),
-            **dict.fromkeys(copying.ACTS, lambda: self._copying(arguments_of(step, copying.Copy)).act(name)),
-            **dict.fromkeys(
-                SNAPSHOT_ACTS, lambda: self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
-            ),
+            **{name: partial(self._leaving_action, name) for name in leaving.ACTS},
+            **{name: partial(self._restore_action, step, name) for name in copying.ACTS},
+            **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTS - {RESTORE}},
         }
-        return acts[name]()
+
+    def effects(self) -> Mapping[str, Effect]:
+        return losses.effects(self._deployment, self.service, self.changer)
+
+    def _leaving_action(self, name: str) -> Act:
+        return self._leaver().act(name)
+
+    def _restore_action(self, step: Step, name: str) -> Act:
+        return self._copying(arguments_of(step, copying.Copy)).act(name)
+
+    def _snapshot_action(self, step: Step, name: str) -> Act:
+        return self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
 
     def _is_shut_down(self, state: HdfsState, step: Step, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
@@ -371,12 +381,11 @@ class HdfsActor(BaseActor):
                 self._service = self._opened.enter_context(client)
             return self._service
 
-    def restore_plan(self, record: SnapshotRecord, wish: Wish, *, checksums: int | None) -> RestorePlan:
+    def restore_plan(
+        self, record: SnapshotRecord, wish: Wish, asked: Occasion, *, checksums: int | None
+    ) -> RestorePlan:
         """How a path of a snapshot is restored. Raises what `snapshots.planning.plan_restore` does."""
-        stamp = f"{datetime.now(UTC):%Y%m%d-%H%M%S}"
-        return plan_restore(
-            self.service(), self._deployment, self._pool, record, wish, checksums=checksums, stamp=stamp
-        )
+        return plan_restore(self.service(), self._deployment, self._pool, record, wish, asked, checksums=checksums)
 
     def _default_directory(self) -> str:
         if self._settings.snapshot_dirs:

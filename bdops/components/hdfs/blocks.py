@@ -34,8 +34,10 @@ class Scanned:
     unseen: list[str] = field(default_factory=list)
 
 
-def walk(listing: Callable[[str], Iterator[FileEntry]], path: str) -> Iterator[tuple[str, FileEntry]]:
-    """Every file under a path, depth first, with its full path.
+def walk(
+    listing: Callable[[str], Iterator[FileEntry]], path: str, *, directories: bool = False
+) -> Iterator[tuple[str, FileEntry]]:
+    """Every file under a path, depth first, with its full path. With `directories`, each precedes its content.
 
     `listing` gives a directory's entries page by page; of each directory on the way down only the current
     page is held.
@@ -51,7 +53,7 @@ def walk(listing: Callable[[str], Iterator[FileEntry]], path: str) -> Iterator[t
         full = f"{folder}/{entry.name}" if entry.name else folder
         if entry.kind == "dir":
             levels.append((full, listing(full)))
-        elif entry.kind == "file":
+        if entry.kind == "file" or (directories and entry.kind == "dir"):
             yield full, entry
 
 

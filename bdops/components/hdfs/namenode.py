@@ -88,17 +88,13 @@ class VolumeReport:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FileEntry:
-    """An entry of a directory listing. `name` is relative to the directory, "" for a file listed itself.
-
-    `access`: whose it is, and who may what: `etl:users 640`.
-    """
+    """An entry of a directory listing. `name` is relative to the directory, "" for a file listed itself."""
 
     name: str
     kind: Literal["dir", "file", "symlink"]
     length_bytes: int
     replication: int
     located: pb.LocatedBlocksProto | None = None
-    access: str = ""
 
 
 @dataclass
@@ -413,5 +409,4 @@ def _entry(entry: pb.HdfsFileStatusProto) -> FileEntry:
         length_bytes=entry.length,
         replication=entry.block_replication,
         located=entry.locations if entry.HasField("locations") else None,
-        access=f"{entry.owner}:{entry.group} {entry.permission.perm & 0o7777:o}",
     )

@@ -2,21 +2,34 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from typing import Any
 
 from bdops.arguments import arguments_of
-from bdops.components.yarn import containers, gates, killing, restart, standing
+from bdops.components.yarn import containers, gates, killing, losses, restart, standing
 from bdops.components.yarn.draining import Drainer
 from bdops.components.yarn.exclude import files_of, of_others, with_excluded
 from bdops.components.yarn.read import read_state
 from bdops.components.yarn.restart import COUNT, DRAIN, RECOUNT, UNDRAIN, Nodes
 from bdops.components.yarn.settings import MANAGER, NODE, YarnRules
 from bdops.components.yarn.state import NodeManager, YarnState
-from bdops.core.actor import Act, BaseActor, Borrowed, KeptFile, Leftover, NextStart, Progress, RestartRules, Ticket
+from bdops.core.actor import (
+    Act,
+    ActTable,
+    BaseActor,
+    Borrowed,
+    KeptFile,
+    Leftover,
+    NextStart,
+    Progress,
+    RestartRules,
+    Ticket,
+)
 from bdops.core.gate import GateFacts, Reason
+from bdops.core.loss import Effect
 from bdops.core.model import Deployment
 from bdops.core.plan import Step, Target, left_out
 from bdops.core.units import listed
@@ -27,6 +40,7 @@ from bdops.hosts.ssh import SshPool
 
 READ_LIMIT_S = 10.0
 """A reading waits no longer for a server that hangs."""
+RECENT_S = 2.0
 READINGS = gates.READINGS - {"excluded"}
 WAY_BACK: Mapping[str, str] = {
     DRAIN: "The nodes are taken out of the exclude files, and their NodeManagers are started.",
@@ -47,6 +61,7 @@ class YarnActor(BaseActor):
         self._deployment, self._pool = deployment, pool
         self._instances = {i.name: i for i in deployment.instances}
         self._known: tuple[NodeManager, ...] = ()
+        self._last: tuple[float, YarnState] | None = None
         self._count = containers.Count()
         self._drainer = Drainer(pool, deployment, self._fresh)
         self._kept_files: Callable[[float], Sequence[KeptFile]] = lambda timeout_s: ()
@@ -59,7 +74,9 @@ class YarnActor(BaseActor):
         limit_s = min(timeout_s, READ_LIMIT_S)
         state = read_state(self._deployment, timeout_s=limit_s, readings=READINGS, known=self._known)
         self._known = state.nodemanagers or ()
-        return self._with_others(with_excluded(self._pool, self._deployment, state, timeout_s=limit_s))
+        state = self._with_others(with_excluded(self._pool, self._deployment, state, timeout_s=limit_s))
+        self._last = time.monotonic(), state
+        return state
 
     def _with_others(self, state: YarnState) -> YarnState:
         """Whose each exclude file is too. That is asked once."""
@@ -72,6 +89,12 @@ class YarnActor(BaseActor):
 
     def _fresh(self) -> YarnState:
         return self.read(timeout_s=READ_LIMIT_S)
+
+    def _recent(self) -> YarnState:
+        """Return a state that is at most RECENT_S old, so that the steps of a plan are measured by one reading."""
+        if self._last and time.monotonic() - self._last[0] < RECENT_S:
+            return self._last[1]
+        return self._fresh()
 
     def baseline(self, state: YarnState) -> Mapping[str, Any]:
         return restart.baseline(state)
@@ -118,16 +141,18 @@ class YarnActor(BaseActor):
         whole = restart.manager_back if step.role == MANAGER else restart.node_back
         return whole(state, step.instance or "", baseline)
 
-    def act(self, step: Step, name: str) -> Act:
+    def actions(self, step: Step) -> ActTable:
         instances = self._deployment.instances
-        acts = {
-            DRAIN: Act(self._drainer.drain),
-            UNDRAIN: Act(self._drainer.undrain),
-            COUNT: Act(lambda s, context: self._count.note(self._instances[s.name])),
-            RECOUNT: Act(lambda s, context: self._count.compare(self._instances[s.name], context)),
-            killing.KILL: Act(lambda s, context: killing.kill(instances, self._fresh(), s, context)),
+        return {
+            DRAIN: lambda: Act(self._drainer.drain),
+            UNDRAIN: lambda: Act(self._drainer.undrain),
+            COUNT: lambda: Act(lambda s, context: self._count.note(self._instances[s.name])),
+            RECOUNT: lambda: Act(lambda s, context: self._count.compare(self._instances[s.name], context)),
+            killing.KILL: lambda: Act(lambda s, context: killing.kill(instances, self._fresh(), s, context)),
         }
-        return acts[name]
+
+    def effects(self) -> Mapping[str, Effect]:
+        return losses.effects(self._recent)
 
     def undrain(self, state: YarnState, instances: Collection[str]) -> tuple[Target, ...]:
         """The steps of `start` for these NodeManagers; one without a service is left for its operator to start."""

@@ -94,7 +94,7 @@ def test_batches_lose_nothing_and_are_no_longer_than_a_command_line(wanted: list
 def test_the_command_has_paths_as_they_are_and_much_is_copied_by_many() -> None:
     one = copy_argv("/opt/hadoop", "hdfs", "prod", ["/d/.snapshot/s/a[1]*"], "/d/stage", size_bytes=5)
     assert one == (
-        "env", "HADOOP_USER_NAME=hdfs", "/opt/hadoop", "fs", "-cp", "-p", r"hdfs://prod/d/.snapshot/s/a\[1\]\*",
+        "env", "HADOOP_USER_NAME=hdfs", "/opt/hadoop", "fs", "-cp", "-ptopax", r"hdfs://prod/d/.snapshot/s/a\[1\]\*",
         "hdfs://prod/d/stage",
     )  # fmt: skip
     large = copy_argv("hadoop", "hdfs", "prod", ["/a[1]"], "/b[2]", size_bytes=10**12)

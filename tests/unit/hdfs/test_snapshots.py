@@ -8,7 +8,6 @@ import json
 import struct
 import zlib
 from collections.abc import Iterable
-from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -309,17 +308,14 @@ class TestRestored:
         assert (found.different, found.checksums, found.incomparable) == (1, 2, 1)
         assert found.named == ["a: another checksum"]
 
-    def test_without_a_sample_every_checksum_is_compared_and_other_owners_are_told(self) -> None:
+    def test_without_a_sample_every_checksum_is_compared(self) -> None:
         asked: list[str] = []
 
         def checksums(path: str) -> tuple[Checksum, Checksum]:
             asked.append(path)
             return Checksum("X", "1"), Checksum("X", "2" if path == "b" else "1")
 
-        ours = [(p, replace(a_file(5), access="etl:users 640")) for p in "abc"]
-        theirs = [(p, replace(a_file(5), access=f"hdfs:users {'640' if p == 'a' else '644'}")) for p in "abc"]
-        found = restore.compare(ours, theirs, None, checksums, Nobody())
+        tree = [(p, a_file(5)) for p in "abc"]
+        found = restore.compare(tree, tree, None, checksums, Nobody())
         assert asked == ["a", "b", "c"]
         assert found.named == ["b: another checksum"]
-        assert found.other_access[0] == "a: hdfs:users 640, not etl:users 640"
-        assert len(found.other_access) == 3

@@ -211,7 +211,7 @@ def register(app: App) -> None:
             typer.Option(
                 "--overwrite",
                 metavar="PATH",
-                help="With --in-place: overwrite this file, which differs. May be repeated.",
+                help="With --in-place: replace this file, after a held snapshot has saved it. May be repeated.",
             ),
         ] = None,
         compare: Annotated[
@@ -225,9 +225,9 @@ def register(app: App) -> None:
     ) -> None:
         """Restore a path of a snapshot: to a new place, or with --in-place what of it is missing.
 
-        Hadoop's own program copies, on a host of the cluster; then all is compared with the snapshot, and gets its
-        name. Where no host has the program, the commands are printed, and it exits 3. --compare exits 1 when anything
-        differs.
+        The `hadoop` program copies the files on a host of the cluster. Content, owner, mode, ACL and extended
+        attributes are restored and compared with the snapshot. If no host has the program, bdops prints the commands
+        and exits 3. --compare exits 1 when anything differs.
 
         Example: bdops hdfs snapshot restore nightly-1 --path orders --to /restored/orders
         """
@@ -243,7 +243,7 @@ def register(app: App) -> None:
             if compare:
                 session.show(planning.compared(vault, record, wish.inside, wish.target(record), files))
                 return
-            plan = actor.restore_plan(record, wish, checksums=files)
+            plan = actor.restore_plan(record, wish, snapshots.occasion(), checksums=files)
             if plan.targets:
                 snapshots.carry_out("restore", lambda actor, state: plan.proposal, site=site)
                 return

@@ -28,6 +28,7 @@ from bdops.core.actor import Act, ActContext
 from bdops.core.gate import Permission, Reason, unread
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import GATE, Step, Target
+from bdops.core.shell import command
 from bdops.core.units import format_duration, listed
 from bdops.errors import BdopsError, OperationFailed, Refused, Unreachable
 from bdops.hadoop import doors
@@ -177,26 +178,46 @@ class Changer:
             context.waiting("the NameNode to hear of it")
             context.wait(1.0)
 
+    def count_last_replicas(self, change: Change) -> int | None:
+        """Count the blocks that could not be read without the volume. Return None if not all blocks were seen."""
+        if change.folder not in self._used(change.datanode):
+            return 0
+        volumes, count = self._volume_ids(change), 0
+        for deployment, state, name in self._nameservices(change):
+            if state.datanodes is None:
+                return None
+            scanned = Scanned()
+            count += sum(1 for _ in rules.last_replicas(HdfsView(state), _blocks(deployment, scanned), name, volumes))
+            if scanned.unseen:
+                return None
+        return count
+
+    def _volume_ids(self, change: Change) -> list[str] | None:
+        """Only the disk balancer reports the IDs. Without it, all volumes of the DataNode count."""
+        try:
+            with mover(self._instance(change.datanode)) as client:
+                return [uuid for uuid, path in client.paths().items() if path == change.folder] or None
+        except RemoteError:
+            return None
+
+    def _nameservices(self, change: Change) -> Iterator[tuple[Deployment, HdfsState, str]]:
+        """Yield each nameservice that uses the DataNode, with its state and its name for the DataNode."""
+        instance, own = self._instance(change.datanode), self.whole()
+        for deployment, state in zip((self.deployment, *self.deployment.beside), (own, *own.beside), strict=True):
+            if there := instance_at(state, instance.host.address, instance.settings.data_port):
+                yield deployment, state, there.name
+
     def _last_copies(self, change: Change) -> Iterator[Reason]:
         """By a walk through the files of every nameservice on the DataNode."""
-        instance = self._instance(change.datanode)
-        try:
-            with mover(instance) as client:
-                volumes = [uuid for uuid, path in client.paths().items() if path == change.folder] or None
-        except RemoteError:  # only its disk balancer tells the ids: without one, all its volumes count
-            volumes = None
-        own = self.whole()
-        for deployment, state in zip((self.deployment, *self.deployment.beside), (own, *own.beside), strict=True):
-            there = instance_at(state, instance.host.address, instance.settings.data_port)
-            if there is None:
-                continue
+        volumes = self._volume_ids(change)
+        for deployment, state, name in self._nameservices(change):
             if missing := unread(state, ("datanodes",), "HDFS_VOLUME_UNSEEN"):
                 yield missing
                 continue
-            view, those, scanned = HdfsView(state), frozenset({there.name}), Scanned()
-            for o in (*in_safe_mode(view, those), *(unseen(state, those) if state is own else ())):
+            view, those, scanned = HdfsView(state), frozenset({name}), Scanned()
+            for o in (*in_safe_mode(view, those), *(unseen(state, those) if deployment is self.deployment else ())):
                 yield Reason(rule=o.rule, verdict=o.verdict, objects=(o.object,), harm=o.harm, acceptable=o.acceptable)
-            yield from rules.last_copies(view, _blocks(deployment, scanned), there.name, volumes)
+            yield from rules.last_copies(view, _blocks(deployment, scanned), name, volumes)
             if scanned.unseen:
                 harm = f"not all files were looked at: {'; '.join(scanned.unseen)}"
                 yield Reason(
@@ -229,7 +250,7 @@ class Changer:
         except RemoteError as e:
             if not e.is_unknown_method:
                 raise
-        hint = f"change {DATA_DIR} in its hdfs-site.xml, then `bdops hdfs restart {datanode}`"
+        hint = f"change {DATA_DIR} in its hdfs-site.xml, then `{command('bdops hdfs restart', datanode)}`"
         raise Refused("--add and --remove need Hadoop 3", where=datanode, hint=hint, code="HDFS_TOO_OLD")
 
     def _instance(self, name: str) -> Instance:

@@ -95,15 +95,13 @@ def too_few(datanode: str, left: int, tolerated: int) -> Iterator[Reason]:
     yield Reason(rule="HDFS_VOLUME_TOLERATED", verdict=Permission.REFUSE, objects=(datanode,), harm=harm)
 
 
-def last_copies(
+def last_replicas(
     view: HdfsView, blocks: Iterable[BlockState], datanode: str, volumes: Collection[str] | None
-) -> Iterator[Reason]:
+) -> Iterator[BlockState]:
     """The blocks that could not be read without these volumes (ids) of a DataNode; None: without any one of its own.
 
     Copies on DataNodes that are not up do not count, though the NameNode still has them for ten minutes.
     """
-    files: dict[str, None] = {}
-    count, copying = 0, True
     for block in blocks:
         holders = [datanode_at(view.state, address) for address in block.locations]
         if datanode not in holders:
@@ -112,10 +110,20 @@ def last_copies(
             continue
         others = sum(h is None or (h != datanode and h in view.up_datanodes) for h in holders)
         if others < block.needed or block.corrupt:
-            count += 1
-            copying = copying and (block.under_replicated or block.being_written) and not block.corrupt
-            if len(files) < NAMED:
-                files[block.file] = None
+            yield block
+
+
+def last_copies(
+    view: HdfsView, blocks: Iterable[BlockState], datanode: str, volumes: Collection[str] | None
+) -> Iterator[Reason]:
+    """Yield a reason to keep the volumes if they have `last_replicas`."""
+    files: dict[str, None] = {}
+    count, copying = 0, True
+    for block in last_replicas(view, blocks, datanode, volumes):
+        count += 1
+        copying = copying and (block.under_replicated or block.being_written) and not block.corrupt
+        if len(files) < NAMED:
+            files[block.file] = None
     if count:
         harm = f"{plural(count, 'block')} could not be read without it: "
         harm += "new copies are waited for" if copying else "`hdfs dfs -setrep -w 2 PATH` makes a second copy first"

@@ -841,6 +841,80 @@ class GetXAttrsResponseProto(_message.Message):
     xAttrs: _containers.RepeatedCompositeFieldContainer[XAttrProto]
     def __init__(self, xAttrs: _Optional[_Iterable[_Union[XAttrProto, _Mapping]]] = ...) -> None: ...
 
+class EmptyResponseProto(_message.Message):
+    __slots__ = ()
+    def __init__(self) -> None: ...
+
+class AclEntryProto(_message.Message):
+    __slots__ = ("type", "scope", "permissions", "name")
+    TYPE_FIELD_NUMBER: _ClassVar[int]
+    SCOPE_FIELD_NUMBER: _ClassVar[int]
+    PERMISSIONS_FIELD_NUMBER: _ClassVar[int]
+    NAME_FIELD_NUMBER: _ClassVar[int]
+    type: int
+    scope: int
+    permissions: int
+    name: str
+    def __init__(self, type: _Optional[int] = ..., scope: _Optional[int] = ..., permissions: _Optional[int] = ..., name: _Optional[str] = ...) -> None: ...
+
+class AclStatusProto(_message.Message):
+    __slots__ = ("entries",)
+    ENTRIES_FIELD_NUMBER: _ClassVar[int]
+    entries: _containers.RepeatedCompositeFieldContainer[AclEntryProto]
+    def __init__(self, entries: _Optional[_Iterable[_Union[AclEntryProto, _Mapping]]] = ...) -> None: ...
+
+class GetAclStatusRequestProto(_message.Message):
+    __slots__ = ("src",)
+    SRC_FIELD_NUMBER: _ClassVar[int]
+    src: str
+    def __init__(self, src: _Optional[str] = ...) -> None: ...
+
+class GetAclStatusResponseProto(_message.Message):
+    __slots__ = ("result",)
+    RESULT_FIELD_NUMBER: _ClassVar[int]
+    result: AclStatusProto
+    def __init__(self, result: _Optional[_Union[AclStatusProto, _Mapping]] = ...) -> None: ...
+
+class SetAclRequestProto(_message.Message):
+    __slots__ = ("src", "aclSpec")
+    SRC_FIELD_NUMBER: _ClassVar[int]
+    ACLSPEC_FIELD_NUMBER: _ClassVar[int]
+    src: str
+    aclSpec: _containers.RepeatedCompositeFieldContainer[AclEntryProto]
+    def __init__(self, src: _Optional[str] = ..., aclSpec: _Optional[_Iterable[_Union[AclEntryProto, _Mapping]]] = ...) -> None: ...
+
+class RemoveAclRequestProto(_message.Message):
+    __slots__ = ("src",)
+    SRC_FIELD_NUMBER: _ClassVar[int]
+    src: str
+    def __init__(self, src: _Optional[str] = ...) -> None: ...
+
+class SetPermissionRequestProto(_message.Message):
+    __slots__ = ("src", "permission")
+    SRC_FIELD_NUMBER: _ClassVar[int]
+    PERMISSION_FIELD_NUMBER: _ClassVar[int]
+    src: str
+    permission: FsPermissionProto
+    def __init__(self, src: _Optional[str] = ..., permission: _Optional[_Union[FsPermissionProto, _Mapping]] = ...) -> None: ...
+
+class SetOwnerRequestProto(_message.Message):
+    __slots__ = ("src", "username", "groupname")
+    SRC_FIELD_NUMBER: _ClassVar[int]
+    USERNAME_FIELD_NUMBER: _ClassVar[int]
+    GROUPNAME_FIELD_NUMBER: _ClassVar[int]
+    src: str
+    username: str
+    groupname: str
+    def __init__(self, src: _Optional[str] = ..., username: _Optional[str] = ..., groupname: _Optional[str] = ...) -> None: ...
+
+class SetReplicationRequestProto(_message.Message):
+    __slots__ = ("src", "replication")
+    SRC_FIELD_NUMBER: _ClassVar[int]
+    REPLICATION_FIELD_NUMBER: _ClassVar[int]
+    src: str
+    replication: int
+    def __init__(self, src: _Optional[str] = ..., replication: _Optional[int] = ...) -> None: ...
+
 class AllowSnapshotRequestProto(_message.Message):
     __slots__ = ("snapshotRoot",)
     SNAPSHOTROOT_FIELD_NUMBER: _ClassVar[int]

@@ -9,14 +9,18 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import partial
+from posixpath import basename
 
 from bdops.arguments import as_json
 from bdops.components.hdfs.namenode import NameNode, Nameservice
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import PRIVATE
 from bdops.components.hdfs.snapshots.hadoop_command import CALL_S, copy_argv, for_quota, for_ticket
-from bdops.components.hdfs.snapshots.restore import compare_paths, require_closed
+from bdops.components.hdfs.snapshots.metadata import supports_acls
+from bdops.components.hdfs.snapshots.parents import create_parent, missing_parents, remove_temporary_parents
+from bdops.components.hdfs.snapshots.restore import COMPARED, compare_paths, require_closed, restore_metadata
 from bdops.components.hdfs.web_files import WebFiles
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
 from bdops.core.model import Deployment, Host
@@ -59,7 +63,7 @@ class Copy(Dated):
     """What a step is told: the `program` on `host` that copies `items` to `stage`, which then go to `folder`.
 
     `checksums` of so many files are compared, None: of all. `made` is the topmost directory that has to be made, `act`
-    the name of the program's run on its host.
+    the name of the program's run on its host. `saved_in` is the held snapshot that saves the files to be replaced.
     """
 
     stamp: str
@@ -72,6 +76,17 @@ class Copy(Dated):
     size_bytes: int
     made: str | None
     act: str
+    saved_in: str | None = None
+
+    def target(self, item: Item) -> str:
+        return f"{self.folder.rstrip('/')}/{item.name}"
+
+    def staged(self, item: Item) -> str:
+        return f"{self.stage}/{basename(item.source)}"
+
+    def relative(self, path: str) -> str:
+        """Return a live path relative to the snapshottable directory."""
+        return path.removeprefix(self.destination).lstrip("/")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -109,6 +124,7 @@ def copy_targets(
     host: str,
     program: str,
     checksums: int | None,
+    saved_in: str | None = None,
 ) -> tuple[Target, ...]:
     """One step a batch, with its size in bytes and what has to be `made` for it: see Copy. Pure."""
     targets = []
@@ -130,6 +146,7 @@ def copy_targets(
             size_bytes=size,
             made=top,
             act=f"hdfs-restore-{stamp}-{number}",
+            saved_in=saved_in,
         )
         targets.append(
             Target(
@@ -167,8 +184,8 @@ class Copying:
         """Whether everything has its name, and the folder of the copies is gone."""
 
         def done(namenode: NameNode) -> bool:
-            targets = (self._target(item) for item in self.args.items)
-            return not namenode.exists(self.args.stage) and all(map(namenode.exists, targets))
+            published = (self._is_published(namenode, item) for item in self.args.items)
+            return not namenode.exists(self.args.stage) and all(published)
 
         return DONE if self.service.on_active(done) else pending("the copies to get their names")
 
@@ -177,7 +194,7 @@ class Copying:
         acts = {
             COPY: Act(lambda _, context: self._copy(context), abandon=lambda _: self._abandon()),
             COMPARE: Act(lambda _, context: self._compare(context)),
-            PUBLISH: Act(lambda _, context: self._publish(context), lambda *_: self._published()),
+            PUBLISH: Act(lambda _, context: self._publish(context), lambda *_: self._published(), each_run=True),
         }
         return acts[name]
 
@@ -220,6 +237,10 @@ class Copying:
                 context.wait(LOOK_EVERY_S)
 
     def _make_stage(self, namenode: NameNode) -> None:
+        args = self.args
+        root = calls.snapshot_path(args.destination, args.id)
+        for path, counterpart in missing_parents(namenode, args.folder, args.items[0].source, root):
+            create_parent(namenode, path, counterpart, basename(args.stage))
         calls.delete_path(namenode, self.args.stage)
         calls.make_directory(namenode, self.args.stage, mode=PRIVATE)
 
@@ -232,6 +253,7 @@ class Copying:
             [i.source for i in self.args.items],
             self.args.stage,
             size_bytes=self.args.size_bytes,
+            acls=self.service.on_active(supports_acls),
         )
 
     def _how_far(self) -> str:
@@ -242,16 +264,17 @@ class Copying:
         return f"{format_size(there.size_bytes)} of {format_size(self.args.size_bytes)}"
 
     def _compare(self, context: ActContext) -> None:
-        """All that was copied against the snapshot. Raises OperationFailed (RESTORE_DIFFERS)."""
+        """Complete the metadata of the copies, and compare them with the snapshot. Raises OperationFailed."""
+        self._copy_again([item for item in self.args.items if not self._is_staged(item)], context)
         files = size = checksums = 0
-        access: list[str] = []
         for item in self.args.items:
             context.wait(0)
-            copied = f"{self.args.stage}/{_basename(item.source)}"
+            copied = self.args.staged(item)
+            restore_metadata(self.service, item.source, copied, context)
             found = compare_paths(
                 self.service, self.web, item.source, copied, files=self.args.checksums, patience=context
             )
-            if found.different or not self.service.on_active(lambda n, c=copied: n.exists(c)):  # type: ignore[misc]
+            if found.different or not self._is_staged(item):
                 raise OperationFailed(
                     f"what was copied of {item.source} is not what is in the snapshot: "
                     f"{'; '.join(found.named) or 'nothing is there'}",
@@ -260,25 +283,39 @@ class Copying:
                     code="RESTORE_DIFFERS",
                 )
             files, size, checksums = files + found.files, size + found.size_bytes, checksums + found.checksums
-            access += found.other_access
         context.say(
-            f"{plural(files, 'file')}, {format_size(size)}: names, lengths and "
-            f"{plural(checksums, 'checksum')} are those of the snapshot"
+            f"{plural(files, 'file')}, {format_size(size)}: {COMPARED} match the snapshot, "
+            f"and so do {plural(checksums, 'checksum')}"
         )
-        if access:
-            context.say(f"owner or permissions could not be kept of {len(access)}: {listed(access, NAMED)}")
+
+    def _is_staged(self, item: Item) -> bool:
+        return self.service.on_active(lambda n: n.exists(self.args.staged(item)))
+
+    def _copy_again(self, vanished: Sequence[Item], context: ActContext) -> None:
+        """Repeat the step's copy if somebody has deleted a part of it, usually with a parent directory."""
+        if vanished:
+            context.say(f"{self.args.staged(vanished[0])} was deleted during the job, so it is copied again")
+            forget_act(self.pool, self.host, self.args.act, timeout_s=CALL_S)
+            self._copy(context)
+
+    def _is_published(self, namenode: NameNode, item: Item) -> bool:
+        live = calls.entry_of(namenode, self.args.target(item))
+        return live is not None and live.signature != item.replaces and not namenode.exists(self.args.staged(item))
 
     def _publish(self, context: ActContext) -> None:
         """Give everything its name. Raises OperationFailed (HDFS_PATH_EXISTS) for a name that is taken by now."""
+        items = self.args.items
+        if context.attempt > 1:
+            items = tuple(i for i in items if not self.service.on_active(partial(self._is_published, item=i)))
+        if not all(map(self._is_staged, items)):
+            replace(self, args=replace(self.args, items=items))._compare(context)
         forget_act(self.pool, self.host, self.args.act, timeout_s=CALL_S)
-        for item in self.args.items:
-            copied, target = f"{self.args.stage}/{_basename(item.source)}", self._target(item)
-            if not self.service.on_active(lambda n, c=copied: n.exists(c)):  # type: ignore[misc]
-                continue  # a former run has
+        for item in items:
+            copied, target = self.args.staged(item), self.args.target(item)
             self._require_as_planned(item, target)
             try:
                 self.service.on_active(
-                    lambda n, c=copied, t=target, o=item.overwrite: calls.rename_path(n, c, t, overwrite=o)  # type: ignore[misc]
+                    partial(calls.rename_path, source=copied, target=target, overwrite=item.overwrite)
                 )
             except RemoteError as e:
                 raise OperationFailed(
@@ -288,7 +325,7 @@ class Copying:
                     code="HDFS_PATH_EXISTS",
                 ) from None
         self.service.on_active(lambda n: calls.delete_path(n, self.args.stage))
-        first = self._target(self.args.items[0])
+        first = self.args.target(self.args.items[0])
         more = f" and {len(self.args.items) - 1} more" if len(self.args.items) > 1 else ""
         context.say(f"restored: {first}{more}")
 
@@ -303,9 +340,18 @@ class Copying:
                 hint="end this job with `bdops jobs abort`. Look at the file, and restore again if it is still wrong",
                 code="HDFS_PATH_EXISTS",
             )
+        if live and self.args.saved_in:
+            self._require_saved(target, live, self.args.saved_in)
 
-    def _target(self, item: Item) -> str:
-        return f"{self.args.folder.rstrip('/')}/{item.name}"
+    def _require_saved(self, target: str, live: calls.Entry, snapshot: str) -> None:
+        path = f"{calls.snapshot_path(self.args.destination, snapshot)}/{self.args.relative(target)}"
+        saved = self.service.on_active(lambda n: calls.entry_of(n, path))
+        if saved is None or saved.signature != live.signature:
+            raise OperationFailed(
+                f"the snapshot {snapshot} does not have the current {target}, so the file is not replaced",
+                hint="End this job with `bdops jobs abort`, and restore again.",
+                code="SNAPSHOT_CHANGED",
+            )
 
     def _abandon(self) -> str | None:
         """End the program, remove what it has copied and the directories that were made for it; what stands."""
@@ -330,9 +376,10 @@ class Copying:
         """Remove the copies, and what was made for them and is empty; what has its name already."""
         stage, folder, top = self.args.stage, self.args.folder, self.args.made
         begun = namenode.exists(stage)
-        targets = [(f"{stage}/{_basename(i.source)}", self._target(i)) for i in self.args.items]
+        targets = [(self.args.staged(i), self.args.target(i)) for i in self.args.items]
         there = [t for copied, t in targets if begun and not namenode.exists(copied) and namenode.exists(t)]
         calls.delete_path(namenode, stage)
+        remove_temporary_parents(namenode, folder, basename(stage))
         while top and (folder == top or folder.startswith(f"{top}/")):
             try:
                 calls.delete_path(namenode, folder, recursive=False)
@@ -340,7 +387,3 @@ class Copying:
                 break
             folder = folder.rpartition("/")[0]
         return there
-
-
-def _basename(path: str) -> str:
-    return path.rpartition("/")[2]

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Sequence
 
 from bdops.core.model import Deployment, Host
+from bdops.core.shell import command
 from bdops.errors import BdopsError
+from bdops.hadoop.globs import literal
 from bdops.hosts.ssh import SshPool
 
 LARGE_BYTES = 10 * 10**9
@@ -14,25 +15,20 @@ LARGE_BYTES = 10 * 10**9
 CALL_S = 20.0
 NO_TICKET = ("Client cannot authenticate via:[", "GSS initiate failed", "GSSException: No valid credentials")
 """What Hadoop's client says without a ticket (SaslRpcClient, and Java's own)."""
-_GLOB, _ESCAPED = re.compile(r"([][*?{}^\\])"), r"\\\1"
 
 
 def copy_argv(
-    program: str, user: str, nameservice: str, sources: Sequence[str], stage: str, *, size_bytes: int
+    program: str, user: str, nameservice: str, sources: Sequence[str], stage: str, *, size_bytes: int, acls: bool = True
 ) -> tuple[str, ...]:
-    """The command that copies paths into a folder, with owners, times and permissions; by YARN when it is much. Pure.
+    """The command that copies paths into a folder, with their metadata; by YARN when it is much. Pure.
 
+    `acls`: the NameNode supports ACLs. DistCp fails at once if it is asked to preserve them otherwise.
     Hadoop takes its paths for patterns; but for the target of distcp, which it takes as it is (OptionsParser).
     """
     large = size_bytes > LARGE_BYTES
-    how = ("distcp", "-pugptxb") if large else ("fs", "-cp", "-p")
+    how = ("distcp", "-pugptxba" if acls else "-pugptxb") if large else ("fs", "-cp", "-ptopax")
     paths = [*map(literal, sources), stage if large else literal(stage)]
     return ("env", f"HADOOP_USER_NAME={user}", program, *how, *(f"hdfs://{nameservice}{path}" for path in paths))
-
-
-def literal(path: str) -> str:
-    """A path for a command of Hadoop that takes patterns: what has a meaning in one is escaped (GlobPattern). Pure."""
-    return _GLOB.sub(_ESCAPED, path)
 
 
 def for_quota(lines: Iterable[str], folder: str) -> str | None:
@@ -42,8 +38,9 @@ def for_quota(lines: Iterable[str], folder: str) -> str | None:
     """
     if not any("QuotaExceeded" in line or " quota " in line for line in lines):
         return None
+    count = command("hdfs dfs -count -q -h", literal(folder))
     return (
-        f"the copy is beside what is there, and there is a quota: `hdfs dfs -count -q -h {folder}`, and the same "
+        f"the copy is beside what is there, and there is a quota: `{count}`, and the same "
         "of its parents. Each copy of a block counts, and a block that is begun counts whole. Raise it (`hdfs dfsadmin "
         "-setSpaceQuota`, `-setQuota`) or make room first; then bdops jobs resume copies anew"
     )

@@ -5,7 +5,6 @@ A path comes beside, to a new place, or back into place, where something of it i
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -15,26 +14,30 @@ from bdops.arguments import as_json
 from bdops.components.hdfs.namenode import NameNode, Nameservice
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.calls import Entry, snapshot_path
-from bdops.components.hdfs.snapshots.copying import Batch, Item, batches, copy_targets, stage_of
+from bdops.components.hdfs.snapshots.copying import Item, batches, copy_targets
 from bdops.components.hdfs.snapshots.diff import Change, snapshot_changes
 from bdops.components.hdfs.snapshots.drill import UNHURRIED, FileDrill
-from bdops.components.hdfs.snapshots.hadoop_command import copy_argv, find_host, literal
+from bdops.components.hdfs.snapshots.hadoop_command import find_host
 from bdops.components.hdfs.snapshots.image import ImageVault
+from bdops.components.hdfs.snapshots.manual_restore import ManualRestore
 from bdops.components.hdfs.snapshots.missing import is_same, missing
 from bdops.components.hdfs.snapshots.restore import compare_paths, require_closed
 from bdops.components.hdfs.snapshots.vault import HdfsVault
 from bdops.core.model import Deployment
 from bdops.core.plan import Target
 from bdops.core.result import Report
+from bdops.core.shell import command
 from bdops.core.units import plural
 from bdops.errors import OperationFailed, Refused, UsageError
 from bdops.hosts.ssh import SshPool
-from bdops.snapshots.arguments import OfSnapshot, ServerDrill
-from bdops.snapshots.planning import Proposal
+from bdops.snapshots.arguments import Creation, OfSnapshot, ServerDrill
+from bdops.snapshots.planning import Occasion, Proposal
 from bdops.snapshots.record import SnapshotRecord, Vault
-from bdops.snapshots.targets import drill_target, find_good, find_record, mark_target, require_new
+from bdops.snapshots.resuming import saved_for
+from bdops.snapshots.targets import create_target, drill_target, find_good, find_record, mark_target, require_new
 
 ALLOW, DISALLOW, RENAME = "snapshot-allow", "snapshot-disallow", "snapshot-rename"
+BEFORE_RESTORE = "before-restore"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -133,7 +136,10 @@ def changes_since(vault: Vault, older: str, newer: str | None, *, sized: bool) -
     there = [r for r in found.records() if r.good]
     first, second = find_record(there, older), find_record(there, newer) if newer else None
     if second and second.taken_at < first.taken_at:
-        raise UsageError(f"{second.id} is older than {first.id}", hint=f"diff {second.id} --to {first.id}")
+        raise UsageError(
+            f"{second.id} is older than {first.id}",
+            hint=command("bdops hdfs snapshot diff", second.id, "--to", first.id),
+        )
     return snapshot_changes(found.service, found.destination, first.id, second.id if second else "", sized=sized)
 
 
@@ -168,11 +174,15 @@ class Wish:
         if self.overwrite and not self.in_place:
             raise UsageError("--overwrite is for --in-place")
         if self.to and not self.to.startswith("/"):
-            raise UsageError(f"--to {self.to}: no full path in HDFS", hint=f"--to /{self.to}")
+            raise UsageError(f"--to {self.to}: no full path in HDFS", hint=command("--to", f"/{self.to}"))
 
     def find(self, vault: HdfsVault, snapshot: str | None) -> SnapshotRecord:
-        """The snapshot of a name, else the newest good one that has the path. Raises UsageError."""
-        return find_good(vault.records(), snapshot, having=self.inside or None, has=lambda r: vault.has(r, self.inside))
+        """The snapshot of a name, else the newest good one that has the path. Raises UsageError.
+
+        A snapshot that an earlier restore has made holds the files that were replaced, so it is never the default.
+        """
+        records = [r for r in vault.records() if snapshot or not r.id.startswith(BEFORE_RESTORE)]
+        return find_good(records, snapshot, having=self.inside or None, has=lambda r: vault.has(r, self.inside))
 
     def target(self, record: SnapshotRecord) -> str:
         """The path in HDFS to which it comes."""
@@ -243,12 +253,13 @@ def plan_restore(
     pool: SshPool,
     record: SnapshotRecord,
     wish: Wish,
+    asked: Occasion,
     *,
     checksums: int | None,
-    stamp: str,
 ) -> RestorePlan:
     """The plan for a path of a snapshot. Raises UsageError, and Refused when there is something at its new place."""
     inside, target = wish.inside, wish.target(record)
+    stamp = f"{asked.at:%Y%m%d-%H%M%S}"
     source = f"{snapshot_path(record.destination, record.id)}/{inside}".rstrip("/")
     entry = service.on_active(lambda n: calls.entry_of(n, source))
     if entry is None:
@@ -280,37 +291,31 @@ def plan_restore(
         open_files=int(record.state.get("open_files", 0)),
     )
     if host is None:
-        return replace(plan, commands=_by_hand(found, sizes, deployment, stamp), no_host=program)
+        manual = ManualRestore(deployment.settings, snapshot_path(record.destination, record.id), stamp)
+        commands = service.on_active(lambda n: tuple(manual.commands(n, found, sizes)))
+        return replace(plan, commands=commands, no_host=program)
     made = [service.on_active(lambda n, f=b.folder: _topmost_absent(n, f)) for b in found]  # type: ignore[misc]
+    saving = _saving(record, asked) if any(item.overwrite for _, item, _ in pieces) else None
     targets = copy_targets(
-        record, found, sizes, made, stamp=stamp, host=host.name, program=program, checksums=checksums
+        record,
+        found,
+        sizes,
+        made,
+        stamp=stamp,
+        host=host.name,
+        program=program,
+        checksums=checksums,
+        saved_in=saving.id if saving else None,
     )
+    if saving:
+        targets = (create_target(saving, "saves the files to be replaced; held until released"), *targets)
     return replace(plan, targets=targets)
 
 
-def _by_hand(found: list[Batch], sizes: list[int], deployment: Deployment, stamp: str) -> tuple[str, ...]:
-    """The command lines for a person: into a folder beside, then each to its name."""
-    settings = deployment.settings
-    program = settings.hadoop_command
-    lines: list[str] = []
-
-    def fs(*words: str) -> None:
-        lines.append(shlex.join(("env", f"HADOOP_USER_NAME={settings.user}", program, "fs", *words)))
-
-    for number, (batch, size) in enumerate(zip(found, sizes, strict=True), 1):
-        stage = stage_of(batch.folder, stamp, number)
-        sources = [i.source for i in batch.items]
-        fs("-mkdir", "-p", literal(stage))
-        copy = copy_argv(program, settings.user, settings.nameservice, sources, stage, size_bytes=size)
-        lines.append(shlex.join(copy))
-        for item in batch.items:
-            target = f"{batch.folder.rstrip('/')}/{item.name}"
-            if item.overwrite:
-                # Aside, and not away: the commands after a failed one run too.
-                fs("-mv", literal(target), literal(f"{target}.before-{stamp}"))
-            fs("-mv", literal(f"{stage}/{_name(item.source)}"), literal(target))
-        fs("-rmdir", literal(stage))
-    return tuple(lines)
+def _saving(record: SnapshotRecord, asked: Occasion) -> Creation:
+    reason = saved_for(record.id)
+    name = asked.dated(BEFORE_RESTORE)
+    return Creation(id=name, destination=record.destination, by=asked.by, reason=reason, hold=reason)
 
 
 Piece = tuple[str, Item, Entry]

@@ -3,19 +3,23 @@ little memory."""
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
+from typing import Literal
 
 from bdops.components.hdfs.blocks import walk
 from bdops.components.hdfs.namenode import FileEntry, NameNode, Nameservice
+from bdops.components.hdfs.snapshots.calls import entry_of
 from bdops.components.hdfs.snapshots.drill import Patience, Sample
+from bdops.components.hdfs.snapshots.metadata import copy_metadata, differences, read_metadata
 from bdops.components.hdfs.web_files import Checksum, WebFiles
+from bdops.core.shell import command
 from bdops.core.units import format_size, plural
 from bdops.errors import Refused
 
 PAGE_FILES = 1000
 NAMED = 20
+COMPARED = "names, lengths, owners, modes, ACLs and extended attributes"
 
 Files = Iterable[tuple[str, FileEntry]]
 
@@ -31,8 +35,6 @@ class Compared:
     checksums: int = 0
     incomparable: int = 0
     """Files whose checksums are of different kinds, as with other sizes of blocks: their lengths alone are compared."""
-    other_access: list[str] = field(default_factory=list)
-    """The first files with another owner, group or mode than in the snapshot, each with which."""
 
     def differ(self, path: str, how: str) -> None:
         self.different += 1
@@ -40,7 +42,7 @@ class Compared:
             self.named.append(f"{path}: {how}")
 
     def __str__(self) -> str:
-        text = f"{plural(self.files, 'file')}, {format_size(self.size_bytes)}: names and lengths compared, "
+        text = f"{plural(self.files, 'file')}, {format_size(self.size_bytes)}: {COMPARED} compared, "
         text += f"{plural(self.checksums, 'checksum')} too"
         if self.incomparable:
             text += f" ({self.incomparable} more are of another kind, as with other sizes of blocks)"
@@ -98,8 +100,6 @@ def compare(
             hold(path)
         elif a.length_bytes and sample is not None:
             sample.offer(path, 0)
-        if a.access != b.access and len(found.other_access) < NAMED:
-            found.other_access.append(f"{path}: {b.access}, not {a.access}")
         if found.files % PAGE_FILES == 0:
             p.waiting(f"both trees to be compared: {found.files:,} files so far")
             p.wait(0)
@@ -125,7 +125,45 @@ def compare_paths(
         return web.checksum(f"{source}/{path}".rstrip("/")), web.checksum(f"{target}/{path}".rstrip("/"))
 
     sample = None if files is None else Sample(target, files, 0)
-    return compare(tree(source), tree(target), sample, checksums, patience)
+    found = compare(tree(source), tree(target), sample, checksums, patience)
+    for path, kind, copied in _counterparts(namenode, source, target, patience):
+        if copied:
+            expected, actual = read_metadata(namenode, source + path), read_metadata(namenode, target + path)
+            if how := ", ".join(differences(expected, actual)):
+                found.differ(path.lstrip("/") or target, how)
+        elif kind == "dir":
+            found.differ(path.lstrip("/") or target, "directory not restored")
+    return found
+
+
+def restore_metadata(service: Nameservice, source: str, target: str, patience: Patience) -> None:
+    """Give every copied file and directory the metadata that it has in the snapshot.
+
+    Hadoop's programs leave inherited ACL entries on a copy, and give it the client's replication factor.
+    """
+    namenode = service.namenodes[service.active()]
+    for path, _, copied in _counterparts(namenode, source, target, patience):
+        if copied:
+            copy_metadata(namenode, source + path, target + path)
+
+
+def _counterparts(namenode: NameNode, source: str, target: str, patience: Patience) -> Iterator[tuple[str, str, bool]]:
+    """Yield each path of the source (relative, with its leading slash), its kind, and whether the target has it."""
+    for number, (path, ours, theirs) in enumerate(pairs(_entries(namenode, source), _entries(namenode, target)), 1):
+        if ours is not None:
+            yield path, ours.kind, theirs is not None and theirs.kind == ours.kind
+        if number % PAGE_FILES == 0:
+            patience.waiting(f"owners, modes and ACLs: {number:,} files and directories so far")
+            patience.wait(0)
+
+
+def _entries(namenode: NameNode, root: str) -> Files:
+    """Yield the root itself, then all files and directories below it."""
+    if entry := entry_of(namenode, root):
+        kind: Literal["dir", "file"] = "dir" if entry.kind == "dir" else "file"
+        yield "", FileEntry(name="", kind=kind, length_bytes=entry.size_bytes, replication=entry.replication)
+        if kind == "dir":
+            yield from ((path.removeprefix(root), e) for path, e in walk(namenode.listing, root, directories=True))
 
 
 def require_closed(namenode: NameNode, path: str) -> None:
@@ -133,7 +171,7 @@ def require_closed(namenode: NameNode, path: str) -> None:
     if namenode.is_open(path):
         raise Refused(
             f"{path} is open for writing, so it is not replaced: what its writer has sent would be lost",
-            hint=f"stop the writer. If it is gone, `hdfs debug recoverLease -path {shlex.quote(path)}` closes it. "
+            hint=f"stop the writer. If it is gone, `{command('hdfs debug recoverLease -path', path)}` closes it. "
             "Then abort the job, if there is one, and restore again",
             code="HDFS_FILE_OPEN",
         )

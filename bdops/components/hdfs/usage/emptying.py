@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 
 from bdops.arguments import arguments_of, as_json
-from bdops.components.hdfs.snapshots.calls import Entry, delete_path, rename_path
+from bdops.components.hdfs.snapshots.calls import NO_SUCH_FILE, Entry, delete_path, rename_path
 from bdops.components.hdfs.source import nameservice
 from bdops.components.hdfs.state import QuotaUse
 from bdops.components.hdfs.usage.gentle import CALL_S, Gentle
@@ -45,6 +45,7 @@ class Emptying:
     """What a step is told. `delete`: the inode of each directory in the trash at `path` that goes, by its name.
 
     `checkpoint`: `Current` becomes a checkpoint. `current`: what the plan found in it at `seen_at`, where it goes.
+    `names`: the number of files and directories that the plan counted in each directory.
     """
 
     path: str
@@ -52,6 +53,7 @@ class Emptying:
     checkpoint: bool = False
     current: Heap | None = None
     seen_at: datetime | None = None
+    names: Mapping[str, int | None] = field(default_factory=dict)
 
     def is_late(self, now: datetime) -> bool:
         """Whether `Current` is to go, and was looked at too long ago to go unseen."""
@@ -94,7 +96,10 @@ def target(going: Trash, now: datetime, *, checkpoint: bool) -> Target:
     note = [f"deletes {what} for good: {amount(going.heaps)}"] if names else []
     note += [f"{CURRENT} becomes a checkpoint"] if checkpoint else []
     current = next((heap for heap in going.heaps if heap.path == f"{going.path}/{CURRENT}"), None)
-    emptying = Emptying(path=going.path, delete=names, checkpoint=checkpoint, current=current, seen_at=now)
+    counts = {heap.path.rpartition("/")[2]: heap.names for heap in going.heaps}
+    emptying = Emptying(
+        path=going.path, delete=names, checkpoint=checkpoint, current=current, seen_at=now, names=counts
+    )
     args = {**as_json(emptying), PAUSES: True, INDEPENDENT: going.path}
     return Target(name=going.path, acts=(GATE, EMPTY_TRASH), role="trash", note="; ".join(note), args=args)
 
@@ -114,17 +119,19 @@ def change(args: Emptying, now: Heap | None) -> str | None:
 def changes(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[str]]:
     """By a step's id, the `change` of the `Current` that it deletes. Raises what the NameNode's calls raise."""
     going = {step.id: args for step in steps if CURRENT in (args := arguments_of(step, Emptying)).delete}
-    if not going:
-        return {}
-    found = {}
+    return {id: list(filter(None, [change(args, count_current(deployment, args))])) for id, args in going.items()}
+
+
+def count_current(deployment: Deployment, args: Emptying) -> Heap | None:
+    """Count the `Current` that a step deletes. Return None if it is gone, or is another directory than planned."""
+    path = f"{args.path}/{CURRENT}"
     with nameservice(deployment, timeout_s=CALL_S) as client:
         gentle = Gentle(client.namenodes[client.active()])
-        for id, args in going.items():
-            path = f"{args.path}/{CURRENT}"
-            there = (Heap(path=path, inode=entry.inode),) if (entry := gentle.entry(path)) else ()
-            heaps = counted(gentle, Trash(user="", path=args.path, heaps=there)).heaps
-            found[id] = [text for heap in heaps if (text := change(args, heap))]
-    return found
+        entry = gentle.entry(path)
+        if entry is None or entry.inode != args.delete[CURRENT]:
+            return None
+        trash = Trash(user="", path=args.path, heaps=(Heap(path=path, inode=entry.inode),))
+        return next(iter(counted(gentle, trash).heaps), None)
 
 
 def obstacles(deployment: Deployment, step: Step) -> tuple[Reason, ...]:
@@ -165,10 +172,12 @@ def empty(deployment: Deployment, step: Step, context: ActContext) -> None:
 
 @contextmanager
 def _unless_denied(path: str, denied: dict[str, BdopsError]) -> Iterator[None]:
-    """Notes a refusal that is about this path alone: its permissions, or a snapshot in it."""
+    """Record a refusal that concerns only this path: its permissions, or a snapshot in it. Ignore a deleted path."""
     try:
         yield
     except (NotAuthorised, RemoteError) as e:
+        if isinstance(e, RemoteError) and e.exception.endswith(NO_SUCH_FILE):
+            return
         if "Permission denied" not in e.message and "snapshot" not in e.message:
             raise
         denied[path] = e
