@@ -56,12 +56,20 @@ def _status_line(argv: list[str]) -> AbstractContextManager[None]:
 
 def run(argv: list[str]) -> int:
     """Run one command and return its exit code; every error becomes words on stderr (and JSON on stdout if asked)."""
+    streams = sys.stdout, sys.stderr
+    try:
+        return _run(argv)
+    finally:
+        sys.stdout, sys.stderr = streams  # A command replaces them by streams that redact.
+
+
+def _run(argv: list[str]) -> int:
     from typer import Abort
     from typer.exceptions import TyperException
 
     from bdops.cli.session import Session
     from bdops.commands.root import root_command
-    from bdops.render.errors import show_error
+    from bdops.render.errors import show_error, show_traceback
 
     session = Session()
     try:
@@ -93,7 +101,7 @@ def run(argv: list[str]) -> int:
         return int(session.exit_code)
     except Exception as e:
         if session.verbose >= 2:
-            raise
+            show_traceback(e)
         bug = BdopsError(
             f"a bug of bdops: {type(e).__name__}: {e}",
             code="BUG",

@@ -7,6 +7,7 @@ import os
 import stat
 from pathlib import Path
 
+from bdops.core.shell import quote
 from bdops.errors import ConfigError
 
 
@@ -49,7 +50,9 @@ def private_folder(path: Path) -> Path:
     found = path.lstat()
     if not stat.S_ISDIR(found.st_mode) or found.st_uid != os.getuid():
         raise ConfigError(
-            f"{path} is not a folder of this user", hint=f"remove it: sudo rm -r {path}", code="LAB_FOLDER_FOREIGN"
+            f"{path} is not a folder of this user",
+            hint=f"remove it: sudo rm -r {quote(str(path))}",
+            code="LAB_FOLDER_FOREIGN",
         )
     if stat.S_IMODE(found.st_mode) != 0o700:
         path.chmod(0o700)

@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from itertools import chain, islice
 from typing import TYPE_CHECKING, Any
 
-from bdops.core.redaction import redact
+from bdops.core.redaction import redact_data
 from bdops.errors import BdopsError
 from bdops.files import writing
 from bdops.render.figures import KEPT_ROWS, figures_of
@@ -98,9 +98,9 @@ def kept(session: Session, report: Report) -> Report:
         rows = iter(table.rows)
         first = list(islice(rows, KEPT_ROWS + 1))
         shown.append(replace(table, rows=chain(first, rows)))
-        held.append(replace(table, rows=first[:KEPT_ROWS]))
+        held.append(replace(table, rows=redact_data(first[:KEPT_ROWS])))
         cut += [table.name] if len(first) > KEPT_ROWS else []
-    facts = {**report.facts, **{f"{name} on this page": f"only the first {KEPT_ROWS}" for name in cut}}
+    facts = {**redact_data(report.facts), **{f"{name} on this page": f"only the first {KEPT_ROWS}" for name in cut}}
     session.shown.append((report.status, figures_of(replace(report, facts=facts, tables=tuple(held)))))
     return replace(report, tables=tuple(shown))
 
@@ -121,7 +121,7 @@ def write_last_page(session: Session, error: BdopsError | None) -> None:
 
 def _write(session: Session, template: str, **values: Any) -> None:
     assert session.html is not None
-    text = page(template, redact, command=session.command, written_at=datetime.now(UTC), **values)
+    text = page(template, command=session.command, written_at=datetime.now(UTC), **values)
     with writing(session.html, "the report") as file:
         file.write(text.encode())
     if "html" not in session.written:

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bdops.cli.changes import agreed, run_and_conclude, store, tell_what_ends, tell_what_fits
+from bdops.core.shell import quote
 from bdops.errors import ExitCode
 from bdops.jobs.executor import Limits
 from bdops.jobs.forecast import measured
@@ -39,7 +40,7 @@ def went_on(
     if why := why_anew(found, site):
         session.say(f"job {found.job.id} is not gone on with: {why}")
         return False
-    session.say(f"this goes on with job {found.words}; to begin anew: bdops jobs abort {found.job.id}")
+    session.say(f"this goes on with job {found.words}; to begin anew: bdops jobs abort {quote(found.job.id)}")
     report = plan_report(found.rest)
     if session.dry_run or session.output == "table":
         session.show(replace(report, facts={"job": found.job.id, **report.facts}))

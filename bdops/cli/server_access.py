@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from bdops.cli.on_hosts import folded, require_logins
 from bdops.cli.session import Session
 from bdops.core.model import Instance
-from bdops.core.redaction import redact
+from bdops.core.shell import quote
 from bdops.core.shown import shown
 from bdops.errors import BdopsError, ConfigError, UsageError
 from bdops.hosts.login import login_argv
@@ -32,7 +32,7 @@ def source_of(session: Session, pool: SshPool, instance: Instance, *, of_service
 
 def safe_line(line: str) -> str:
     """A line of a log without secrets, and without codes that a terminal would obey."""
-    return shown(redact(line.removesuffix("\r")), lines=True)
+    return shown(line.removesuffix("\r"), lines=True)
 
 
 @contextmanager
@@ -76,7 +76,7 @@ def login_command(session: Session, selector: str, command: Sequence[str] = (), 
         names = [f"{cluster}/{host.name}" for cluster, host in found]
         raise UsageError(
             f"{selector} names {len(found)} hosts: {folded(names)}",
-            hint=f"name one: bdops ssh {names[0]}. `bdops exec` runs a command on many",
+            hint=f"name one: bdops ssh {quote(names[0])}. `bdops exec` runs a command on many",
         )
     ((cluster, host),) = found
     require_logins([host])

@@ -212,9 +212,9 @@ class Session:
 
     def start_command(self, digest: str) -> str:
         """The command that carries out the plan of `--plan-out`."""
-        import shlex
+        from bdops.core.shell import command
 
-        return f"bdops jobs start {shlex.quote(str(self.plan_path))} --digest {digest}"
+        return command("bdops jobs start", self.plan_path, "--digest", digest)
 
     def finish(self, error: BdopsError | None = None) -> None:
         """At the end of a command, see to the files that were asked for and not written. Raises OperationFailed."""
@@ -243,6 +243,9 @@ class Session:
 
 def session_of(ctx: typer.Context) -> Session:
     """The session of this run, for a command's function."""
+    from bdops.render.streams import redact_standard_streams
+
+    redact_standard_streams()
     found = ctx.find_root().obj
     assert isinstance(found, Session)
     found.command = ctx.command_path.removeprefix("bdops ")

@@ -59,7 +59,9 @@ def _text(topic: str, pages: Mapping[str, Path], examples: Mapping[str, Path]) -
     from difflib import get_close_matches
 
     likely = get_close_matches(topic, [*pages, *examples, *codes], n=1)
-    hint = f"did you mean `bdops docs {likely[0]}`?" if likely else "`bdops docs` lists the pages"
+    from bdops.core.shell import quote
+
+    hint = f"did you mean `bdops docs {quote(likely[0])}`?" if likely else "`bdops docs` lists the pages"
     raise UsageError(f"there is no page or code {topic!r}", hint=hint)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
@@ -35,6 +36,7 @@ def exec_(
     batch: on_hosts.BatchOption = None,
     keep_going: on_hosts.KeepGoingOption = False,
     sudo: Annotated[bool, typer.Option("--sudo", help="Run it as root, with sudo -n.")] = False,
+    raw: Annotated[bool, typer.Option("--raw", help="Print the output unchanged, with any secrets in it.")] = False,
     own_timeout_s: Annotated[
         float | None,
         typer.Option("--timeout", metavar="TIME", parser=parse_time, help="Deadline of each host (default: 60s)."),
@@ -44,8 +46,11 @@ def exec_(
 
     The command is a list of words and no shell sees it; for a shell: -- sh -c 'ps | wc -l'
 
+    Secrets in the output are shown as ***, unless you give --raw.
+
     Example: bdops exec prod/kafka --batch 1,10%,50% -- systemctl is-active kafka
     """
+    from bdops.core.redaction import Verbatim, redact_config
     from bdops.hosts.fanout import Interrupted, exit_code
 
     session = session_of(ctx)
@@ -60,7 +65,9 @@ def exec_(
     timeout_s = on_hosts.deadline_s(session, own_timeout_s, DEFAULT_TIMEOUT_S)
 
     def work(pool: SshPool, target: Recipient) -> Completed:
-        return pool.run(target.host, argv, timeout_s=timeout_s, max_output_bytes=limit)
+        done = pool.run(target.host, argv, timeout_s=timeout_s, max_output_bytes=limit)
+        output = Verbatim if raw else redact_config
+        return replace(done, stdout=output(done.stdout), stderr=output(done.stderr))
 
     try:
         results = on_hosts.run_on_hosts(
@@ -87,16 +94,15 @@ def _tell_interrupted(session: Session, e: Interrupted) -> None:
 
 
 def _show_batches(session: Session, batches: Sequence[Sequence[Recipient]], argv: Sequence[str]) -> None:
-    import shlex
-
     from bdops.core.result import Column, Report, Table
+    from bdops.core.shell import command
 
     rows = [
         {"batch": n, "hosts": on_hosts.folded([t.name for t in b]), "count": len(b)} for n, b in enumerate(batches, 1)
     ]
     session.show(
         Report(
-            summary=f"would run there: {shlex.join(argv)}",
+            summary=f"would run there: {command('', *argv)}",
             facts={"_argv": list(argv)},
             tables=(Table(name="batches", columns=(Column("batch"), Column("hosts"), Column("count")), rows=rows),),
         )
@@ -114,7 +120,7 @@ def _show_folded(results: Sequence[HostResult[Completed]]) -> None:
         print(f"{on_hosts.folded(names)}{f' (exit {exit_status})' if exit_status else ''}:")
         for text in (stdout, stderr):
             if text:
-                print(text.removesuffix("\n"))
+                print(text, end="" if text.endswith("\n") else "\n")
         if truncated:
             print("(and more, which was dropped)")
     on_hosts.tell_errors(results)

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from bdops.jobs.planning import Planned
 
 MAX_ROWS = 10_000
-_OF_THE_JOB = frozenset({"detailed_exitcode", "stop_after", "within", "between", "help"})
+_OF_THE_JOB = frozenset({"detailed_exitcode", "stop_after", "within", "between", "help", "raw"})
 """Options of a command line that mean nothing to a step: the job of a playbook has them, or nobody."""
 
 _OF_ALL: dict[str, OperationKind] = {

@@ -146,7 +146,9 @@ def _needs_of(session: Session, cluster: Cluster, step: Step, pool: SshPool) -> 
             yield _Need(host.name, "login", partial(_missing_shell, pool, host, timeout_s))
             if argv:
                 yield _Need(
-                    host.name, f"sudo {argv}", partial(rights.missing_sudo, pool, host, argv, timeout_s=timeout_s)
+                    host.name,
+                    command("sudo", *argv),
+                    partial(rights.missing_sudo, pool, host, argv, timeout_s=timeout_s),
                 )
     for i in instances:
         if name in (i.component, "host") and i.service and not i.host.ssh.none:

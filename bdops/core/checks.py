@@ -15,6 +15,7 @@ from fnmatch import fnmatchcase
 from typing import Any, Generic, Literal, Protocol, TypeVar
 
 from bdops.core.model import CheckOverride, Mute
+from bdops.core.shell import quote
 
 ABSENT = "absent from the state"
 """Why a reading is not known that no reader has failed at: a state's file does not have it."""
@@ -310,16 +311,17 @@ def _hint_of_unknown(code: str, subject: str, state: State, reasons: Sequence[st
     reasons = [why for why in reasons if ABSENT not in why]
     no_leader = getattr(state, "NO_LEADER", None)
     if no_leader and all(no_leader in why for why in reasons):
-        return f"Nobody can tell this until a server leads again. `bdops why {subject}` says what to mend first"
+        return f"Nobody can tell this until a server leads again. `bdops why {quote(subject)}` says what to mend first"
     if all(NO_SUCH_QUESTION in why or NOT_TOLD in why for why in reasons):
         return (
-            f"this server cannot tell. `bdops doctor connect {subject}` says what it is, and whether the inventory is "
-            f"right. Then `checks: {{{code}: {{enabled: false}}}}` leaves the check out"
+            f"this server cannot tell. `bdops doctor connect {quote(subject)}` says what it is, and whether the "
+            f"inventory is right. Then `checks: {{{code}: {{enabled: false}}}}` leaves the check out"
         )
     if trouble := getattr(state, "mend_first", None):
-        return f"Mend this first: {trouble}. `bdops why {subject}` says how"
+        return f"Mend this first: {trouble}. `bdops why {quote(subject)}` says how"
     # Hosts are no component: those of a cluster are asked with all that runs on them.
-    return f"bdops could not ask. Is a way in shut? `bdops doctor connect {subject.removesuffix('/host')}` tells"
+    cluster = subject.removesuffix("/host")
+    return f"bdops could not ask. Is a way in shut? `bdops doctor connect {quote(cluster)}` tells"
 
 
 def file_hint(subject: str) -> str:

@@ -1,7 +1,7 @@
-"""Text that comes from servers, as a terminal may have it.
+"""Text from servers, made safe for a person's screen: without secrets, and without active control codes.
 
-Whoever may commit offsets names a group, and whoever may write an index names that: with escape codes in the name they
-could write to an operator's screen, or hide a line of it.
+Any client can choose the name of its consumer group or index. Escape codes in that name could write to an operator's
+terminal, or hide a line.
 """
 
 from __future__ import annotations
@@ -12,14 +12,18 @@ from enum import Enum
 from typing import Any, TypeVar, cast
 from unicodedata import category
 
+from bdops.core.redaction import redact, redact_data
+
 T = TypeVar("T")
 
 
 def shown(text: str, *, lines: bool = False) -> str:
-    """The text with control codes, line ends and codes that turn writing around as `\\x1b`, so that they do nothing.
+    """Return the text redacted and escaped. With `lines` it keeps its line ends and tabs."""
+    return escaped(redact(text), lines=lines)
 
-    `lines`: it may have several lines, and tabs.
-    """
+
+def escaped(text: str, *, lines: bool = False) -> str:
+    """Write control codes, line ends and direction marks as `\\x1b`, so that they have no effect."""
     if text.isprintable():
         return text
     return "".join(c if _is_harmless(c) or (lines and c in "\n\t") else _escaped(c) for c in text)
@@ -30,12 +34,12 @@ def all_shown(value: T) -> T:
 
     A field `hint` keeps its line ends. Whoever writes it indents its lines, so that none passes for something else.
     """
-    return cast("T", _all_shown(value))
+    return cast("T", _all_shown(redact_data(value)))
 
 
 def _all_shown(value: Any) -> Any:
     if isinstance(value, str) and not isinstance(value, Enum):
-        return shown(value)
+        return escaped(value)
     if dataclasses.is_dataclass(value) and not isinstance(value, type):
         fields = {f.name: getattr(value, f.name) for f in dataclasses.fields(value)}
         changed = {name: new for name, old in fields.items() if (new := _field_shown(name, old)) is not old}
@@ -50,7 +54,7 @@ def _all_shown(value: Any) -> Any:
 
 def _field_shown(name: str, value: Any) -> Any:
     if name == "hint" and isinstance(value, str) and "\n" in value:
-        return "\n".join(map(shown, value.split("\n")))
+        return "\n".join(map(escaped, value.split("\n")))
     return _all_shown(value)
 
 

@@ -9,9 +9,10 @@ from pathlib import Path
 from typing import Any
 
 from bdops.core.playbook_step import Wait
+from bdops.core.redaction import may_name_secret
 from bdops.core.units import parse_duration, parse_size
 from bdops.errors import ConfigError
-from bdops.inventory.problems import Problems, likely_or_known, looks_secret, position, raise_all
+from bdops.inventory.problems import Problems, likely_or_known, position, raise_all
 from bdops.inventory.shape import checked
 from bdops.playbooks import values
 from bdops.playbooks.edge import ForEachDoc, ParameterDoc, PlaybookDoc, StepDoc, WaitDoc
@@ -155,7 +156,7 @@ class _Reader:
         path: tuple[Key, ...] = ("parameters", name)
         if name in RESERVED:
             self._problems.add(path, "this name has a meaning of its own in templates", hint="choose another one")
-        if looks_secret(name):
+        if may_name_secret(name):
             hint = "the inventory has references to secrets: what a playbook is told is in its job's plan"
             self._problems.add(path, "a playbook takes no secrets", hint=hint)
         try:

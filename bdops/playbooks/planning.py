@@ -13,6 +13,7 @@ from typing import Any
 from bdops.arguments import arguments_of, as_json
 from bdops.core.plan import Step, Target
 from bdops.core.playbook_step import PlaybookArguments, Wait
+from bdops.core.shell import quote
 from bdops.core.shown import shown
 from bdops.errors import ConfigError, UsageError
 from bdops.inventory.problems import likely_or_known
@@ -47,7 +48,7 @@ def parameters_of(playbook: Playbook, given: Sequence[str]) -> dict[str, Any]:
     """The value of every parameter, from `name=value` words and the defaults. Raises UsageError."""
     known = {p.name: p for p in playbook.parameters}
     found: dict[str, Any] = {}
-    see = f"see `bdops run {playbook.source} --help`"
+    see = f"see `bdops run {quote(playbook.source)} --help`"
     for word in given:
         name, equals, text = word.partition("=")
         if not equals:
@@ -267,7 +268,11 @@ def _words(value: Any) -> str:
 
 def help_of(playbook: Playbook) -> str:
     """What `bdops run FILE --help` says: what it is for, its parameters, its steps."""
-    lines = [f"Usage: bdops run {playbook.source} [-e name=value]...", "", *(f"  {x}" for x in _paragraph(playbook))]
+    lines = [
+        f"Usage: bdops run {quote(playbook.source)} [-e name=value]...",
+        "",
+        *(f"  {x}" for x in _paragraph(playbook)),
+    ]
     if playbook.parameters:
         lines += ["", "Parameters (-e name=value):"]
         width = max(len(p.name) for p in playbook.parameters)

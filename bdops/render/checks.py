@@ -10,6 +10,8 @@ from typing import TextIO
 
 from bdops.core.checks import CheckResult, Finding, Severity, worst
 from bdops.core.conclusion import Survey
+from bdops.core.redaction import Verbatim
+from bdops.core.shell import quote
 from bdops.core.shown import all_shown
 from bdops.core.units import listed, plural
 from bdops.render.cells import folded_names
@@ -48,11 +50,11 @@ def show_survey(survey: Survey, output: str, *, command: str, verbose: int, stre
     elif output == "nagios":
         from bdops.render.nagios import nagios_text
 
-        stream.write(nagios_text(all_shown(survey)))
+        stream.write(Verbatim(nagios_text(all_shown(survey))))
     elif output == "prometheus":
         from bdops.render.prometheus import prometheus_text
 
-        stream.write(prometheus_text(survey))
+        stream.write(Verbatim(prometheus_text(survey)))
     else:
         _write_table(all_shown(survey), verbose, Page(stream))
 
@@ -103,8 +105,8 @@ def _write_silence(survey: Survey, page: Page) -> Sequence[CheckResult]:
         page.line(line, hang=len(_UNDER) - 2)
     cluster = next(iter(survey.silent)).partition("/")[0]
     page.hint(
-        f"Is this machine's network up, and are the servers started? `bdops doctor connect {cluster}` tries each way "
-        "in; -v shows each check",
+        f"Is this machine's network up, and are the servers started? `bdops doctor connect {quote(cluster)}` tries "
+        "each way in; -v shows each check",
         len(_UNDER),
     )
     return [

@@ -10,6 +10,8 @@ from enum import Enum
 from pathlib import PurePath
 from typing import Any, TextIO
 
+from bdops.core.redaction import Verbatim, may_have_secret, redact_data
+
 VERSION = 1
 
 
@@ -21,18 +23,19 @@ def envelope(
 
 
 def write_envelope(content: Mapping[str, Any], output: str, stream: TextIO) -> None:
-    """Write the envelope as `json` or `yaml`, one newline after it."""
+    """Write the envelope as `json` or `yaml`. The data are redacted before they become text, so the text parses."""
     if output == "yaml":
         import yaml
 
-        found = plain(content)
+        yaml.SafeDumper.add_representer(Verbatim, yaml.SafeDumper.represent_str)
+        found = redact_data(plain(content))
         text = yaml.safe_dump(found, sort_keys=False, allow_unicode=True)
         # Where a code that a terminal obeys is left in it, all that is not ASCII is written as numbers.
         is_harmless = text.translate(_OBEYED) == text
-        stream.write(text if is_harmless else yaml.safe_dump(found, sort_keys=False))
+        stream.write(Verbatim(text if is_harmless else yaml.safe_dump(found, sort_keys=False)))
         return
-    for piece in _json_pieces(content):
-        stream.write(piece)
+    for piece in _json_pieces(redact_data(content)):
+        stream.write(Verbatim(piece))
     stream.write("\n")
 
 
@@ -59,7 +62,10 @@ def plain(value: Any) -> Any:
 
 def _json(value: Any) -> str:
     """JSON leaves some codes as they are that a terminal obeys: in strings they may be written as numbers too."""
-    return json.dumps(value, ensure_ascii=False).translate(_OBEYED)
+    text = json.dumps(value, ensure_ascii=False)
+    if may_have_secret(text):
+        text = json.dumps(redact_data(value), ensure_ascii=False)
+    return text.translate(_OBEYED)
 
 
 _OBEYED = {code: f"\\u{code:04x}" for code in (*range(0x7F, 0xA0), *range(0x202A, 0x202F), *range(0x2066, 0x206A))}

@@ -7,6 +7,15 @@ import sys
 from bdops.errors import BdopsError, ConfigErrors, ExitCode
 
 
+def show_traceback(error: BaseException) -> None:
+    """Print the traceback of a bug. Users paste it into reports, so it is redacted like all other output."""
+    from traceback import format_exception
+
+    from bdops.core.shown import shown
+
+    sys.stderr.write(shown("".join(format_exception(error)), lines=True))
+
+
 def show_error(error: BdopsError, output: str, command: str) -> None:
     """Print one error, or each of several: what, where, and the next command."""
     from bdops.core.shown import shown

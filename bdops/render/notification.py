@@ -9,6 +9,7 @@ import platform
 from bdops.core.conclusion import Survey
 from bdops.core.extras import install_hint
 from bdops.core.past import Past
+from bdops.core.redaction import redact
 from bdops.errors import ConfigError, OperationFailed
 from bdops.render.checks import show_survey
 from bdops.render.history import show_past
@@ -51,7 +52,7 @@ def send(url: str, title: str, body: str, *, where: str) -> None:
         raise ConfigError(
             "the notification's URL is none that is known", where=where, hint="see Apprise's list of URLs"
         )
-    if not sender.notify(title=title, body=body, body_format=apprise.NotifyFormat.TEXT):
+    if not sender.notify(title=redact(title), body=redact(body), body_format=apprise.NotifyFormat.TEXT):
         raise OperationFailed(
             "the notification was not taken",
             where=where,

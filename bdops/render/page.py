@@ -7,6 +7,8 @@ import re
 from typing import TextIO
 from unicodedata import combining, east_asian_width
 
+from bdops.core.redaction import Verbatim, redact
+
 BOLD, DIM, RED, GREEN, YELLOW, MAGENTA = "1", "2", "31;1", "32", "33", "35"
 USUAL_COLUMNS = 80
 
@@ -69,14 +71,14 @@ class Page:
 
     def line(self, text: str, *, hang: int | None = None, paint: str = "") -> None:
         """Write text. What does not fit goes on at column `hang` (default: two to the right of its start)."""
-        lines = text.split("\n")
+        lines = redact(text).split("\n")
         if self.width:
             lines = [
                 part
                 for line in lines
                 for part in wrapped(line, self.width, len(line) - len(line.lstrip()) + 2 if hang is None else hang)
             ]
-        self.stream.write("".join(f"{self.painted(line, paint)}\n" for line in lines))
+        self.stream.write(Verbatim("".join(f"{self.painted(line, paint)}\n" for line in lines)))
 
     def hint(self, text: str, indent: int) -> None:
         """Write what to do next. Further lines stand below the text of the first."""

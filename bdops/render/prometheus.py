@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from bdops.core.checks import Severity
 from bdops.core.conclusion import Survey
+from bdops.core.redaction import Verbatim, redact
 from bdops.core.result import Series
 from bdops.errors import OperationFailed
 
@@ -44,9 +45,9 @@ def show_gauges(gauges: Iterable[Series], path: Path | None) -> None:
     for one in gauges:
         gauge = Gauge(one.name, one.about, one.labels, registry=registry)
         for labels, value in one.values.items():
-            gauge.labels(*labels).set(value)
+            gauge.labels(*map(redact, labels)).set(value)
     if path is None:
-        sys.stdout.write(generate_latest(registry).decode())
+        sys.stdout.write(Verbatim(generate_latest(registry).decode()))
         return
     try:
         write_to_textfile(str(path), registry)
@@ -80,7 +81,7 @@ def _registry(survey: Survey, previous: str) -> CollectorRegistry:
         severity.labels(result.subject, result.code).set(result.severity.exit_code)
         findings.labels(result.subject, result.code).set(len(result.objects))
         for metric in result.metrics:
-            value.labels(result.subject, result.code, metric.name, metric.unit).set(metric.value)
+            value.labels(result.subject, result.code, redact(metric.name), metric.unit).set(metric.value)
     before = _last_successes(previous)
     for subject in dict.fromkeys(r.subject for r in survey.results):
         run.labels(subject).set(now)

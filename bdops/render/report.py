@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime
 from typing import Any, TextIO
 
+from bdops.core.redaction import redact_data
 from bdops.core.result import Column, Report, Table
 from bdops.core.shown import shown
 from bdops.errors import UsageError
@@ -48,7 +49,7 @@ def show_report(
     chosen = {table.name: _chosen(table, columns, verbose) for table in report.tables}
     if report.tables and columns:
         _require_columns(report.tables, columns)
-    facts = {name: value for name, value in report.facts.items() if not name.startswith("_")}
+    facts = {name: value for name, value in redact_data(report.facts).items() if not name.startswith("_")}
     width = max((len(name) for name in facts), default=0)
     page = Page(stream)
     now = datetime.now(UTC) if page.width and not verbose else None

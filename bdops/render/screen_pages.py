@@ -15,6 +15,7 @@ from typing import Any, Literal
 from bdops.core.checks import CheckResult, Finding, Severity, worst
 from bdops.core.listing import Listing, Values
 from bdops.core.result import Table
+from bdops.core.shell import quote
 from bdops.core.why import Causation, Causes, Explained, problems_of
 from bdops.errors import BdopsError
 from bdops.render.cells import format_cell
@@ -356,7 +357,7 @@ def _jobs(place: Place, view: View) -> Page:
             key=j.job,
             cells=(j.job, j.status, j.progress),
             severity=None if j.status == "running" else Severity.WARNING,
-            detail=tuple(filter(None, (j.progress, j.in_hand, f"bdops jobs show {j.job}"))),
+            detail=tuple(filter(None, (j.progress, j.in_hand, f"bdops jobs show {quote(j.job)}"))),
         )
         for j in view.jobs
     ]

@@ -132,7 +132,7 @@ def status_line() -> Iterator[None]:
 
 def line_of(stream: TextIO) -> StatusLine | None:
     """The status line of a stream; None where it has none, as in a pipe."""
-    return stream.status_line if isinstance(stream, _Shared) else None
+    return getattr(stream, "status_line", None)
 
 
 def progress_text(done: int, total: int, passed_s: float, *more: str) -> str:

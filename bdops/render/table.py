@@ -9,6 +9,7 @@ from datetime import datetime
 from itertools import chain, groupby, islice, zip_longest
 from typing import Any
 
+from bdops.core.redaction import Verbatim, redact_data
 from bdops.core.result import Column, Table
 from bdops.core.shown import shown
 from bdops.render.cells import folded_names, format_cell
@@ -48,7 +49,7 @@ def write_table(table: Table, columns: Sequence[Column], page: Page, *, whole: b
     """Write the rows. `whole`: no column is left out and no rows are folded. With `now`, times are shown as ages."""
     folds = page.width and table.fold and not whole
     source = _folded(table.rows, table.fold, columns) if folds else table.rows
-    rows = ([format_cell(row.get(c.key), c.unit, now) for c in columns] for row in source)
+    rows = ([format_cell(row.get(c.key), c.unit, now) for c in columns] for row in map(redact_data, source))
     first = list(islice(rows, STREAM_AFTER_ROWS))
     if not first:
         if table.empty:
@@ -60,7 +61,7 @@ def write_table(table: Table, columns: Sequence[Column], page: Page, *, whole: b
         widths = [max(len(titles[i]), *(len(row[i]) for row in first)) for i in range(len(columns))]
         for row in chain((titles,), first, rows):
             cells = (cell.ljust(width) for cell, width in zip(row, widths, strict=True))
-            page.stream.write("  ".join(cells).rstrip() + "\n")
+            page.stream.write(Verbatim("  ".join(cells).rstrip() + "\n"))
 
 
 def layout(columns: Sequence[Column], rows: Sequence[Sequence[str]], room: int, *, whole: bool = False) -> Layout:
@@ -147,7 +148,7 @@ def _write_fitted(columns: Sequence[Column], fit: Layout, rows: Iterable[Sequenc
             for (i, width), text, paint in zip(fit.widths.items(), line, paints, strict=True):
                 pad, painted = " " * (width - width_of(text)), page.painted(text, paint)
                 cells.append(pad + painted if columns[i].unit in _TO_THE_RIGHT else painted + pad)
-            page.stream.write((" " * GAP).join(cells).rstrip() + "\n")
+            page.stream.write(Verbatim((" " * GAP).join(cells).rstrip() + "\n"))
 
     titles = [wrapped(_title(columns[i]).upper(), width) for i, width in fit.widths.items()]
     height = max(map(len, titles))

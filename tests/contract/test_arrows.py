@@ -21,7 +21,7 @@ MAY_IMPORT = {
     "errors": set(),
     "files": {"errors"},
     "user_files": {"core", "errors"},
-    "folders": {"errors"},
+    "folders": {"core", "errors"},
     "registry": {"core"},
     "arguments": {"core", "errors"},
     "drain": {"core", "errors"},

@@ -10,7 +10,7 @@ from typing import Any, TypeVar, cast
 from bdops.core.redaction.formats import redact_properties, redact_yaml
 from bdops.core.redaction.known import without_known
 from bdops.core.redaction.names import HIDDEN, is_placeholder, is_secret_name, may_name_secret
-from bdops.core.redaction.text import Verbatim, may_have_secret, redact
+from bdops.core.redaction.text import may_have_secret, redact
 
 T = TypeVar("T")
 
@@ -65,8 +65,6 @@ def _redacted(value: Any) -> Any:
         return value
     if kind is str:
         return redact(value)
-    if kind is Verbatim:
-        return "".join((value, ""))
     if kind in (list, tuple):
         return kind(_items(value))
     if kind in (set, frozenset):

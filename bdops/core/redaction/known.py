@@ -47,7 +47,8 @@ def _spellings(value: str) -> set[str]:
     from urllib.parse import quote, quote_plus
 
     raw = value.encode(errors="surrogateescape")
-    return {value, quote(raw, safe=""), quote_plus(raw), json.dumps(value)[1:-1], repr(value)[1:-1], html.escape(value)}
+    in_quotes = (json.dumps(value), json.dumps(value, ensure_ascii=False), repr(value))
+    return {value, quote(raw, safe=""), quote_plus(raw), *(text[1:-1] for text in in_quotes), html.escape(value)}
 
 
 def _pattern(spelling: str) -> re.Pattern[str]:

@@ -1,8 +1,7 @@
-"""A template and its values to the text of a page. Every value passes one place, which cleans and escapes it."""
+"""A template and its values to the text of a page. One function redacts and escapes every value."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from datetime import UTC, datetime
 from functools import lru_cache
 from typing import Any
@@ -18,12 +17,12 @@ MAX_TEXT = 2000
 """Characters of one value."""
 
 
-def page(template: str, hide: Callable[[str], str], **values: Any) -> str:
-    """The page of `check`, `plan` or `report`. `hide` takes secrets out of a text."""
+def page(template: str, **values: Any) -> str:
+    """The page of `check`, `plan` or `report`."""
 
     @lru_cache(maxsize=4096)
     def cleaned_text(text: str) -> str:
-        text = shown(hide(text), lines=True)
+        text = shown(text, lines=True)
         return text if len(text) <= MAX_TEXT else f"{text[:MAX_TEXT]}... ({len(text)} characters)"
 
     def cleaned(value: Any) -> Any:
