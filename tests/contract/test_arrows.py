@@ -72,7 +72,6 @@ HOME_OF = {
     "thriftpy2": {"components/hive/client"},
     "pymysql": {"components/doris/sql.py", "components/hive/client/mysql.py"},
     "elasticsearch": {"components/es/calls.py"},
-    "elastic_transport": {"components/es"},
     "google": {"hadoop", "components/hdfs", "components/yarn/proto"},
     "typer": {"cli", "commands", "components/*/commands", "__main__.py"},
     "rich": {"render"},
@@ -81,7 +80,7 @@ HOME_OF = {
     "apprise": {"render/notification.py"},
     "jinja2": {"playbooks/values.py", "render/html/page.py"},
     "javaproperties": {"hosts/properties.py"},
-    "urllib3": {"net"},
+    "urllib3": {"net", "components/es/client.py", "components/es/refusals.py"},
     "urllib.request": {"net"},
     # supervisord's XML-RPC, by the standard library's client of it.
     "http": {"net", "lab/supervision.py"},

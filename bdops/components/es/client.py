@@ -1,24 +1,24 @@
 """One Elasticsearch node over HTTP: deadlines, typed errors in plain words, no sniffing and no retries.
 
-It stands on `elastic_transport`, the transport below Elastic's own client: importing the client costs a check twice as
-much CPU, and its retries and node pool are what must not happen here: each node is asked for itself, once. Changes are
-made by the client's typed calls, which `calls.py` sends through this.
+It uses `net.transport` and not Elastic's client, which has no deadline for a whole exchange, no size limit, and a node
+pool that would hide which node answers. Changes use the client's typed calls, which `calls.py` sends through this.
 """
 
 from __future__ import annotations
 
 import base64
+import copy
 import json
-import ssl
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 
-import elastic_transport
+import urllib3
 
 from bdops.components.es.refusals import (
     BY_KEY,
     JsonResponse,
+    blocked,
     no_answer,
     no_json,
     not_elasticsearch,
@@ -27,16 +27,19 @@ from bdops.components.es.refusals import (
 )
 from bdops.components.es.settings import Settings
 from bdops.core.model import Instance
+from bdops.core.units import format_size
 from bdops.errors import OperationFailed, StateUnknown
 from bdops.net.failures import start_of
-from bdops.net.http import basic
+from bdops.net.http import CHUNK_BYTES, basic
 from bdops.net.tls import tls_context
-from bdops.net.transport import TlsConnection
+from bdops.net.transport import exchange, pool_of
 
 if TYPE_CHECKING:
     from bdops.components.es.calls import Calls
 
 Params = Mapping[str, str | int]
+MAX_RESPONSE_BYTES = 256 << 20
+"""The largest response is the routing table, at about 250 bytes for each shard copy."""
 
 
 class Node:
@@ -54,9 +57,16 @@ class Node:
         self.where = f"{self._scheme}://{instance.host.address}:{settings.port}"
         named = f"the user {settings.user}" if settings.user and settings.password else None
         self._who = BY_KEY if settings.api_key is not None else named
-        self._headers = elastic_transport.HttpHeaders({"accept": "application/json", **_authorization(settings)})
+        self._headers = {"accept": "application/json", **_authorization(settings)}
         context = tls_context(tls, where=instance.name) if tls else None
-        self._node = _transport(instance.host.address, settings.port, context)
+        self._pool = pool_of(instance.host.address, settings.port, context)
+        self._min_timeout_s = 0.0
+
+    def with_min_timeout(self, timeout_s: float) -> Node:
+        """Return a client on the same connections that gives every request at least this much time."""
+        node = copy.copy(self)
+        node._min_timeout_s = timeout_s
+        return node
 
     def get(self, path: str, params: Params | None = None, *, timeout_s: float) -> Any:
         """The JSON object at `path`. Raises Unreachable, NotAuthorised, or StateUnknown for another error status."""
@@ -90,12 +100,16 @@ class Node:
 
     def close(self) -> None:
         """Let go of the connections."""
-        self._node.close()
+        self._pool.close()
 
     def request(
         self, method: str, path: str, params: Params | None = None, body: Any = None, *, timeout_s: float
     ) -> JsonResponse:
-        """One HTTP exchange. Any status but 401 and 403 is an answer. Raises Unreachable and NotAuthorised."""
+        """One HTTP exchange, which ends within `timeout_s`. Any status but 401 and 403 is an answer.
+
+        Raises Unreachable, NotAuthorised, OperationFailed for a block, and StateUnknown for an oversized response.
+        """
+        timeout_s = max(timeout_s, self._min_timeout_s)
         headers = self._headers.copy()
         data = None
         if body is not None:
@@ -104,20 +118,25 @@ class Node:
             data = body.encode() if lines else json.dumps(body).encode()
         target = f"/{path}?{urlencode(params)}" if params else f"/{path}"
         try:
-            meta, raw = self._node.perform_request(method, target, data, headers, request_timeout=timeout_s)
-        except elastic_transport.TransportError as e:
+            response = exchange(self._pool, method, target, body=data, headers=headers, timeout_s=timeout_s, whole=True)
+            raw = _read_body(response, self.where)
+        except urllib3.exceptions.HTTPError as e:
             raise no_answer(e, self.where, timeout_s) from None
+        return self._decode(method, response.status, raw)
+
+    def _decode(self, method: str, status: int, raw: bytearray) -> JsonResponse:
         try:
-            # Some changes are acknowledged without a word.
-            decoded = None if not raw and method != "GET" and meta.status < 300 else json.loads(raw)
-        except ValueError:
-            if meta.status in (401, 403):
-                nothing = JsonResponse(status=meta.status, body=None)
-                raise not_let_in(nothing, self._who, self.where, start_of(raw)) from None
-            raise no_json(meta.status, raw, self.where) from None
-        answer = JsonResponse(status=meta.status, body=decoded)
-        if meta.status in (401, 403):
-            raise not_let_in(answer, self._who, self.where)
+            # Some changes are acknowledged with an empty body.
+            decoded = None if not raw and method != "GET" and status < 300 else json.loads(raw)
+        except (ValueError, RecursionError):
+            start = bytes(raw[:CHUNK_BYTES])
+            if status in (401, 403):
+                nothing = JsonResponse(status=status, body=None)
+                raise not_let_in(nothing, self._who, self.where, start_of(start)) from None
+            raise no_json(status, start, self.where) from None
+        answer = JsonResponse(status=status, body=decoded)
+        if status in (401, 403):
+            raise blocked(answer, self.where) or not_let_in(answer, self._who, self.where)
         return answer
 
     def change(self, method: str, path: str, body: Any, params: Params | None, *, timeout_s: float) -> Any:
@@ -128,31 +147,19 @@ class Node:
         return answer.body
 
 
+def _read_body(response: urllib3.HTTPResponse, where: str) -> bytearray:
+    body = bytearray()
+    while len(body) + (response.length_remaining or 0) <= MAX_RESPONSE_BYTES:
+        if not (chunk := response.read(CHUNK_BYTES)):
+            return body
+        body += chunk
+    response.close()
+    raise StateUnknown(f"the response is larger than the limit of {format_size(MAX_RESPONSE_BYTES)}", where=where)
+
+
 def node_name(instance: Instance) -> str:
     """The node's `node.name`: as set in the inventory, else the host's name."""
     return instance.settings.node_name or instance.host.name
-
-
-def _transport(address: str, port: int, tls: ssl.SSLContext | None) -> elastic_transport.Urllib3HttpNode:
-    if tls is None:
-        config = elastic_transport.NodeConfig(scheme="http", host=address, port=port, connections_per_node=16)
-        return elastic_transport.Urllib3HttpNode(config)
-    config = elastic_transport.NodeConfig(
-        scheme="https",
-        host=address,
-        port=port,
-        connections_per_node=16,
-        ssl_context=tls,
-        verify_certs=tls.verify_mode is not ssl.CERT_NONE,
-        ssl_show_warn=False,
-    )
-    node = elastic_transport.Urllib3HttpNode(config)
-    # It would trust certifi's authorities beside those of the context.
-    node.pool.ca_certs = None  # type: ignore[attr-defined]
-    node.pool.ConnectionCls = TlsConnection
-    # Where the context does not look at names, urllib3 would.
-    node.pool.assert_hostname = None if tls.check_hostname else False  # type: ignore[attr-defined]
-    return node
 
 
 def _authorization(settings: Settings) -> dict[str, str]:

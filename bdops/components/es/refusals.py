@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlsplit
 
-import elastic_transport
+from urllib3 import exceptions as transport
 
-from bdops.components.es.state import NO_SECURITY, NOT_INITIALIZED
+from bdops.components.es.state import LIFT_READ_ONLY, NO_SECURITY, NOT_INITIALIZED
 from bdops.core.units import format_duration
-from bdops.errors import BdopsError, NotAuthorised, Unreachable
+from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
 from bdops.net.failures import (
     NO_NAME,
     NO_POD,
@@ -79,12 +79,13 @@ def _said_by_a_service(answer: JsonResponse) -> str | None:
     return _UNSIGNED if "uthorization" in told and "header" in told else told
 
 
-def no_answer(error: elastic_transport.TransportError, where: str, timeout_s: float) -> BdopsError:
+def no_answer(error: transport.HTTPError, where: str, timeout_s: float) -> BdopsError:
     """The error that one of the transport is."""
-    text = str(error.message)
-    if isinstance(error, elastic_transport.ConnectionTimeout):
+    text = str(error)
+    # NewConnectionError is a subclass of the timeout.
+    if isinstance(error, transport.TimeoutError) and not isinstance(error, transport.NewConnectionError):
         return Unreachable(f"no answer within {format_duration(timeout_s)}", where=where)
-    if isinstance(error, elastic_transport.TlsError):
+    if isinstance(error, transport.SSLError):
         return _no_tls(text, where)
     if "refused" in text:
         return Unreachable(
@@ -175,6 +176,20 @@ def not_elasticsearch(where: str, what: str) -> Unreachable:
         f"the server does not answer as Elasticsearch does: {what}",
         where=where,
         hint="`port` is that of the HTTP layer (9200), not of the transport (9300)",
+    )
+
+
+def blocked(answer: JsonResponse, where: str) -> OperationFailed | None:
+    """Return the error for a request that a cluster or index block rejects. Its status is 403, as for a privilege."""
+    # By its text: without `http.detailed_errors.enabled`, versions before 9 do not report the type of an error.
+    if "blocked by: [" not in (why := reason_of(answer)):
+        return None
+    of_index = "Find the block with `GET _all/_settings/index.blocks.*`, and set it to null if it is not needed."
+    return OperationFailed(
+        f"a block rejects the request: {why}",
+        where=where,
+        hint=LIFT_READ_ONLY if "cluster read-only" in why else of_index,
+        code="ES_BLOCKED",
     )
 
 

@@ -17,6 +17,10 @@ _STRICT: dict[str, Any] = {"extra": "forbid"}
 
 MASTER_HANGS = "the elected master may hang"
 NOT_INITIALIZED = "the security plugin is not initialized"
+LIFT_READ_ONLY = (
+    "If nobody needs the block, set `cluster.blocks.read_only` and `cluster.blocks.read_only_allow_delete` to null "
+    "with `PUT _cluster/settings`."
+)
 NO_SECURITY = (
     "it waits for its index, `.opendistro_security`. With the admin's certificate see whether that has a primary: `GET "
     "_cat/shards/.opendistro_security`. Only for a cluster that never had it, make it: `securityadmin.sh`, which "

@@ -8,6 +8,7 @@ import socket
 import time
 from collections.abc import Callable
 from pathlib import Path
+from threading import Event
 from typing import Any
 
 import pytest
@@ -19,7 +20,7 @@ from bdops.components.es.settings import Settings
 from bdops.components.es.state import Shard, Unassigned
 from bdops.core.checks import Severity, run_checks
 from bdops.core.model import Deployment, Host, Instance, SecretRef, Tls
-from bdops.errors import BdopsError, ConfigError, NotAuthorised, StateUnknown, Unreachable
+from bdops.errors import BdopsError, ConfigError, NotAuthorised, OperationFailed, StateUnknown, Unreachable
 from tests.servers import answers, certificate, drips, serving, silent
 
 Requests = list[bytes]
@@ -220,7 +221,7 @@ def test_only_the_authority_that_is_named_is_trusted(tmp_path: Path) -> None:
     (tmp_path / "other").mkdir()
     other, _ = certificate(tmp_path / "other")
     with serving(http("{}"), tls=context) as port, pytest.MonkeyPatch.context() as patch:
-        patch.setattr("elastic_transport._node._http_urllib3.DEFAULT_CA_CERTS", str(ca))
+        patch.setenv("SSL_CERT_FILE", str(ca))
         assert "not trusted" in error(Unreachable, port, tls=Tls(ca=str(other))).message
 
 
@@ -287,3 +288,45 @@ def test_primaries_are_explained_first_and_then_one_of_each_kind() -> None:
 
 def test_copies_of_one_shard_are_asked_about_once() -> None:
     assert len(worth_explaining([unassigned("a", 0)] * 5, 10)) == 1
+
+
+def test_a_dripping_body_costs_the_deadline_and_no_more() -> None:
+    def drip(connection: socket.socket) -> None:
+        connection.recv(65536)
+        connection.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 600\r\n\r\n")
+        for _ in range(600):
+            connection.sendall(b" ")
+            Event().wait(0.05)
+
+    with serving(drip) as port:
+        started = time.monotonic()
+        assert "no answer within" in error(Unreachable, port, timeout_s=0.5).message
+        assert time.monotonic() - started < 15
+
+
+@pytest.mark.parametrize("length", [b"Content-Length: 2000000000\r\n", b""], ids=["announced", "endless"])
+def test_an_oversized_response_is_refused(length: bytes, monkeypatch: pytest.MonkeyPatch) -> None:
+    def flood(connection: socket.socket) -> None:
+        connection.recv(65536)
+        connection.sendall(b"HTTP/1.1 200 OK\r\n" + length + b"\r\n")
+        while True:
+            connection.sendall(b" " * 65536)
+
+    monkeypatch.setattr("bdops.components.es.client.MAX_RESPONSE_BYTES", 1 << 20)
+    with serving(flood) as port:
+        assert "larger than the limit" in error(StateUnknown, port, timeout_s=30).message
+
+
+def test_a_deeply_nested_response_is_not_elasticsearch() -> None:
+    with serving(http("[" * 200_000)) as port:
+        assert "does not answer as Elasticsearch does" in error(Unreachable, port, timeout_s=30).message
+
+
+BLOCK = "blocked by: [FORBIDDEN/6/cluster read-only (api)];"
+
+
+@pytest.mark.parametrize("reported", [{"type": "cluster_block_exception", "reason": BLOCK}, f"Exception[{BLOCK}]"])
+def test_a_block_is_not_taken_for_a_missing_login(reported: object) -> None:
+    with serving(http(json.dumps({"error": reported}), "403 Forbidden")) as port:
+        found = error(OperationFailed, port, timeout_s=30)
+    assert (found.code, "cluster.blocks.read_only" in (found.hint or "")) == ("ES_BLOCKED", True)
