@@ -12,6 +12,7 @@ from bdops.components.es.checks.shards import meaning
 from bdops.components.es.copies import by_shard
 from bdops.components.es.drain.proof import emptying
 from bdops.components.es.leftovers import to_be_emptied
+from bdops.components.es.names import escape
 from bdops.components.es.standing import duties, roles
 from bdops.components.es.state import EsState, Explanation, Server, Shard
 from bdops.core.patterns import matcher
@@ -335,7 +336,8 @@ def _starting_row(shard: Shard) -> dict[str, Any]:
         "node": shard.node,
         "rule": None,
         "meaning": "being started, and does not serve yet",
-        "explanation": f"`GET _cat/recovery/{shard.index}?v&active_only=true` shows since when, and how far it is",
+        "explanation": f"`GET _cat/recovery/{escape(shard.index)}?v&active_only=true` shows since when, and how far "
+        "it is",
     }
 
 

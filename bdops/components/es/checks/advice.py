@@ -16,6 +16,7 @@ from bdops.components.es.leftovers import ENABLE, cluster_filters
 from bdops.components.es.movement import CURES
 from bdops.components.es.standing import holds_data, may_mount_in_part, numbers, roles, versions
 from bdops.components.es.state import EsState, Explanation, Index, Shard
+from bdops.components.es.suggestions import cancel_command
 from bdops.core.units import format_duration, listed, plural
 
 _BY_ITSELF = ("throttled", "awaiting_info")
@@ -161,8 +162,8 @@ def _behind_replicas(state: EsState, lost: Sequence[Shard]) -> str | None:
     return (
         f"{_WAIT}. But replicas have waited for {format_duration(waited.total_seconds())}, so ask twice. If they get "
         "on, and disks and network have room, raise `indices.recovery.max_bytes_per_sec` until it is over. A recovery "
-        f"that stands still keeps the rest waiting: cancel it, as in `bdops es reroute cancel {ahead.index} "
-        f"{ahead.shard} --node {ahead.node}`, and look at the network between its two nodes"
+        "that stands still keeps the rest waiting: cancel it, as in "
+        f"`{cancel_command(ahead.index, ahead.shard, ahead.node)}`, and look at the network between its two nodes"
     )
 
 

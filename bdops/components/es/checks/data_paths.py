@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from bdops.components.es.standing import holds_data, roles
 from bdops.components.es.state import Disk, EsState
+from bdops.core.shell import command
 from bdops.core.units import listed
 
 APART, LITTLE = 0.1, 0.25
@@ -51,7 +52,9 @@ def uneven_paths(state: EsState) -> str | None:
     )
     known = roles(state)
     alone = sum(holds_data(known.get(m.name)) for m in state.members or ()) < 2
-    anew = "" if alone else f"`bdops es drain {found[0].node}`, then `undrain`, has its shards placed anew. "
+    anew = (
+        "" if alone else f"`{command('bdops es drain', found[0].node)}`, then `undrain`, has its shards placed anew. "
+    )
     return (
         f"data paths are uneven on {listed(nodes, 3)}. A shard gets its path when it comes to a node, and never "
         f"changes it: a few disks do the work, and fill first. {anew}To mend it for good, give each node one path: "

@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Sequence
 
+from bdops.components.es.names import escape
 from bdops.components.es.state import EsState, PendingTask, PendingTasks
 from bdops.core.checks import Finding, Severity
 from bdops.core.quorum import majority
@@ -210,9 +211,10 @@ def why_stuck(tasks: PendingTasks, master: str | None) -> str | None:
     name = master or "the master"
     return (
         f"{name} has been at one change for {format_duration(stood_ms / 1000)} ({now.source[:60]}), and no other is "
-        f"made before it ends: no node can join. Is it still there in a minute? Keep `GET _nodes/{master or '_master'}"
-        f"/hot_threads`, then restart the service of {name} on its host, so that another master takes over. `bdops es "
-        "restart` cannot do so, as its settings would wait too. First start any master-eligible node that is down: "
+        "made before it ends: no node can join. Is it still there in a minute? Keep "
+        f"`GET _nodes/{escape(master or '_master')}/hot_threads`, then restart the service of {name} on its host, "
+        "so that another master takes over. `bdops es restart`"
+        " cannot do so, as its settings would wait too. First start any master-eligible node that is down: "
         "without a majority, writes stop"
     )
 

@@ -27,6 +27,7 @@ from bdops.components.es.leftovers import (
 )
 from bdops.components.es.mappings import newest_of_series
 from bdops.components.es.movement import CURES, slowed
+from bdops.components.es.names import escape
 from bdops.components.es.shutdowns import void_shutdowns
 from bdops.components.es.standing import holds_data, roles
 from bdops.components.es.state import EsState, Shard
@@ -112,7 +113,8 @@ def _advice(state: EsState, findings: Iterable[Finding]) -> str | None:
         advice = _under_way(state) or (AFTER_SNAPSHOT if snapshotted(state, leaving) else None)
     if void := void_shutdowns(state):
         advice = (
-            f"`DELETE _nodes/{void[0].id}/shutdown`. If the mark is still wanted, set it again with the id from "
+            f"`DELETE _nodes/{escape(void[0].id)}/shutdown`. If the mark is still wanted, set it again with the "
+            "id from "
             "`GET _cat/nodes?full_id=true&h=name,id`" + (f"\nAlso: {advice}" if advice else "")
         )
     if not _unseen(state, leaving):

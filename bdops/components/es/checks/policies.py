@@ -10,6 +10,7 @@ from bdops.components.es.allocation import INDEX, SAME_HOST, Allocation
 from bdops.components.es.checks.advice import asking_for_too_many, fewer_copies
 from bdops.components.es.lifecycle import FOR_SNAPSHOT, ROLLS_OVER
 from bdops.components.es.movement import CURES, Movement
+from bdops.components.es.names import escape
 from bdops.components.es.snapshot_failures import mended_by
 from bdops.components.es.state import EsState, Lifecycle, StuckIndex
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
@@ -192,7 +193,8 @@ def _mend(state: EsState, found: Lifecycle) -> str | None:
             f"the repository of policy {homeless} is missing, which can keep all policies from deleting.\n"
             "Once that is mended, all that is overdue goes at 01:30 UTC: take a snapshot first, unless ES_BACKUP_AGE "
             "is OK. Then register it again (`bdops es repository register`), or, if nobody needs that policy, "
-            f"`DELETE _slm/policy/{homeless}`. Does `GET _snapshot` list it? Then `failed to create repository` in the "
+            f"`DELETE _slm/policy/{escape(homeless)}`. Does `GET _snapshot` list it? Then `failed to create "
+            "repository` in the "
             "logs says why a node has not set it up"
         )
     for schedule in found.schedules:
@@ -208,9 +210,11 @@ def _mend(state: EsState, found: Lifecycle) -> str | None:
             return None
         if due := next((s.index for s in found.stuck if s.step == ROLLS_OVER), None):
             return (
-                f"`GET {due}/_ilm/explain` names its policy. Has that no `rollover` any more? Put it back. Or roll "
+                f"`GET {escape(due)}/_ilm/explain` names its policy. Has that no `rollover` any more? Put it "
+                "back. Or roll "
                 "over by hand (`POST ALIAS/_rollover`), then send the index to its next phase with `POST "
-                f"_ilm/move/{due}`: that phase may delete it with its documents, so read the policy first. If the "
+                f"_ilm/move/{escape(due)}`: that phase may delete it with its documents, so read the policy "
+                "first. If the "
                 "policy has one, read the master's log"
             )
         if any(s.action == "rollover" for s in found.stuck):
@@ -220,8 +224,9 @@ def _mend(state: EsState, found: Lifecycle) -> str | None:
         if gone := next((s for s in found.stuck if "shrunk index to be created" in s.waits_for), None):
             return (
                 f"the smaller index is not there, and nobody makes it any more: send {gone.index} back to the step "
-                f"`shrink` with `POST _ilm/move/{gone.index}`, which wants the phase, action and name of both steps "
-                f"(`GET {gone.index}/_ilm/explain`)"
+                f"`shrink` with `POST _ilm/move/{escape(gone.index)}`, which wants the phase, action and name "
+                "of both steps "
+                f"(`GET {escape(gone.index)}/_ilm/explain`)"
             )
         if any(s.action == FOR_SNAPSHOT for s in found.stuck):
             return (
@@ -269,16 +274,17 @@ def _by_step(every: Sequence[StuckIndex]) -> str:
         return (
             "copies cannot go where the policy wants them: see ES_UNASSIGNED_SHARDS, ES_DISK, and whether the next "
             "tier has nodes. To shrink, one node must have room for all shards, twice. "
-            f"`GET {placed.index}/_ilm/explain` says what it waits for"
+            f"`GET {escape(placed.index)}/_ilm/explain` says what it waits for"
         )
     if merged := next((s for s in every if s.step in ("forcemerge", "segment-count")), None):
         return (
             "a node merges few shards at a time: wait while `GET _cat/tasks?v&actions=*forcemerge*` shows any. If none "
             "runs, the merge may have been broken off, as when a shard moves: "
-            f"`POST {merged.index}/_forcemerge?max_num_segments=N`, with the number of the policy. It needs free room "
+            f"`POST {escape(merged.index)}/_forcemerge?max_num_segments=N`, with the number of the policy. It "
+            "needs free room "
             "of up to three times the shard (ES_DISK)"
         )
-    return f"`GET {every[0].index}/_ilm/explain` says what it waits for, and the master's log may say why"
+    return f"`GET {escape(every[0].index)}/_ilm/explain` says what it waits for, and the master's log may say why"
 
 
 def _too_few_nodes(state: EsState, every: Iterable[StuckIndex]) -> str | None:

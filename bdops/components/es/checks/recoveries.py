@@ -5,6 +5,7 @@ from __future__ import annotations
 from bdops.components.es.allocation import MAX_RETRIES
 from bdops.components.es.checks.common import instances
 from bdops.components.es.state import EsState, Shard
+from bdops.components.es.suggestions import cancel_command
 from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
 from bdops.core.units import format_duration, format_size, listed, plural
 
@@ -68,7 +69,7 @@ def _hanging(state: EsState) -> Verdict | None:
         f"{plural(len(still), 'copy', 'copies')} without progress: {listed([f.object for f in findings], 3)}",
         findings,
         hint="check again in a minute. If the figures are the same, and `indices.recovery.max_bytes_per_sec` is not "
-        f"very low: `bdops es reroute cancel {still[0].index} {still[0].shard} --node {still[0].node}`",
+        f"very low: `{cancel_command(still[0].index, still[0].shard, still[0].node)}`",
     )
 
 

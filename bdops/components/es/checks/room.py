@@ -12,6 +12,7 @@ from bdops.components.es.leftovers import ENABLE, cluster_filters
 from bdops.components.es.movement import SNAPSHOT, Movement, kept
 from bdops.components.es.standing import data_roles, holds_data, not_joined, only_frozen, roles
 from bdops.components.es.state import EsState, Server
+from bdops.components.es.suggestions import cancel_command
 from bdops.components.es.watermarks import Watermarks, heeded
 from bdops.core.units import format_size, listed, plural
 
@@ -162,8 +163,8 @@ def overfilled(state: EsState) -> str | None:
     one = next(s for s in state.shards or () if s.relocating_to in full)
     return (
         f"the moves that run will fill {listed((f'{name} ({used:.0%})' for name, used in full.items()), 3)}, over the "
-        f"high watermark: make room there, or end some (`bdops es reroute cancel {one.index} {one.shard} --node "
-        f"{one.relocating_to}`){_many_at_once(state)}"
+        "high watermark: make room there, or end some "
+        f"(`{cancel_command(one.index, one.shard, one.relocating_to)}`){_many_at_once(state)}"
     )
 
 

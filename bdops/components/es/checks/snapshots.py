@@ -15,10 +15,12 @@ from bdops.components.es.coverage import (
     of_this_cluster,
     to_back_up,
 )
+from bdops.components.es.names import escape
 from bdops.components.es.snapshot_failures import DAMAGED, IF_NONE, NEW_PLACE, SAME_PLACE, mended_by
 from bdops.components.es.snapshots.parse import is_internal
 from bdops.components.es.state import EsState, Repository, Snapshot, SnapshotPolicy
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.core.shell import command
 from bdops.core.units import format_duration, listed, plural
 from bdops.snapshots.checks import AGE, PROVED_AGE, age_limit, judge_proof
 
@@ -89,7 +91,8 @@ def _age(state: EsState, limits: Limits) -> Verdict:
     hint = _FAILS if newest and newest.state != GOOD else None
     if newest is None and (empty := _without_snapshots(ours)):
         hint = (
-            f"{empty[0]} lists nothing: {IF_NONE.format(empty[0])}.\nIf it is new, take one: `bdops es snapshot "
+            f"{empty[0]} lists nothing: {IF_NONE.format(escape(empty[0]))}.\nIf it is new, take one: `bdops es "
+            "snapshot "
             "create`, and look why the schedule did not"
         )
     if any(r.error for r in ours):
@@ -113,8 +116,9 @@ def _without_snapshots(repositories: Sequence[Repository]) -> list[str]:
 
 
 def _register(name: str) -> str:
+    register = command("bdops es repository register", name, "--type", "fs", "--setting", "location=DIR")
     return (
-        f"register a repository first: `bdops es repository register {name} --type fs --setting location=DIR` (a "
+        f"register a repository first: `{register}` (a "
         "folder that all nodes share, in their `path.repo`), or `--type s3 --setting bucket=BUCKET`. Then `bdops es "
         "snapshot create`"
     )
@@ -252,7 +256,7 @@ def _failed(state: EsState, limits: Limits) -> Verdict:
     if findings:
         text = "; ".join(f"{f.object} {f.detail}" for f in findings)
         unread = next((r.name for r in state.repositories if r.error), None)
-        ask = unread and f"`POST _snapshot/{unread}/_verify` says which nodes cannot reach it, and why"
+        ask = unread and f"`POST _snapshot/{escape(unread)}/_verify` says which nodes cannot reach it, and why"
         hint = mended_by(text) or ask or _each_time(of_this_cluster(state)) or _UNKNOWN_FAILURE
         return Verdict(text, tuple(findings), hint="\n".join((hint, *_in_use(state))))
     if empty := _without_snapshots(state.repositories):
@@ -268,8 +272,9 @@ def _in_use(state: EsState) -> Iterator[str]:
         if running := next((r.name for r in state.running_snapshots or () if r.repository == name), None):
             yield (
                 f"Snapshot {running} {refused}. Does it hang? Bring the storage back under its old name, and abort it: "
-                f"`DELETE _snapshot/{name}/{running}`. If that hangs too, restart the nodes that it waits for, then "
-                "the master. Take one at a time, and only if `bdops es can-stop` objects to nothing but this snapshot"
+                f"`DELETE _snapshot/{escape(name)}/{escape(running)}`. If that hangs too, restart the nodes that it "
+                "waits for, then the master. "
+                "Take one at a time, and only if `bdops es can-stop` objects to nothing but this snapshot"
             )
         elif any(d.repository == name for d in state.snapshot_deletions or ()):
             yield f"Also, a deletion {refused}: bring the storage back under its old name first"
@@ -286,8 +291,9 @@ def _each_time(repositories: Sequence[Repository]) -> str | None:
         failed = [set(s.in_part or ()) for s in _finished(repository)[:2]]
         if len(failed) == 2 and (both := failed[0] & failed[1]):
             return (
-                f"{listed(sorted(both), SHOWN)} failed in the snapshot before too. `GET _snapshot/{repository.name}/"
-                "SNAPSHOT` names the nodes: give their logs to `bdops es log FILE`. To tell whether the index or the "
+                f"{listed(sorted(both), SHOWN)} failed in the snapshot before too. "
+                f"`GET _snapshot/{escape(repository.name)}/SNAPSHOT` names the nodes: give their logs to "
+                "`bdops es log FILE`. To tell whether the index or the "
                 f"repository is at fault, {NEW_PLACE}"
             )
     return None

@@ -154,7 +154,7 @@ def _give_up(session: Session, act: str, index: str, shard: int, node: str | Non
 
     state = session.state("es", None, None, _READINGS | {"repositories"})
     primary = orders.lost_primary(state, index, shard)
-    with answering(session.deployment("es", None), state) as entry:
+    with answering(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as entry:
         found = orders.stores(Recoveries(lambda: entry).explained(primary))
     if act == orders.EMPTY and node:
         node = orders.member(state, node)

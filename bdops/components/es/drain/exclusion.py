@@ -19,6 +19,7 @@ from bdops.components.es.leftovers import CLUSTER, FILTERS, PAUSE_ECK, cluster_f
 from bdops.components.es.recoveries import Arrival, Meter, watching
 from bdops.components.es.state import ClusterSettings, EsState, Shard
 from bdops.components.es.staying import lost
+from bdops.components.es.suggestions import why_command
 from bdops.core.actor import Act, ActContext, Borrowed
 from bdops.core.gate import describe
 from bdops.core.pace import Pace
@@ -196,7 +197,7 @@ class Drainer:
         whys = [*filter(None, [taken_back(state, nodes)]), *map(describe, obstacles(state, nodes))]
         hint = "bdops es nodes"
         if left:
-            hint = f"bdops es why {left[0].index}" if whys else GIVEN_UP
+            hint = why_command(left[0].index) if whys else GIVEN_UP
         whys = whys or [self.why(shard) for shard in left[:2]]
         return OperationFailed(
             f"no shard has left {listed(nodes)} for {format_duration(STALLED_S)}: "

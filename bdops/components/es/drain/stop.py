@@ -19,6 +19,7 @@ from bdops.components.es.state import EsState
 from bdops.core.actor import DONE, Progress, pending
 from bdops.core.plan import EMPTY, Step, Target
 from bdops.core.quorum import Quorum
+from bdops.core.shell import command
 from bdops.core.units import listed
 
 LEAVE = "leave-cluster"
@@ -63,7 +64,7 @@ def _note(state: EsState, one: Target, nodes: Collection[str]) -> str:
     (node,) = nodes_of(state, [one.name])
     before = node in names_in(state.settings.value(EXCLUDE) if state.settings else None)
     exclusion = (
-        f"it was excluded before, and stays so until `bdops es undrain {node}`"
+        f"it was excluded before, and stays so until `{command('bdops es undrain', node)}`"
         if before
         else "the exclusion is taken back once it has stopped"
     )

@@ -25,6 +25,7 @@ from bdops.components.es.rebalance.moves import (
 )
 from bdops.components.es.recoveries import Arrival, Meter, watching
 from bdops.components.es.state import ClusterSettings, EsState
+from bdops.components.es.suggestions import why_command
 from bdops.core.actor import Act, ActContext
 from bdops.core.moves import startable
 from bdops.core.pace import Pace
@@ -140,7 +141,7 @@ def _require_primaries(state: EsState, names: Collection[str]) -> None:
         if shard.primary and not shard.node and f"{shard.index}[{shard.shard}]" in names:
             raise OperationFailed(
                 f"{shard.name} was to be moved, and has no node now",
-                hint=f"bdops es why {shard.index}",
+                hint=why_command(shard.index),
                 code="ES_MOVE_FAILED",
             )
 

@@ -17,6 +17,7 @@ from bdops.components.es.devices import devices
 from bdops.components.es.leftovers import THRESHOLD
 from bdops.components.es.standing import fraction
 from bdops.components.es.state import EsState, Shard
+from bdops.components.es.suggestions import cancel_command
 from bdops.components.es.watermarks import heeded
 from bdops.core.gate import Permission, Reason, unread
 from bdops.core.moves import batches, grown
@@ -264,7 +265,7 @@ def _against(state: EsState, left: Sequence[ShardMove], job: Collection[ShardMov
         one = foreign[0]
         harm = (
             f"{one.node} -> {one.relocating_to}, by somebody else or Elasticsearch's own balancer. If it does not "
-            f"advance (`GET _cat/recovery?active_only`): `bdops es reroute cancel {one.index} {one.shard}`"
+            f"advance (`GET _cat/recovery?active_only`): `{cancel_command(one.index, one.shard)}`"
         )
         yield _reason("ES_MOVE_FOREIGN", [s.name for s in foreign], harm)
     held = held_by_snapshots(state)

@@ -13,6 +13,7 @@ from bdops.components.es.client import Node, node_name
 from bdops.components.es.rebalance.moves import ShardMove
 from bdops.components.es.state import EsState
 from bdops.core.model import Deployment, Instance
+from bdops.core.shell import command
 from bdops.errors import NotAuthorised, StateUnknown, Unreachable
 from bdops.readings.reading import read_all
 
@@ -24,14 +25,16 @@ AT_ONCE = 500
 
 
 @contextmanager
-def answering(deployment: Deployment, state: EsState) -> Iterator[Node]:
+def answering(deployment: Deployment, state: EsState, *, min_timeout_s: float = 0.0) -> Iterator[Node]:
     """A node that has just answered, and knows a master. Raises Unreachable."""
     there = {s.instance for s in state.servers or () if s.error is None and s.master}
     instance = next((i for i in deployment.instances if i.name in there), None)
     if instance is None:
-        raise Unreachable("no node answers and knows an elected master", hint=f"bdops es nodes {deployment.name}")
+        raise Unreachable(
+            "no node answers and knows an elected master", hint=command("bdops es nodes", deployment.name)
+        )
     with closing(Node(instance)) as node:
-        yield node
+        yield node.with_min_timeout(min_timeout_s)
 
 
 def wanted_elsewhere(node: Node, *, timeout_s: float) -> Mapping[str, int] | None:

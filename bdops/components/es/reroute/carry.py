@@ -16,6 +16,7 @@ from bdops.components.es.reroute import orders
 from bdops.components.es.reroute.orders import CANCEL, EMPTY, RETRY, STALE, Order, Retry
 from bdops.components.es.standing import holds_data, roles
 from bdops.components.es.state import EsState, Shard
+from bdops.components.es.suggestions import why_command
 from bdops.core.actor import Act, ActContext
 from bdops.core.gate import Reason, unread
 from bdops.core.pace import Pace
@@ -84,7 +85,7 @@ class Rerouter:
             over = f"is not on its way to {order.node}" if act == CANCEL else "has a primary, or was deleted"
             context.say(f"{order.name} {over} by now: no order is given")
         elif no := self._refusal(act, order, dry_run=False):
-            hint = f"bdops es why {order.index}"
+            hint = why_command(order.index)
             raise OperationFailed(f"Elasticsearch refuses it: {no}", hint=hint, code="ES_REROUTE_REFUSED")
         if act != CANCEL:
             self._await_started({order.name: 1}, context)
@@ -115,7 +116,7 @@ class Rerouter:
                 cause = f"{left[0].name}: {failure}" if failure else Recoveries(self.entry).why(left[0])
                 raise OperationFailed(
                     f"{plural(len(left), 'copy', 'copies')} did not start: {cause}",
-                    hint=f"`bdops es why {left[0].index}`, and mend that",
+                    hint=f"Fix the cause that `{why_command(left[0].index)}` shows.",
                     code="ES_REROUTE_NOT_STARTED",
                 )
             names = listed((s.name for s in left), 3)

@@ -18,10 +18,12 @@ from bdops.components.es.copies import copy_sizes
 from bdops.components.es.coverage import newest_with, of_this_cluster
 from bdops.components.es.movement import Movement, given_up_moving, with_cure
 from bdops.components.es.rebalance.moves import ShardMove
-from bdops.components.es.standing import holds_data, roles
+from bdops.components.es.standing import absent_data_nodes, holds_data, roles
 from bdops.components.es.state import EsState, Explanation, Shard
+from bdops.components.es.suggestions import why_command
 from bdops.core.gate import Permission, Reason, unread
 from bdops.core.plan import GATE, Target
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 from bdops.errors import Refused, StateUnknown, UsageError
 
@@ -143,7 +145,7 @@ def lost_primary(state: EsState, index: str, shard: int) -> Shard:
     if primary.node:
         raise Refused(
             f"refused, nothing was changed: {primary.name} is on {primary.node}, and is not lost",
-            hint=f"bdops es shards --index {index}",
+            hint=command("bdops es shards --index", index),
             code="ES_REROUTE_NOT_LOST",
         )
     return primary
@@ -202,10 +204,8 @@ def _snapshot(state: EsState, index: str) -> str:
     held = newest_with(of_this_cluster(state), [i for i in state.indices or () if i.name == index]).get(index)
     if held:
         repository, snapshot = held
-        return (
-            f"The snapshot {snapshot.name} of {snapshot.started_at:%Y-%m-%d %H:%M} UTC has the index: `bdops es "
-            f"snapshot restore {snapshot.name} --repository {repository.name} --index {index}`"
-        )
+        restore = command("bdops es snapshot restore", snapshot.name, "--repository", repository.name, "--index", index)
+        return f"The snapshot {snapshot.name} of {snapshot.started_at:%Y-%m-%d %H:%M} UTC has the index: `{restore}`"
     if state.repositories is None or any(r.error or not r.complete for r in state.repositories):
         return "Whether a snapshot has the index is not known: `bdops es snapshot list`"
     return "No snapshot has the index"
@@ -258,23 +258,23 @@ def against_loss(state: EsState, act: str, primary: Shard, found: Stores) -> Ite
         # A copy that is in sync and fails at each start, as for a damaged translog, may never be of use.
         hopeless = lost is not None and lost.failed_attempts >= MAX_RETRIES
         step = "mend why it fails, then `bdops es reroute retry-failed`" if hopeless else "see what keeps it"
-        harm = f"{listed(found.good)} has a good copy: {step} (`bdops es why {primary.index}`)"
+        harm = f"{listed(found.good)} has a good copy: {step} (`{why_command(primary.index)}`)"
         yield reason("ES_REROUTE_NOT_LOST", name, harm, acceptable=hopeless)
     elif found.verdict != "no_valid_shard_copy":
-        harm = f"it is new, or is being restored, and waits for a node: `bdops es why {primary.index}`"
+        harm = f"it is new, or is being restored, and waits for a node: `{why_command(primary.index)}`"
         yield reason("ES_REROUTE_NOT_LOST", name, harm, acceptable=found.verdict == "no")
     if away := _away(state, primary):
         harm = f"not in the cluster, and may have a good copy of {primary.name}: start it, unless it is gone for good"
         yield reason("ES_REROUTE_NODE_AWAY", away, harm, acceptable=True)
     if act == EMPTY and found.stale:
-        harm = f"it has a stale copy: `bdops es reroute {STALE} {primary.index} {primary.shard}` loses less"
+        allocate_stale = command("bdops es reroute", STALE, primary.index, primary.shard)
+        harm = f"it has a stale copy: `{allocate_stale}` loses less"
         yield reason("ES_REROUTE_STALE_COPY", found.stale, harm, acceptable=True)
 
 
 def _away(state: EsState, primary: Shard) -> list[str]:
     """The inventory's data nodes that are not in the cluster; else the one that had the primary, if it is not."""
-    there, known = {name for m in state.members or () for name in (m.name, m.id)}, roles(state)
-    away = [n.name for n in state.expected or () if n.name not in there and holds_data(known[n.name])]
+    there, away = {name for m in state.members or () for name in (m.name, m.id)}, absent_data_nodes(state)
     last = primary.unassigned.last_node if primary.unassigned else None
     return away or ([last] if last and last not in there else [])
 
