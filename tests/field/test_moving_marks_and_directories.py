@@ -89,7 +89,9 @@ def with_one_down(status: str, *on: str | None, last: str | None = None) -> EsSt
 )
 def test_the_data_of_a_node_that_is_down_with_the_only_copy_must_be_kept(state: EsState, tmp_path: Path) -> None:
     save_state(state, tmp_path / "state.json")
-    said = bdops("es", "can-stop", "n4", "--state", str(tmp_path / "state.json"), home=tmp_path).stdout
+    answer = bdops("es", "can-stop", "n4", "--state", str(tmp_path / "state.json"), home=tmp_path)
+    said = answer.stdout
+    assert answer.returncode == (3 if state.shards is None else 5)
     assert "its data must be kept" in " ".join(said.split())
     assert "nothing speaks against it" not in said
 

@@ -6,7 +6,7 @@ from bdops.components.es.ageing.rules import RULES as INDEX_RULES
 from bdops.components.es.causation import CAUSATION, silence
 from bdops.components.es.checks import CHECKS
 from bdops.components.es.drain.proof import RULES as DRAIN_RULES
-from bdops.components.es.gates import NEEDED, RULES, gate_facts
+from bdops.components.es.gates import NEEDED, RULES, can_stop_facts
 from bdops.components.es.log_lines import MESSAGES
 from bdops.components.es.ports import DOORS
 from bdops.components.es.rebalance.moves import RULES as MOVE_RULES
@@ -53,7 +53,7 @@ COMPONENT: Component[EsState] = Component(
     silence=silence,
     read_state=_read_state,
     serving=serving,
-    gate=gate_facts,
+    gate=can_stop_facts,
     gate_rules={
         **RULES,
         **DRAIN_RULES,

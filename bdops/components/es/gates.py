@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -27,7 +28,7 @@ from bdops.components.es.standing import (
     roles,
     unread_part,
 )
-from bdops.components.es.state import EsState, Shard
+from bdops.components.es.state import LIFT_READ_ONLY, EsState, Shard
 from bdops.components.es.staying import OPEN_THEM, left_on_disks, lost, only_there
 from bdops.components.es.watermarks import watermarks
 from bdops.core.gate import Budget, GateFacts, Obstacle, Permission
@@ -59,6 +60,8 @@ RULES: Mapping[str, str] = {
     "ES_DRAIN_LOST": "no copy of a shard is started, and what is left of it may be on a node that is to be emptied",
     "ES_CLIENT_NODES": "all nodes of a kind without data and votes (ingest, coordinating) would be gone: clients may "
     "know no others",
+    "ES_READ_ONLY": "the cluster is read-only (`cluster.blocks.read_only`), so a restart cannot change allocation",
+    "ES_DOWN_WITH_DATA": "for `can-stop`: a node that is down may hold the only copy of a shard",
     "ES_FLOOD": "a disk is over the flood stage watermark",
     "ES_ALLOCATION_LEFT": "allocation was not fully on before: replicas would not come back",
     "ES_INDEX_ALLOCATION": "a copy could not come back, nor go elsewhere: allocation of its index is switched off, or "
@@ -95,11 +98,26 @@ def gate_facts(state: EsState, baseline: Mapping[str, Any] | None = None) -> Gat
             *_strangers(state, nodes),
             *_disputed(state, nodes),
             *_health(state, nodes),
+            *_read_only(state, nodes),
             *_flood(state, nodes),
             *_allocation(state, nodes, before),
         ),
         notes=dict(_not_for_good(state, nodes)) | dict(_down_with_data(state, nodes)),
     )
+
+
+def can_stop_facts(state: EsState) -> GateFacts:
+    """Return the facts for `can-stop`, whose exit code scripts take as permission to replace or wipe a node.
+
+    A job may restart a node that is down, since that is how its shards come back.
+    """
+    facts = gate_facts(state)
+    verdict = Permission.UNKNOWN if state.shards is None else Permission.REFUSE
+    needed = (
+        Obstacle("ES_DOWN_WITH_DATA", instance, harm, verdict, frozenset({instance}), acceptable=True)
+        for instance, harm in _down_with_data(state, Nodes.of(state))
+    )
+    return replace(facts, obstacles=(*facts.obstacles, *needed))
 
 
 def _not_empty(state: EsState, nodes: Nodes) -> Iterator[Budget]:
@@ -229,6 +247,19 @@ def _health(state: EsState, nodes: Nodes) -> Iterator[Obstacle]:
             verdict=Permission.WAIT,
             instances=nodes.targets,
         )
+
+
+def _read_only(state: EsState, nodes: Nodes) -> Iterator[Obstacle]:
+    for block in state.cluster_blocks or ():
+        if "read-only" in block:
+            yield Obstacle(
+                rule="ES_READ_ONLY",
+                object="cluster.blocks",
+                harm=f"{block}: the cluster rejects the changes of settings that a restart needs. {LIFT_READ_ONLY}",
+                verdict=Permission.REFUSE,
+                instances=nodes.targets,
+                acceptable=True,
+            )
 
 
 def _is_starting(state: EsState, shard: Shard) -> bool:

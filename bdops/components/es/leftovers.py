@@ -31,6 +31,7 @@ CLUSTER = "cluster"
 """What settings of the cluster belong to; those of an index belong to its name."""
 
 Level = Literal["transient", "persistent", "defaults", "index"]
+_NODE_LEFT = ("NODE_LEFT", "NODE_RESTARTING")
 _LEVELS: tuple[Level, ...] = ("transient", "persistent", "defaults")
 
 
@@ -185,7 +186,7 @@ def leftovers(state: EsState) -> tuple[Leftover, ...]:
         )
         for left in archived(state)
     ]
-    found += [_of_filter(left) for left in (*cluster_filters(state), *index_excludes(state))]
+    found += [_of_filter(state, left) for left in (*cluster_filters(state), *index_excludes(state))]
     found += [
         Leftover(
             component="es",
@@ -218,20 +219,35 @@ def _off(state: EsState, left: Left) -> Leftover:
     waiting = sum(s.state == "UNASSIGNED" and left.object in (CLUSTER, s.index) for s in state.shards or ())
     if waiting:
         harm += f"; once it is removed, {plural(waiting, 'copy', 'copies')} without a node will be built"
-    there = {m.name for m in state.members or ()}
-    away = [n.name for n in state.expected or () if n.name not in there] if state.members is not None else []
-    if away:
-        harm += f"; {listed(away)} is away: if it is being restarted, wait for it first"
-    return _leftover(left, harm, fixable=left.level != "defaults")
+    if in_use := _why_in_use(state):
+        harm += f"; {in_use}: if a node is being restarted, wait for it first"
+    return _leftover(left, harm, fixable=left.level != "defaults" and not in_use)
 
 
-def _of_filter(left: Left) -> Leftover:
+def _why_in_use(state: EsState) -> str | None:
+    """Return why somebody may be in the middle of maintenance, or why that is unknown. None means that nobody is."""
+    if state.members is None or state.expected is None or state.shards is None:
+        return "the cluster's nodes or shards could not be read"
+    members = {member.name for member in state.members}
+    silent = {server.name for server in state.servers or () if server.error}
+    if away := [node.name for node in state.expected if node.name not in members or node.name in silent]:
+        return f"{listed(away)} is away"
+    ids = {member.id for member in state.members}
+    left = (shard.unassigned for shard in state.shards if shard.unassigned and shard.unassigned.reason in _NODE_LEFT)
+    if any(why.last_node and why.last_node not in members | ids for why in left):
+        return "a node that held shards has left the cluster"
+    return None
+
+
+def _of_filter(state: EsState, left: Left) -> Leftover:
     if not left.excludes:
         harm = f"keeps shards on {left.whom}; without it shards move"
         return _leftover(left, harm, fixable=False)
     if left.nodes or left.unsure:
         harm = f"keeps shards off {left.whom}; without it they move back, and a drain that is under way is undone"
         return _leftover(left, harm, fixable=False)
+    if in_use := _why_in_use(state):
+        return _leftover(left, f"means {left.whom}, but may be in use: {in_use}", fixable=False)
     return _leftover(left, f"means {left.whom}", fixable=left.level != "defaults")
 
 
@@ -241,13 +257,15 @@ def _exclusions(state: EsState, names: tuple[str, ...]) -> Leftover:
     harm = "these nodes have no vote: fewer masters may be lost than it seems"
     if there:
         harm += f"; {listed(there)} would vote again, which whoever takes it away does not expect"
+    elif in_use := _why_in_use(state):
+        harm += f"; they may still be needed: {in_use}"
     return Leftover(
         component="es",
         object=CLUSTER,
         key=VOTING_EXCLUSIONS,
         value=", ".join(names),
         harm=harm,
-        fixable=state.members is not None and not there,
+        fixable=not there and not _why_in_use(state),
     )
 
 

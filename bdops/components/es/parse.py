@@ -39,6 +39,7 @@ from bdops.components.es.state import (
     SnapshotDeletion,
     Unassigned,
 )
+from bdops.core.redaction import redact_setting
 
 Json = Mapping[str, Any]
 
@@ -447,8 +448,11 @@ def health(body: Json) -> Health:
 
 
 def settings(body: Json) -> ClusterSettings:
-    """From `_cluster/settings?flat_settings=true`."""
-    levels = {level: {k: _flat(v) for k, v in body.get(level, {}).items()} for level in ("persistent", "transient")}
+    """From `_cluster/settings?flat_settings=true`. Secret values are redacted, so that no state or plan has them."""
+    levels = {
+        level: {name: redact_setting(name, _flat(value)) for name, value in body.get(level, {}).items()}
+        for level in ("persistent", "transient")
+    }
     return ClusterSettings(**levels, defaults={k: _flat(v) for k, v in body.get("defaults", {}).items()})
 
 
