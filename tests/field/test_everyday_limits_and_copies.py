@@ -130,7 +130,7 @@ def with_disks(used_gb: int) -> EsState:
 
 
 def going_over(state: EsState, over: str, **more: Any) -> list[str]:
-    wish = _wish(["logs-*"], over=over, **more)
+    wish = _wish(["logs-*"], over=over, foreign_files=True, **more)
     indices = aged(state, [IndexFacts(name=name) for name in DAYS], wish, {})
     wish = replace(wish, over_bytes=room_of(state, indices, wish).fits_bytes)
     return [one.facts.name for one in choose(indices, wish, NOW)[0]]

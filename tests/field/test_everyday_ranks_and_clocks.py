@@ -101,7 +101,8 @@ def going_down_to_70(pattern: str, used_gb: int, **more: Any) -> list[str]:
     both = ("node1", "node2")
     sizes = tuple(ShardSize(index=i, shard=0, node=n, docs=1, store_bytes=5 * GB) for i in RANKED for n in both)
     shards = tuple(copy for name in RANKED for copy in es.copies(name, 0, both))
-    state, wish = replace(with_disks(used_gb), shards=shards, sizes=sizes), _wish([pattern], over="70%", **more)
+    state = replace(with_disks(used_gb), shards=shards, sizes=sizes)
+    wish = _wish([pattern], over="70%", foreign_files=True, **more)
     indices = aged(state, [IndexFacts(name=name) for name in wish.names(RANKED)], wish, {})
     wish = replace(wish, over_bytes=room_of(state, indices, wish).fits_bytes)
     return [one.facts.name for one in choose(indices, wish, NOW)[0]]

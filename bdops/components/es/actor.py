@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import threading
 import time
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from functools import partial
 from typing import Any
 
 from bdops.arguments import arguments_of
-from bdops.components.es import filter_changes, restart
+from bdops.components.es import filter_changes, losses, restart
 from bdops.components.es.ageing import steps as ageing
 from bdops.components.es.board import Templates
 from bdops.components.es.client import Node
@@ -27,6 +27,8 @@ from bdops.components.es.reroute import orders
 from bdops.components.es.reroute.carry import Rerouter
 from bdops.components.es.settings import Settings
 from bdops.components.es.snapshots import placement, repository, restore
+from bdops.components.es.snapshots.indices import live_indices
+from bdops.components.es.snapshots.losses import restore_losses
 from bdops.components.es.snapshots.vault import EsVault, NewSnapshot
 from bdops.components.es.state import EsState
 from bdops.core.actor import (
@@ -44,8 +46,11 @@ from bdops.core.actor import (
     pending,
 )
 from bdops.core.gate import GateFacts, Reason
+from bdops.core.loss import Effect, Loss, LossQuery
 from bdops.core.model import Deployment
 from bdops.core.plan import EMPTY, Step, Target
+from bdops.core.shell import command
+from bdops.core.timeouts import collection_timeout, request_timeout
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable
 from bdops.net.failover import Failover
 from bdops.net.notices import NoticeBoard
@@ -55,8 +60,8 @@ from bdops.snapshots.record import CREATE, RESTORE, SNAPSHOT_ACTS
 READINGS = frozenset((*NEEDED, "cluster_blocks", "shutdowns")) - {"expected", "servers"}
 DISKS_MAX_AGE_S = 15.0
 """Disks fill slowly, and the cluster itself looks at them every 30 s."""
-READ_MAX_S = 10.0
-"""A node that takes longer than this hangs, as far as a restart is concerned."""
+READ_S = 10.0
+"""The deadline of a poll during an action, unless `--timeout` sets another."""
 CALL_S = 20.0
 FLUSH_S = 60.0
 FLUSH_CALLS = 20
@@ -92,7 +97,7 @@ class EsActor(BaseActor):
 
     def read(self, *, timeout_s: float) -> EsState:
         """One small request to every node, three to the cluster; the disks of those nodes that are due."""
-        return self._read(READINGS, min(timeout_s, READ_MAX_S))
+        return self._read(READINGS, timeout_s)
 
     def _read(self, readings: frozenset[str], timeout_s: float) -> EsState:
         deadline = time.monotonic() + timeout_s
@@ -154,23 +159,29 @@ class EsActor(BaseActor):
 
     # -- acting ----------------------------------------------------------------------------------------------
 
-    def act(self, step: Step, name: str) -> Act:
-        acts: ActTable = {
+    def actions(self, step: Step) -> ActTable:
+        return {
             # That a setting is as we want it does not yet mean that this step holds it.
             restart.ALLOCATION_PRIMARIES: lambda: Act(self._restrict_allocation, _is_restricted, each_run=True),
             restart.FLUSH: lambda: Act(self._flush),
             stop.LEAVE: lambda: Act(lambda step, context: None, stop.has_left),
             restart.ALLOCATION_BACK: lambda: Act(self._give_allocation_back, _shards_back, each_run=True),
-            **dict.fromkeys((exclusion.DRAIN, exclusion.UNDRAIN, EMPTY), lambda: self._drainer().act(name)),
-            **dict.fromkeys((moves.MOVE, moves.SET_THRESHOLD), lambda: self._mover().act(name)),
-            **dict.fromkeys(orders.ACTS, lambda: self._rerouter().act(name)),
-            **dict.fromkeys(ageing.ACTS, lambda: self._keeper().act(name)),
-            **dict.fromkeys(repository.ACTS, lambda: repository.act(self.entry, name)),
-            **dict.fromkeys(
-                SNAPSHOT_ACTS, lambda: self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
-            ),
+            **_each((exclusion.DRAIN, exclusion.UNDRAIN, EMPTY), lambda name: self._drainer().act(name)),
+            **_each((moves.MOVE, moves.SET_THRESHOLD), lambda name: self._mover().act(name)),
+            **_each(orders.ACTS, lambda name: self._rerouter().act(name)),
+            **_each(ageing.ACTS, lambda name: self._keeper().act(name)),
+            **_each(repository.ACTS, partial(repository.act, self.entry)),
+            **_each(SNAPSHOT_ACTS, lambda name: self._vault_of(step).act(step, name)),
         }
-        return acts[name]()
+
+    def effects(self) -> Mapping[str, Effect]:
+        return losses.effects(self.entry, self._restore_losses)
+
+    def _restore_losses(self, query: LossQuery) -> Iterator[Loss]:
+        return restore_losses(self._vault_of(query.step), self._fresh, query)
+
+    def _vault_of(self, step: Step) -> EsVault:
+        return self.vault(arguments_of(step, OfSnapshot).destination)
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         gates: GateTable = {
@@ -178,7 +189,7 @@ class EsActor(BaseActor):
             moves.MOVE: lambda: self._against_moves(step, job),
             RESTORE: lambda: self._against_restore(arguments_of(step, restore.Over), job),
             **dict.fromkeys(orders.ACTS, lambda: self._rerouter().obstacles(step)),
-            **dict.fromkeys(ageing.ACTS, lambda: self._keeper().obstacles(step)),
+            **dict.fromkeys(ageing.ACTS, lambda: self._keeper().obstacles(step, job)),
         }
         gate = gate_of(step, gates)
         return gate() if gate else ()
@@ -190,17 +201,17 @@ class EsActor(BaseActor):
 
     def _against_restore(self, wanted: restore.Over, job: Sequence[Step]) -> tuple[Reason, ...]:
         state, node = self._fresh(), self.entry()
-        left, (whole, _) = restore.not_begun(node, wanted), restore.to_be_saved(node, wanted)
-        on_disk = set(whole).difference(wanted.deleted_first)
+        left, (serving, red) = restore.not_begun(node, wanted), restore.to_be_saved(node, wanted)
+        on_disk = set(serving).difference(red, wanted.deleted_first)
         saving = (arguments_of(step, NewSnapshot) for step in job if CREATE in step.acts)
         return (
             *placement.no_node(state, (name for name in left if name not in on_disk)),
             *placement.over_limit(state, left, wanted.new_shards or {}),
-            *placement.unsaved(whole, (name for new in saving for name in new.body["indices"].split(","))),
+            *placement.unsaved(serving, (name for new in saving for name in new.body["indices"].split(","))),
         )
 
     def _fresh(self) -> EsState:
-        return self.read(timeout_s=READ_MAX_S)
+        return self.read(timeout_s=collection_timeout(READ_S))
 
     def _drainer(self) -> exclusion.Drainer:
         recoveries = Recoveries(self.entry)
@@ -214,10 +225,12 @@ class EsActor(BaseActor):
         return Rerouter(self._fresh, self.entry)
 
     def _keeper(self) -> ageing.Keeper:
-        return ageing.Keeper(partial(read_through, self._nodes, self._deployment, timeout_s=CALL_S), self.entry)
+        return ageing.Keeper(
+            partial(read_through, self._nodes, self._deployment, timeout_s=request_timeout(CALL_S)), self.entry
+        )
 
     def _with_sizes(self) -> EsState:
-        return self._read(READINGS | {"sizes"}, CALL_S)
+        return self._read(READINGS | {"sizes"}, request_timeout(CALL_S))
 
     def reversal(self, state: EsState, steps: Sequence[Step]) -> tuple[Target, ...]:
         return (*exclusion.way_back(state, steps), *moves.way_back(state, steps), *ageing.way_back(state, steps))
@@ -231,6 +244,12 @@ class EsActor(BaseActor):
         try:
             refused = requests.move(self.entry(), wanted, timeout_s=CALL_S)
         except Unreachable as e:
+            return dict.fromkeys(wanted, e.message)
+        except OperationFailed as e:
+            # One deleted index fails the whole request. The next poll drops its moves and begins the others.
+            names = {move.index for move in wanted}
+            if live_indices(self.entry(), names).keys() == names:
+                raise
             return dict.fromkeys(wanted, e.message)
         return {move: f"{rule}: {why}" for move, (rule, why) in refused.items()}
 
@@ -330,7 +349,7 @@ class EsActor(BaseActor):
             self.entry().calls(timeout_s=CALL_S).cluster.delete_voting_config_exclusions(wait_for_removal=False)
         elif leftover.object != CLUSTER:
             self.entry().calls(timeout_s=CALL_S).indices.put_settings(
-                index=leftover.object, settings={leftover.key: None}, **_waits(CALL_S)
+                index=leftover.object, settings={leftover.key: None}, ignore_unavailable=True, **_waits(CALL_S)
             )
         else:
             level, _, name = leftover.key.partition("/")
@@ -375,7 +394,7 @@ class EsActor(BaseActor):
         why: BdopsError | None = None
         for instance in sorted(self._failover.order(self._nodes), key=lambda name: name == but):
             try:
-                node = self._nodes[instance]
+                node = self._nodes[instance].with_min_timeout(request_timeout(0))
                 with self._failover.trying(instance):
                     view = node.get("_cluster/state/master_node", {"local": "true"}, timeout_s=3)
                 if view.get("master_node"):
@@ -385,8 +404,12 @@ class EsActor(BaseActor):
         raise Unreachable(
             "no node answers and knows an elected master" + (f": {why.message}" if why else ""),
             where=why.where if why else None,
-            hint=f"bdops es nodes {self._deployment.name}",
+            hint=command("bdops es nodes", self._deployment.name),
         )
+
+
+def _each(names: Collection[str], make: Callable[[str], Act]) -> ActTable:
+    return {name: partial(make, name) for name in names}
 
 
 def _keys() -> tuple[str, str]:

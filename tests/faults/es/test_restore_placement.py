@@ -131,7 +131,17 @@ def test_an_index_that_is_whole_again_is_not_replaced_unsaved(lab: Lab, bdops: B
     lab.kill(es.PROGRAM, host)
     other = node_of(lab, next(one for one in es.HOSTS if one != host))
     lab.wait("it to be red", lambda: other.get("_cluster/health/free", timeout_s=CALL_S)["status"] == "red", 120)
-    jobs.killed(lab, home, "after", "step_started", *RESTORE, "--index", "free")
+    jobs.killed(
+        lab,
+        home,
+        "after",
+        "step_started",
+        *RESTORE,
+        "--index",
+        "free",
+        "--accept-risk",
+        "ES_RESTORE_UNAVAILABLE_SHARDS",
+    )
     moving.start_all(lab)
     moving.await_settled(lab)
     assert "RESTORE_NOT_SAVED" in bdops("jobs", "resume", timeout_s=120).stderr

@@ -166,7 +166,7 @@ def test_an_index_that_went_red_during_the_pause_is_not_replaced(lab: Lab, home:
         lab.wait("it to be red", lambda: node.get("_cluster/health/mine", timeout_s=60)["status"] == "red", 120)
         assert "ES_RESTORE_NO_NODE" in bdops("jobs", "resume", timeout_s=120).stderr
         resumed = bdops("jobs", "resume", "--accept-risk", "ES_RESTORE_NO_NODE", timeout_s=120)
-        assert "mine: a primary is missing" in resumed.stderr
+        assert "ES_RESTORE_UNAVAILABLE_SHARDS" in resumed.stderr
     finally:
         es.start(lab, print)
         bdops("jobs", "abort", timeout_s=120)

@@ -173,7 +173,10 @@ def test_full_disks_cost_old_indices_only_when_a_part_is_asked_for(lab: Lab, bdo
     refused = bdops("es", "indices", "delete", ALL, "--over", "0.1%", "--yes")
     assert (refused.returncode, "even without" in refused.stderr) == (5, True), refused.stderr
     assert len(there(lab)) == 4
-    assert "may be one disk" in deleted(bdops, "--over", "0.1%", "--min-age", "30d", "--partly")
+    partly = ("--over", "0.1%", "--min-age", "30d", "--partly")
+    refused = bdops("es", "indices", "delete", ALL, *partly, "--yes")
+    assert (refused.returncode, "not shards" in refused.stderr, len(there(lab))) == (5, True, 4), refused.stderr
+    assert "may be one disk" in deleted(bdops, *partly, "--accept-risk", "ES_INDEX_FOREIGN_FILES")
     assert there(lab) == young
 
 

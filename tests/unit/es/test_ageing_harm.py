@@ -21,7 +21,7 @@ DAYS = [f"logs-2026.12.{day}" for day in range(20, 26)]
 BOTH = ("node1", "node2")
 EVERYWHERE = dict.fromkeys(DAYS, BOTH)
 TIERED = {name: BOTH[:1] if name in DAYS[:3] else BOTH[1:] for name in DAYS}
-FULL = Wish(patterns=("*",), over_percent=80)
+FULL = Wish(patterns=("*",), over_percent=80, foreign_files=True)
 
 
 def cluster(*used: list[int], size: int = 100, on: dict[str, Any] = EVERYWHERE, **more: Any) -> EsState:
@@ -58,6 +58,19 @@ def test_a_disk_that_nodes_share_under_different_names_counts_once() -> None:
 
 def test_disks_that_have_more_than_one_could_hold_are_two() -> None:
     assert list(planned(FULL, state=cluster([950], [950]))) == DAYS[:2]
+
+
+def test_files_that_are_not_shards_are_no_reason_to_delete() -> None:
+    """The shards take 36 % of each disk, and other files the rest."""
+    with pytest.raises(Refused) as refused:
+        planned(replace(FULL, foreign_files=False), state=cluster([810], [830], size=60))
+    assert refused.value.code == "ES_INDEX_FOREIGN_FILES"
+
+
+def test_only_the_excess_of_shards_is_deleted_beside_foreign_files() -> None:
+    state, by_default = cluster([990], [990], size=140), replace(FULL, foreign_files=False)
+    assert (list(planned(by_default, state=state)), list(planned(FULL, state=state))) == (DAYS[:1], DAYS[:2])
+    assert all(step.shards_only for step in planned(by_default, state=state).values())
 
 
 def test_each_empty_data_path_counts() -> None:

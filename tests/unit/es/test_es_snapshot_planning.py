@@ -102,11 +102,13 @@ def test_what_lives_is_kept_first_then_the_state_comes_then_the_indices() -> Non
     found = replacing(one, parts, "Shop", ASKED, global_state=True)
     kept, state, indices = found.targets
     assert (kept.name, kept.acts, kept.args["destination"]) == ("shop-before-20260301-040506", (CREATE,), "s3")
-    assert kept.args["body"]["indices"] == "orders", "of a red index nothing can be kept"
+    assert kept.args["body"]["indices"] == "orders,red"
+    assert kept.args["body"]["partial"], "or the red index would fail the snapshot"
+    assert kept.args["hold"]
     assert kept.args["body"]["include_global_state"]
     assert [t.rank for t in found.targets] == [0, 1, 2]
     assert (state.name, indices.name) == ("one (global state)", "one")
-    assert found.replaces == "the global state and 2 indices with 20 documents replaced, 1 made of Shop"
+    assert found.replaces == "the global state and 2 indices with at least 20 documents replaced, 1 made of Shop"
     assert any("lifecycle policy" in note for note in found.notes)
 
 

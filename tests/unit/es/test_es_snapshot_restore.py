@@ -26,6 +26,7 @@ def test_the_fate_of_each_index_is_told_before_it_is_replaced() -> None:
         live={"closed": live(closed=True), "grown": live(1), "lost": live(), "same": live(history="h")},
         documents={"closed": None, "grown": 1200, "lost": None, "same": 30},
         red=frozenset({"lost"}),
+        lost=frozenset({"lost"}),
         wanted={"grown": IndexSize(shards=5), "same": IndexSize(shards=1), "closed": IndexSize()},
     )
     told = dict(line.split(": ", 1) for line in found.lines)
@@ -33,8 +34,8 @@ def test_the_fate_of_each_index_is_told_before_it_is_replaced() -> None:
     assert told["grown"] == "1,200 documents replaced; deleted first: 1 shard now, 5 in the snapshot"
     assert "closed" in told["closed"]
     assert "red" in told["lost"]
-    assert found.summary == "4 indices with 1,230 documents replaced, 1 made"
-    assert found.kept == ["closed", "grown", "same"], "of what has lost a primary no whole snapshot can be made"
+    assert found.summary == "4 indices with at least 1,230 documents replaced, 1 made"
+    assert found.kept == ["closed", "grown", "same"], "an index without any primary cannot be saved"
     record = SnapshotRecord(id="one", destination="s3", what=(), taken_at=datetime.now(UTC), status="complete")
     over = found.of(record)
     assert over.deleted_first == ("grown",)

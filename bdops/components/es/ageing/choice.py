@@ -19,7 +19,7 @@ from bdops.core.units import listed
 from bdops.errors import UsageError
 
 AgeBy = Literal["name", "created", "newest", "alias"]
-NONE, NOT_KNOWN = "none", "not known"
+NONE, NOT_KNOWN, OUTDATED = "none", "not known", "outdated"
 WITHIN = "within the limits"
 NO_SIZE = "no size is told, so --over cannot count it (closed before version 7.2, or a silent node): try --older-than"
 NOT_AN_INDEX = (
@@ -40,7 +40,7 @@ class Wish:
     `over_bytes`: what all chosen indices may take together, with their replicas. `keep`: so many of the newest of each
     series stay in any case, and so do those younger than `min_age_s`.
     `over_percent`: how full the disks may be; `room_of` makes `over_bytes` and `on_nodes` of it. `partly`: also where
-    these indices cannot free enough.
+    these indices cannot free enough. `foreign_files`: files that are not shards count towards `over_percent`.
     `ahead_s`: in place of the limits, those go whose date begins later than this from now.
     `date_field`: the one that tells the newest document. `aliases`: only indices with such an alias or data stream.
     """
@@ -53,6 +53,7 @@ class Wish:
     over_percent: float | None = None
     on_nodes: tuple[str, ...] = ()
     partly: bool = False
+    foreign_files: bool = False
     ahead_s: float | None = None
     min_age_s: float | None = None
     age_by: AgeBy = "name"
@@ -103,7 +104,10 @@ class Usage:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Aged:
-    """An index with the moment from which its age counts. `snapshot`: `repository/name`, NONE or NOT_KNOWN."""
+    """An index with the moment from which its age counts. `snapshot`: `repository/name`, NONE or NOT_KNOWN.
+
+    It is OUTDATED if the index may have been written after its newest snapshot.
+    """
 
     facts: IndexFacts
     dated_at: datetime | None
@@ -113,7 +117,7 @@ class Aged:
 
     @property
     def in_snapshot(self) -> bool:
-        return self.snapshot not in (NONE, NOT_KNOWN)
+        return self.snapshot not in (NONE, NOT_KNOWN, OUTDATED)
 
 
 def usage(state: EsState) -> dict[str, Usage]:
@@ -226,7 +230,9 @@ def choose(indices: Sequence[Aged], wish: Wish, now: datetime) -> tuple[list[Age
             newer[series] += age_s > -AHEAD_S
         if wish.min_age_s is not None and one.dated_at and (now - one.dated_at).total_seconds() < wish.min_age_s:
             why = why or "too young (--min-age)"
-        if wish.only_in_snapshot and not one.in_snapshot:
+        if wish.only_in_snapshot and one.snapshot == OUTDATED:
+            why = why or "possibly written after its newest snapshot (--only-in-snapshot)"
+        elif wish.only_in_snapshot and not one.in_snapshot:
             why = why or "in no good snapshot (--only-in-snapshot)"
         if why:
             staying[why].append(name)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 
@@ -85,6 +86,18 @@ def require_same_time(here: datetime, cluster: datetime) -> None:
         raise Refused(
             f"the clock of this machine says {here:%Y-%m-%d %H:%M} UTC, the elected master's {cluster:%Y-%m-%d %H:%M}",
             hint="no index has a sure age until the wrong one is set: `chronyc tracking` on both",
+            code="ES_INDEX_CLOCK",
+        )
+
+
+def require_majority_time(here: datetime, nodes: Sequence[datetime]) -> None:
+    """Raise Refused unless more than half of the nodes agree with this machine's clock."""
+    others = [time for time in nodes if abs(here - time) > MOST_SKEW]
+    if others and 2 * len(others) >= len(nodes):
+        raise Refused(
+            f"this machine's clock says {here:%Y-%m-%d %H:%M} UTC, but {len(others)} of {len(nodes)} nodes have "
+            f"another time, such as {others[0]:%Y-%m-%d %H:%M}",
+            hint="Find the wrong clock with `chronyc tracking` on each host, and set it.",
             code="ES_INDEX_CLOCK",
         )
 

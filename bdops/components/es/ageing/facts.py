@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import Any
 
-from bdops.components.es.ageing.dates import require_same_time
+from bdops.components.es.ageing.dates import require_majority_time, require_same_time
 from bdops.components.es.board import Templates
 from bdops.components.es.client import Node
 from bdops.components.es.lifecycle import policies_of_ism
@@ -36,6 +36,7 @@ class IndexFacts:
 
     `known_as`: its aliases, and its data stream.
     `alone_in`: the aliases that write to it because they have no other index; none where something else writes too.
+    `open_behind`: the open indices behind each of `known_as`.
     """
 
     name: str
@@ -49,6 +50,7 @@ class IndexFacts:
     managed_by: str | None = None
     created_at: datetime | None = None
     rolled_over_at: datetime | None = None
+    open_behind: Mapping[str, Collection[str]] = field(default_factory=dict, compare=False)
 
 
 def read_facts(node: Node, names: Collection[str]) -> dict[str, IndexFacts]:
@@ -101,7 +103,18 @@ def facts_of(metadata: Json, aliases: Json) -> dict[str, IndexFacts]:
             created_at=_moment(settings.get("creation_date")),
             rolled_over_at=_moment(max((r["time"] for r in body.get("rollover_info", {}).values()), default=None)),
         )
-    return found
+    return _with_open_behind(found)
+
+
+def _with_open_behind(indices: Mapping[str, IndexFacts]) -> dict[str, IndexFacts]:
+    behind: dict[str, set[str]] = defaultdict(set)
+    for index in indices.values():
+        for alias in index.known_as if index.open else ():
+            behind[alias].add(index.name)
+    return {
+        name: replace(index, open_behind={alias: behind[alias] for alias in index.known_as})
+        for name, index in indices.items()
+    }
 
 
 def _written_by_aliases(answer: Json) -> dict[str, str]:
@@ -157,9 +170,19 @@ def documents_in(node: Node, index: str) -> int | None:
     return None if answer.get("_shards", {}).get("failed") else count
 
 
-def require_right_clock(node: Node) -> None:
-    """Raises Refused where the elected master has another time than this machine, and what `Node.get` does."""
-    require_same_time(datetime.now(UTC), datetime.fromtimestamp(Templates(node).now_ms() / 1000, UTC))
+def require_right_clock(node: Node, now: datetime) -> None:
+    """Raise Refused unless the elected master and most nodes agree with `now`, the time from which ages are counted.
+
+    The master alone is not enough, as it may be the machine that runs bdops.
+    """
+    require_same_time(now, _from_ms(Templates(node).now_ms()))
+    params = {"filter_path": "nodes.*.timestamp", "timeout": "5s"}
+    nodes = node.get("_nodes/stats/os", params, timeout_s=CALL_S).get("nodes", {})
+    require_majority_time(now, [_from_ms(one["timestamp"]) for one in nodes.values()])
+
+
+def _from_ms(ms: int) -> datetime:
+    return datetime.fromtimestamp(ms / 1000, UTC)
 
 
 def _moment(ms: str | float | None) -> datetime | None:

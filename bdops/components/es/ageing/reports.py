@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from bdops.components.es.ageing.choice import NONE, NOT_KNOWN, WITHIN, Aged, protection, usage
+from bdops.components.es.ageing.choice import NONE, NOT_KNOWN, OUTDATED, WITHIN, Aged, protection, usage
 from bdops.components.es.state import EsState
 from bdops.core.result import Column, Report, Series, Table
 from bdops.core.units import format_size, listed, plural
@@ -57,7 +57,12 @@ def left_alone(staying: Mapping[str, Sequence[str]]) -> Iterator[str]:
 
 def without_snapshot(going: Sequence[Aged]) -> Iterator[str]:
     """A line for those that no snapshot can bring back, and one for those of which that is not known."""
-    for kind, words in ((NONE, "in no good snapshot"), (NOT_KNOWN, "not known whether in a snapshot")):
+    kinds = {
+        NONE: "in no good snapshot",
+        NOT_KNOWN: "not known whether in a snapshot",
+        OUTDATED: "possibly written after the newest snapshot",
+    }
+    for kind, words in kinds.items():
         if names := [one.facts.name for one in going if one.snapshot == kind]:
             yield f"{words}: {listed(names)}"
 

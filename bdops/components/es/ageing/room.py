@@ -19,6 +19,9 @@ PAUSE_S, LOOKS = 3.0, 20
 """A node keeps the figures of its disks for a second (`monitor.fs.refresh_interval`)."""
 ALIKE = 0.01
 """By this part of its size two readings of one disk may differ."""
+OVERHEAD = 1.05
+"""Shards also need translogs and temporary files of merges, which their store size omits."""
+FOREIGN_FILES = "ES_INDEX_FOREIGN_FILES"
 _FILTER = re.compile(r"\b(require|include|exclude)\.(?!_tier_preference)")
 
 
@@ -75,14 +78,32 @@ def room_of(state: EsState, indices: Sequence[Aged], wish: Wish) -> Room:
         )
     if least_bytes < most_bytes:
         told += " (some may be one disk, and count once)"
+    if not wish.foreign_files and (of_shards := _excess(state, nodes, percent, shards_only=True)[0]) < least_bytes:
+        _require_shards_over(told, percent, disks_excess=least_bytes, shards_excess=of_shards)
+        least_bytes, told = of_shards, f"{told}; only the space of shards counts"
     if (fits_bytes := own_bytes - least_bytes) <= 0:
         return Room(fits_bytes=0, nodes=nodes, told=f"{told}; these alone cannot bring them below {percent:g} %")
     told = f"{told}; at {percent:g} % there is room for {format_size(fits_bytes)}"
     return Room(fits_bytes=fits_bytes, nodes=nodes, told=told)
 
 
+def _require_shards_over(fullness: str, percent: float, *, disks_excess: int, shards_excess: int) -> None:
+    if shards_excess <= 0 < disks_excess:
+        raise Refused(
+            f"refused, nothing was changed: {fullness}, but shards take less than {percent:g} %. "
+            "Files that are not shards, or reserved blocks, take the rest",
+            hint=f"Remove the other files, or delete indices in their place with `--accept-risk {FOREIGN_FILES}`.",
+            code=FOREIGN_FILES,
+        )
+
+
 def stays_over(
-    read: Callable[[], EsState], nodes: Collection[str], percent: float, wait: Callable[[float], None]
+    read: Callable[[], EsState],
+    nodes: Collection[str],
+    percent: float,
+    wait: Callable[[float], None],
+    *,
+    shards_only: bool = False,
 ) -> bool:
     """Whether the disks are over the percentage once they get no emptier: nodes free space some time after a deletion.
 
@@ -90,7 +111,7 @@ def stays_over(
     """
     before = math.inf
     for _ in range(LOOKS):
-        excess_bytes, _ = _excess(read(), nodes, percent)
+        excess_bytes, _ = _excess(read(), nodes, percent, shards_only=shards_only)
         if excess_bytes <= 0 or excess_bytes >= before:
             return excess_bytes > 0
         before = excess_bytes
@@ -117,18 +138,22 @@ def _require_one_tier(state: EsState, places: Collection[tuple[str, str]]) -> No
         )
 
 
-def _excess(state: EsState, nodes: Collection[str], percent: float) -> tuple[int, int]:
+def _excess(state: EsState, nodes: Collection[str], percent: float, *, shards_only: bool = False) -> tuple[int, int]:
     """The bytes above the percentage: where all disks that may be one are one, and where none are.
 
     No node tells whether its disk is another's too: in containers neither host nor device does. So disks that look
-    alike count as the fewest that could hold the shards on them.
+    alike count as the fewest that could hold the shards on them. With `shards_only`, other files do not count.
     """
     least = most = 0.0
     for alike in _alike(_disks(state, nodes)):
         over = [disk.used_bytes - disk.total_bytes * percent / 100 for disk in alike]
         needed = math.ceil(sum(disk.own_bytes for disk in alike) / max(1, alike[-1].used_bytes))
         fewest = max(1, min(needed, len({disk.host for disk in alike})))
-        least += min(sum(over), sum(over[:fewest]))
+        excess = min(sum(over), sum(over[:fewest]))
+        if shards_only:
+            shard_bytes = OVERHEAD * sum(disk.own_bytes for disk in alike)
+            excess = min(excess, shard_bytes - fewest * alike[0].total_bytes * percent / 100)
+        least += excess
         most += sum(over)
     # A copy that moves is on two nodes until it has arrived.
     moving = {(s.index, s.shard, s.node) for s in state.shards or () if s.state == "RELOCATING" and s.node in nodes}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -10,7 +10,7 @@ from typing import Any
 
 from bdops.arguments import arguments_of, as_json
 from bdops.components.es.ageing import room
-from bdops.components.es.ageing.choice import NONE, Aged, Wish, aged, protection
+from bdops.components.es.ageing.choice import NONE, OUTDATED, Aged, Wish, aged, protection
 from bdops.components.es.ageing.dates import start_of_period
 from bdops.components.es.ageing.facts import (
     CALL_S,
@@ -21,13 +21,16 @@ from bdops.components.es.ageing.facts import (
     require_right_clock,
 )
 from bdops.components.es.ageing.rules import reason
+from bdops.components.es.ageing.unchanged import with_outdated
 from bdops.components.es.client import Node
 from bdops.components.es.snapshots.indices import live_indices
 from bdops.components.es.state import EsState
+from bdops.components.es.suggestions import why_command
 from bdops.core.actor import Act, ActContext
 from bdops.core.gate import Permission, Reason, unread
 from bdops.core.plan import GATE, Step, Target
-from bdops.core.units import format_duration, format_size
+from bdops.core.shell import command
+from bdops.core.units import format_duration, format_size, listed
 from bdops.errors import BdopsError, OperationFailed
 
 DELETE, CLOSE, OPEN = ACTS = ("delete-index", "close-index", "open-index")
@@ -43,6 +46,7 @@ class OfIndex:
     that began after `dated_at`. `thinned`: its aliases of which earlier steps delete the other indices;
     `documents`: how many it had. `known_as`: its aliases, where it was chosen by them. `ahead_until`: so long it is
     ahead. `on_nodes`: it goes only while their disks are over `over_percent`, and when the older one, `after`, is gone.
+    `shards_only`: other files on those disks do not count. `snapshot` had all of the index when the plan was made.
     """
 
     index: str
@@ -59,6 +63,8 @@ class OfIndex:
     on_nodes: tuple[str, ...] = ()
     over_percent: float | None = None
     after: str | None = None
+    shards_only: bool = False
+    snapshot: str | None = None
 
 
 def targets(act: str, going: Sequence[Aged], wish: Wish, now: datetime) -> list[Target]:
@@ -97,9 +103,16 @@ def target(
         documents=one.documents if thinned else None,
         known_as=one.facts.known_as if wish.aliases or wish.age_by == "alias" else None,
         ahead_until=start - timedelta(seconds=wish.ahead_s) if start and wish.ahead_s else None,
+        snapshot=one.snapshot if one.in_snapshot else None,
     )
     if _for_room(one, wish, now):
-        args = replace(args, on_nodes=wish.on_nodes, over_percent=wish.over_percent, after=after)
+        args = replace(
+            args,
+            on_nodes=wish.on_nodes,
+            over_percent=wish.over_percent,
+            after=after,
+            shards_only=not wish.foreign_files,
+        )
     note = []
     if one.dated_at:
         age = format_duration(abs(now - one.dated_at).total_seconds())
@@ -142,12 +155,34 @@ def against(
     elif args.newest_at and newest_at and newest_at > args.newest_at:
         yield reason("ES_INDEX_WRITTEN", name, f"it has a document of {newest_at:%Y-%m-%d %H:%M} UTC by now")
     if args.in_snapshot:
-        (now,) = aged(state, [facts], Wish(patterns=(name,), age_by="newest"), {name: args.dated_at})
+        (now,) = _with_snapshot(state, args, facts)
         if not now.in_snapshot:
             yield reason("ES_INDEX_NO_SNAPSHOT", name, f"its snapshot: {now.snapshot}")
     for running in state.running_snapshots or ():
         if any(shard.startswith(f"{name}[") for shards in running.writing.values() for shard in shards):
             yield reason("ES_INDEX_SNAPSHOT_RUNS", name, f"{running.name} is being taken of it", Permission.WAIT)
+
+
+def against_closing(index: IndexFacts, closing: Collection[str]) -> Iterator[Reason]:
+    """One closed index makes every search of its alias fail. `closing` are all indices that the job closes."""
+    for alias, members in index.open_behind.items():
+        if staying := sorted(set(members).difference(closing)):
+            harm = (
+                f"searches of {alias}, which also has {listed(staying, 3)}, would fail. Remove the index from it first"
+            )
+            yield replace(reason("ES_INDEX_ALIAS", index.name, harm), acceptable=True)
+
+
+def _against_outdated(node: Node, state: EsState, args: OfIndex, facts: IndexFacts) -> Iterator[Reason]:
+    """The plan relies on a snapshot. Without `--only-in-snapshot` the operator may delete the index all the same."""
+    (now,) = with_outdated(node, state, _with_snapshot(state, args, facts))
+    if now.snapshot == OUTDATED or not (now.in_snapshot or args.in_snapshot):
+        harm = "no snapshot is known to have its latest writes. Take a snapshot, and resume the job"
+        yield replace(reason("ES_INDEX_NO_SNAPSHOT", args.index, harm), acceptable=not args.in_snapshot)
+
+
+def _with_snapshot(state: EsState, args: OfIndex, facts: IndexFacts) -> list[Aged]:
+    return aged(state, [facts], Wish(patterns=(args.index,), age_by="newest"), {args.index: args.dated_at})
 
 
 @dataclass(frozen=True, slots=True)
@@ -160,10 +195,11 @@ class Keeper:
     def act(self, name: str) -> Act:
         return Act(partial(self._change, name))
 
-    def obstacles(self, step: Step) -> tuple[Reason, ...]:
+    def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         """By a fresh reading. Nothing speaks against an index that is gone: the act leaves its successor alone."""
         args = arguments_of(step, OfIndex)
-        needed = ("indices", "running_snapshots", *(("repositories",) if args.in_snapshot else ()))
+        needs_snapshot = DELETE in step.acts and (args.in_snapshot or args.snapshot is not None)
+        needed = ("indices", "running_snapshots", *(("repositories",) if needs_snapshot else ()))
         state = self.read(frozenset(needed))
         if missing := unread(state, needed, "ES_INDEX_READING"):
             return (missing,)
@@ -175,10 +211,15 @@ class Keeper:
             newest_at = newest_document(node, args.index, args.date_field) if args.date_field else None
             documents = documents_in(node, args.index) if args.thinned and facts.alone_in and facts.open else None
             if args.ahead_until:
-                require_right_clock(node)
+                require_right_clock(node, state.taken_at)
+            reasons = list(_against_outdated(node, state, args, facts)) if needs_snapshot else []
         except BdopsError as e:
+            if "no such index" in e.message:  # It was deleted between two requests.
+                return ()
             return (reason("ES_INDEX_READING", args.index, e.message, Permission.UNKNOWN),)
-        return tuple(against(state, args, facts, newest_at, documents))
+        if CLOSE in step.acts:
+            reasons += against_closing(facts, {other.name for other in job if CLOSE in other.acts})
+        return (*against(state, args, facts, newest_at, documents), *reasons)
 
     def _spared(self, args: OfIndex, node: Node, context: ActContext) -> str | None:
         """Why an index need not go for full disks after all. Raises StateUnknown."""
@@ -186,7 +227,8 @@ class Keeper:
             return None
         if args.after and args.after in live_indices(node, [args.after]):
             return f"the older {args.after} has stayed"
-        if not room.stays_over(partial(self.read, room.READINGS), args.on_nodes, args.over_percent, context.wait):
+        read = partial(self.read, room.READINGS)
+        if not room.stays_over(read, args.on_nodes, args.over_percent, context.wait, shards_only=args.shards_only):
             return f"the disks are not over {args.over_percent:g} % any more"
         return None
 
@@ -205,15 +247,15 @@ class Keeper:
         if act == DELETE:
             answer = indices.delete(index=args.index, **waits)
         elif act == CLOSE:
-            answer = indices.close(index=args.index, wait_for_active_shards=0, **waits)
+            answer = indices.close(index=args.index, ignore_unavailable=True, wait_for_active_shards=0, **waits)
         else:
-            answer = indices.open(index=args.index, **waits)
+            answer = indices.open(index=args.index, ignore_unavailable=True, **waits)
         live = live_indices(node, [args.index]).get(args.index)
         if live and live.uuid == args.uuid and (act == DELETE or live.closed != (act == CLOSE)):
             raise OperationFailed(
                 f"{args.index} is still {'closed' if live.closed else 'open'}; the cluster answered {answer}",
-                hint=f"bdops es shards --index {args.index}",
+                hint=command("bdops es shards --index", args.index),
                 code="ES_INDEX_UNCHANGED",
             )
         if answer.get("shards_acknowledged") is False and act == OPEN:
-            context.say(f"{args.index} is open, but not all primaries have started: `bdops es why {args.index}`")
+            context.say(f"{args.index} is open, but not all primaries have started: `{why_command(args.index)}`")

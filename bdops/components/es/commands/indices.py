@@ -9,8 +9,9 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import TextfileOption, value_of
-from bdops.cli.rolling import DetailedExitcode, carry_out
+from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks, carry_out
 from bdops.cli.session import session_of
+from bdops.core.shell import command
 from bdops.core.units import listed, parse_age, parse_percent, parse_size
 from bdops.errors import Refused, StateUnknown, UsageError
 
@@ -79,8 +80,8 @@ def register(app: App) -> None:
     app.add_typer(indices, name="indices")
     indices.command("list", reads=True)(list_indices)
     indices.command(reads=True)(metrics)
-    for command in (delete, close):
-        indices.command()(command)
+    for verb in (delete, close):
+        indices.command()(verb)
     indices.command("open")(open_indices)
 
 
@@ -130,8 +131,9 @@ def delete(
     alias: Alias = None,
     keep: Keep = 1,
     only_in_snapshot: Annotated[
-        bool, typer.Option("--only-in-snapshot", help="Keep those that are in no good snapshot.")
+        bool, typer.Option("--only-in-snapshot", help="Keep indices that no snapshot has, or that were written since.")
     ] = False,
+    accept_risk: AcceptRisk = None,
     detailed_exitcode: DetailedExitcode = False,
 ) -> None:
     """Delete old indices. Never a write index or a system index; one that a policy manages only by its whole name.
@@ -141,7 +143,7 @@ def delete(
     dates = {"age_by": age_by, "date_format": date_format, "date_field": date_field}
     more = {**dates, "keep": keep, "aliases": tuple(alias or ()), "partly": partly}
     wish = _wish(patterns, exclude, older_than, over, min_age, ahead, only_in_snapshot=only_in_snapshot, **more)
-    _retire(session_of(ctx), "delete", wish, detailed_exitcode)
+    _retire(session_of(ctx), "delete", wish, accept_risk, detailed_exitcode)
 
 
 def close(
@@ -156,6 +158,7 @@ def close(
     exclude: Exclude = None,
     alias: Alias = None,
     keep: Keep = 1,
+    accept_risk: AcceptRisk = None,
     detailed_exitcode: DetailedExitcode = False,
 ) -> None:
     """Close old indices: they stay on disk, and cannot be searched. The same ones are protected as from `delete`.
@@ -165,7 +168,7 @@ def close(
     dates = {"age_by": age_by, "date_format": date_format, "date_field": date_field}
     more = {**dates, "keep": keep, "aliases": tuple(alias or ())}
     wish = _wish(patterns, exclude, older_than, over, min_age, ahead=None, **more)
-    _retire(session_of(ctx), "close", wish, detailed_exitcode)
+    _retire(session_of(ctx), "close", wish, accept_risk, detailed_exitcode)
 
 
 def open_indices(ctx: typer.Context, patterns: Named, exclude: Exclude = None) -> None:
@@ -200,7 +203,7 @@ def _wish(
         value_of("--date-format", more["date_format"], checked_format, hint=other)
     names = tuple(name for text in patterns for name in text.split(",") if name)
     if minus := [name for name in names if name.startswith("-")]:
-        raise UsageError(f"{minus[0]}: a pattern cannot begin with a minus", hint=f"--exclude '{minus[0][1:]}'")
+        raise UsageError(f"{minus[0]}: a pattern cannot begin with a minus", hint=command("--exclude", minus[0][1:]))
     of_disks = over is not None and over.strip().endswith("%")
     if more.get("partly") and not (of_disks and min_age):
         raise UsageError("--partly needs a percentage and an age that stays", hint="--over 80% --min-age 30d --partly")
@@ -268,9 +271,9 @@ def _read(session: Session, wish: Wish, *, snapshots: bool) -> tuple[EsState, li
     # `*` is what a list shows by default, and no slip of the finger.
     if wish.patterns != ("*",) and (unmatched := wish.unmatched(there)):
         session.say(f"no index matches {listed(unmatched)}")
-    with answering(session.deployment("es", None), state) as node:
+    with answering(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as node:
         if wish.has_limit or wish.min_age_s:
-            require_right_clock(node)
+            require_right_clock(node, state.taken_at)
         facts = sorted(read_facts(node, set(wish.names(there))).values(), key=lambda one: one.name)
         facts = list(filter(wish.has_alias, facts))
         if wish.aliases and not facts:
@@ -280,7 +283,21 @@ def _read(session: Session, wish: Wish, *, snapshots: bool) -> tuple[EsState, li
     return state, aged(state, facts, wish, newest)
 
 
-def _retire(session: Session, verb: str, wish: Wish, detailed_exitcode: bool) -> None:
+def _verify_snapshots(session: Session, state: EsState, indices: list[Aged], wish: Wish) -> list[Aged]:
+    """Return the indices. Those that would be deleted are checked for writes after their snapshot."""
+    from bdops.components.es.ageing.choice import choose
+    from bdops.components.es.ageing.unchanged import with_outdated
+    from bdops.components.es.rebalance.requests import answering
+
+    candidates, _ = choose(indices, wish, state.taken_at)
+    with answering(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as node:
+        verified = {index.facts.name: index for index in with_outdated(node, state, candidates)}
+    return [verified.get(index.facts.name, index) for index in indices]
+
+
+def _retire(session: Session, verb: str, wish: Wish, risks: list[str] | None, detailed_exitcode: bool) -> None:
+    from dataclasses import replace
+
     from bdops.cli.changes import confirm
     from bdops.components.es.ageing import choice, reports, room, steps
     from bdops.core.result import Report
@@ -289,6 +306,8 @@ def _retire(session: Session, verb: str, wish: Wish, detailed_exitcode: bool) ->
         raise UsageError("a closed index frees no disk", hint="give --over a size, or use `bdops es indices delete`")
     if not wish.has_limit and any(map(_is_pattern, wish.patterns)):
         raise UsageError("a pattern needs a limit", hint="--older-than 30d, or --over 500GB, or whole names")
+    accepted = accepted_risks(["es"], risks)
+    wish = replace(wish, foreign_files=room.FOREIGN_FILES in accepted)
     act = steps.DELETE if verb == "delete" else steps.CLOSE
     state, indices = _read(session, wish, snapshots=act == steps.DELETE)
     for one in indices:
@@ -303,6 +322,8 @@ def _retire(session: Session, verb: str, wish: Wish, detailed_exitcode: bool) ->
         found = room.room_of(state, indices, wish)
         session.say(found.told)
         wish = found.limiting(wish)
+    if act == steps.DELETE:
+        indices = _verify_snapshots(session, state, indices, wish)
     going, staying = choice.choose(indices, wish, state.taken_at)
     for line in reports.left_alone(staying):
         session.say(line)
@@ -322,7 +343,7 @@ def _retire(session: Session, verb: str, wish: Wish, detailed_exitcode: bool) ->
         None,
         lambda *_: targets,
         command=session.command,
-        options={"mode": "serial"},
+        options={"mode": "serial", "accepted": accepted},
         detailed_exitcode=detailed_exitcode,
         ask=partial(confirm, session, question) if act == steps.DELETE else None,
     )

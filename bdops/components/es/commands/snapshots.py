@@ -28,9 +28,10 @@ Index = Annotated[
 
 
 def _if_none(repository: str) -> str:
+    from bdops.components.es.names import escape
     from bdops.components.es.snapshot_failures import IF_NONE
 
-    return IF_NONE.format(repository)
+    return IF_NONE.format(escape(repository))
 
 
 def register(app: App) -> None:
@@ -111,7 +112,9 @@ def register(app: App) -> None:
         snapshots = Snapshots(session_of(ctx), "es", selector, destination)
         cluster, asked = snapshots.deployment.cluster, snapshots.occasion()
         accepted = accepted_risks(["es"], accept_risk)
-        snapshots.change("restore", lambda vault: planning.restore(vault, cluster, wish, asked), accepted=accepted)
+        snapshots.change(
+            "restore", lambda vault: planning.restore(vault, cluster, wish, asked, accepted), accepted=accepted
+        )
 
     @verbs.command(reads=True)
     def diff(

@@ -17,6 +17,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from bdops.components.es.board import PREFIX as LEASE_PREFIX
+from bdops.core.redaction import redact_setting
 from bdops.errors import NotAuthorised, StateUnknown
 
 if TYPE_CHECKING:  # The checks come by here, and need no client for a saved state.
@@ -160,7 +161,8 @@ def _chunks(state: GlobalState) -> list[str]:
 
 def _value(name: str, value: Any) -> str:
     text = value if isinstance(value, str) else json.dumps(value, sort_keys=True)
-    return _digest(text) if len(text) > MAX_VALUE or _SECRETIVE.search(name) else text
+    is_secret = _SECRETIVE.search(name) or redact_setting(name, text) != text
+    return _digest(text) if len(text) > MAX_VALUE or is_secret else text
 
 
 def _built_in(name: str, body: Any) -> bool:

@@ -17,7 +17,8 @@ CALL_S = 30.0
 _OF_INDICES = (
     "metadata.indices.*.state,metadata.indices.*.settings.index.uuid,"
     "metadata.indices.*.settings.index.history.uuid,metadata.indices.*.settings.index.number_of_shards,"
-    "metadata.indices.*.settings.index.creation_date,metadata.indices.*.settings.index.routing.allocation"
+    "metadata.indices.*.settings.index.creation_date,metadata.indices.*.settings.index.routing.allocation,"
+    "metadata.indices.*.settings.index.lifecycle.name"
 )
 _OF_MOUNTS = (
     "metadata.indices.*.settings.index.store.snapshot.snapshot_uuid,"
@@ -40,6 +41,8 @@ class LiveIndex:
     """A restored index keeps that of its original."""
     allocation: Mapping[str, Any] = field(default_factory=dict)
     """Its settings below `index.routing.allocation`, nested."""
+    policy: str | None = None
+    """Its ILM policy."""
 
     @property
     def signature(self) -> str:
@@ -98,6 +101,7 @@ def _live(body: Mapping[str, Any]) -> LiveIndex:
         shards=int(settings["number_of_shards"]),
         created_at=datetime.fromtimestamp(int(ms) / 1000, UTC) if (ms := settings.get("creation_date")) else None,
         allocation=settings.get("routing", {}).get("allocation", {}),
+        policy=settings.get("lifecycle", {}).get("name") or None,
     )
 
 

@@ -8,24 +8,26 @@ from datetime import datetime
 
 from bdops.components.es.snapshots import parse
 from bdops.components.es.snapshots.difference import INDICES, Side
+from bdops.components.es.snapshots.placement import PARTIAL
 from bdops.components.es.snapshots.replacement import (
     SHOWN,
     Replacement,
-    lifecycle_goes_on,
     overwritten,
+    policy_notes,
     require_no_data_stream,
     require_no_login,
     require_not_newer,
     shown,
 )
 from bdops.components.es.snapshots.restore import Beside, GlobalState
-from bdops.components.es.snapshots.vault import EsVault, NewSnapshot
+from bdops.components.es.snapshots.vault import EsVault, NewSnapshot, safety_snapshot
 from bdops.core.plan import GATE, Target
+from bdops.core.shell import command
 from bdops.core.units import listed
 from bdops.errors import Refused, UsageError
+from bdops.snapshots.arguments import OfSnapshot
 from bdops.snapshots.planning import Occasion, Proposal, creation
 from bdops.snapshots.record import SnapshotRecord, Vault
-from bdops.snapshots.resuming import saved_for
 from bdops.snapshots.targets import create_target, drill_target, find_good, restore_target
 
 RESTORED = "restored-"
@@ -122,7 +124,8 @@ def pick(known: Iterable[SnapshotRecord], id: str | None, patterns: Sequence[str
         if not any(parse.asked_for(i, [pattern.removeprefix("-")]) for i in indices):
             raise UsageError(f"--index {pattern}: {record.id} has none like that", hint=f"it has {listed(indices, 6)}")
     if own := parse.kept_out(record, patterns):
-        notes.append(f"without {listed(own, 4)}, which the servers made for themselves: --index {own[0]} takes it")
+        taking = command("--index", own[0])
+        notes.append(f"without {listed(own, 4)}, which the servers made for themselves: {taking} takes it")
     if not (found := [i for i in indices if parse.asked_for(i, patterns) and i not in own]):
         raise UsageError(f"{record.id} has no index that is asked for", hint=f"it has {listed(indices, 6)}")
     return Picked(record, found, tuple(notes))
@@ -139,12 +142,14 @@ def drill(vault: EsVault, id: str | None, patterns: Sequence[str] | None, at: da
     return Proposal((drill_target(picked.record, args, note, at),), picked.notes)
 
 
-def restore(vault: EsVault, cluster: str, wish: Wish, asked: Occasion) -> Proposal:
+def restore(vault: EsVault, cluster: str, wish: Wish, asked: Occasion, accepted: Collection[str] = ()) -> Proposal:
     """Restore what is wished for. Raises UsageError, and Refused where it must not be."""
     known = vault.records()
     if wish.prefix is not None:
         picked = pick(known, wish.snapshot, wish.index)
         require_not_newer(picked.record, vault.version())
+        if PARTIAL not in accepted:
+            require_all_shards(picked)
         return beside(picked, wish.prefix, vault.live(f"{wish.prefix}{i}" for i in picked.indices))
     record = find_good(known, wish.snapshot)
     require_not_newer(record, vault.version())
@@ -156,7 +161,8 @@ def restore(vault: EsVault, cluster: str, wish: Wish, asked: Occasion) -> Propos
     if wish.indices:
         picked = pick(known, wish.snapshot, wish.index)
         require_whole(picked)
-        parts.append(index_part(picked, vault.replacement(record.id, picked.indices)))
+        replacement = vault.replacement(record.id, picked.indices)
+        parts.append(index_part(picked, replacement, saved_as=_safety_name(cluster, asked), by=asked.by))
     return replacing(record, parts, cluster, asked, global_state=wish.global_state)
 
 
@@ -176,6 +182,16 @@ def beside(picked: Picked, prefix: str, live: Collection[str]) -> Proposal:
     return Proposal((restore_target(picked.beside(prefix, picked.indices), note),), picked.notes)
 
 
+def require_all_shards(picked: Picked) -> None:
+    """Raise Refused if the snapshot lacks shards of an index. Elasticsearch would restore them empty, and green."""
+    if half := _not_whole(picked):
+        raise Refused(
+            f"{picked.record.id} lacks shards of {listed(half, 6)}, which would be restored empty",
+            hint=f"Choose another snapshot, or restore the shards that it has with `--accept-risk {PARTIAL}`.",
+            code=PARTIAL,
+        )
+
+
 def require_whole(picked: Picked) -> None:
     """Before indices are replaced: Elasticsearch would find out when what lives is closed, or deleted.
 
@@ -184,7 +200,7 @@ def require_whole(picked: Picked) -> None:
     if half := _not_whole(picked):
         raise UsageError(
             f"{picked.record.id} is {picked.record.status}, and has not all shards of {listed(half, 6)}",
-            hint=f"--index '-{half[0]}' leaves it out; without --into-place it is restored beside",
+            hint=f"Leave it out with `{command('--index', f'-{half[0]}')}`, or restore it without --into-place.",
         )
     require_no_data_stream(picked.indices)
     require_no_login(picked.indices)
@@ -198,7 +214,7 @@ def _not_whole(picked: Picked) -> list[str]:
 class Part:
     """One of the things that a restore into place replaces: its target, what it is, and what becomes of each piece.
 
-    `kept` are the indices that are kept as a snapshot first.
+    `kept` are the indices that are kept as a snapshot first. `red`: one of them lacks a primary.
     """
 
     target: Target
@@ -206,29 +222,32 @@ class Part:
     lines: Sequence[str]
     kept: Sequence[str] = ()
     notes: Sequence[str] = ()
+    red: bool = False
 
 
 def state_part(record: SnapshotRecord, lines: Sequence[str]) -> Part:
     """The global state; `lines` say what changes of it."""
     args = GlobalState(id=record.id, destination=record.destination, taken_at=record.taken_at.isoformat())
     target = restore_target(args, shown("the global state", lines))
-    note = (
-        "lifecycle policies go back too. An older one can delete live indices within minutes, and the saved state has "
-        "none of them. Was one changed since? Then take a snapshot of its indices first"
-    )
-    return Part(replace(target, name=f"{record.id} (global state)", rank=1), "the global state", lines, notes=(note,))
+    return Part(replace(target, name=f"{record.id} (global state)", rank=1), "the global state", lines)
 
 
-def index_part(picked: Picked, found: Replacement) -> Part:
-    """The indices."""
-    target = restore_target(found.of(picked.record), shown(found.summary, found.lines))
+def index_part(picked: Picked, found: Replacement, *, saved_as: str | None = None, by: str | None = None) -> Part:
+    """The indices. `saved_as` names the snapshot that saves them first."""
+    args = replace(found.of(picked.record), saved_as=saved_as, by=by)
+    target = restore_target(args, shown(found.summary, found.lines))
     return Part(
         replace(target, rank=2, acts=(GATE, *target.acts)),
         found.summary.removesuffix(" replaced"),
         found.lines,
         kept=found.kept,
-        notes=(*picked.notes, lifecycle_goes_on(found)),
+        notes=(*picked.notes, *policy_notes(found)),
+        red=not found.red.isdisjoint(found.kept),
     )
+
+
+def _safety_name(cluster: str, asked: Occasion) -> str:
+    return asked.dated(f"{cluster}-before").lower()
 
 
 def replacing(
@@ -238,11 +257,14 @@ def replacing(
     targets = [part.target for part in parts]
     kept = [name for part in parts for name in part.kept]
     if kept or global_state:
-        reason = saved_for(record.id)
-        ours = {"by": asked.by, "reason": reason}
-        body = parse.create_body(kept or ["-*"], ours, global_state=global_state) | {"feature_states": ["none"]}
-        name = asked.dated(f"{cluster}-before").lower()
-        args = NewSnapshot(id=name, destination=record.destination, by=asked.by, reason=reason, body=body)
+        args = safety_snapshot(
+            _safety_name(cluster, asked),
+            OfSnapshot(id=record.id, destination=record.destination),
+            kept,
+            by=asked.by,
+            global_state=global_state,
+            partial=any(part.red for part in parts),
+        )
         targets.insert(0, create_target(args, "what is there now"))
     lines = [line for part in parts for line in part.lines]
     notes = [note for part in parts for note in part.notes]

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from bdops.components.es.snapshots.difference import Side, differences
 from bdops.components.es.snapshots.global_state import PARTS, Difference
@@ -25,7 +26,8 @@ class Replacement:
     """Indices of a snapshot, and what lives under their names.
 
     `documents` has None for what cannot be counted. Those in `anew` have another number of shards in the snapshot:
-    they are deleted first. Of those in `red` a primary is lost.
+    they are deleted first. Those in `red` lack a primary, and their `documents` are those of the other shards. Those in
+    `lost` lack all primaries.
     """
 
     indices: tuple[str, ...]
@@ -33,6 +35,8 @@ class Replacement:
     documents: Mapping[str, int | None]
     red: frozenset[str]
     wanted: Mapping[str, IndexSize]
+    lost: frozenset[str] = frozenset()
+    sequence_numbers: Mapping[str, int] = field(default_factory=dict)
 
     @property
     def anew(self) -> list[str]:
@@ -42,7 +46,7 @@ class Replacement:
     @property
     def kept(self) -> list[str]:
         """What can be kept as a snapshot first."""
-        return [name for name in self.indices if name in self.live and name not in self.red]
+        return [name for name in self.indices if name in self.live and name not in self.lost]
 
     def of(self, record: SnapshotRecord) -> Over:
         """What the step is told that replaces them by those of a snapshot."""
@@ -57,12 +61,16 @@ class Replacement:
             deleted_first=tuple(anew),
             their_allocation={name: kept_settings(self.live[name].allocation, same_shards=False) for name in anew},
             new_shards={name: shards for name in made if (shards := self.wanted[name].shards)},
+            sequence_numbers=self.sequence_numbers,
         )
 
     @property
     def summary(self) -> str:
         counted = sum(n or 0 for n in self.documents.values())
-        text = f"{plural(len(self.live), 'index', 'indices')} with {counted:,} documents replaced"
+        amount = f"{counted:,}"
+        if self.red or any(self.documents.get(name) is None for name in self.live):
+            amount = f"at least {amount}" if counted else "an unknown number of"
+        text = f"{plural(len(self.live), 'index', 'indices')} with {amount} documents replaced"
         new = len(self.indices) - len(self.live)
         return f"{text}, {new} made" if new else text
 
@@ -76,10 +84,13 @@ class Replacement:
         if index is None:
             return "is not there, made"
         count = self.documents.get(name)
-        if name in self.red:
-            text = "replaced; it is red: what is left of it can be neither counted nor kept"
+        if name in self.lost:
+            text = "replaced; it is red and has no active primary, so nothing can be counted or saved"
+        elif name in self.red:
+            readable = "" if count is None else f" ({count:,} documents)"
+            text = f"replaced; it is red, so only its available shards{readable} are saved"
         elif count is None:
-            text = "replaced; it is closed: its documents cannot be counted"
+            text = f"replaced; {'it is closed, so ' if index.closed else ''}its documents cannot be counted"
         else:
             text = f"{count:,} documents replaced"
         if name in self.anew:
@@ -87,16 +98,20 @@ class Replacement:
         return text
 
 
-def lifecycle_goes_on(found: Replacement) -> str:
-    """What may happen to indices that come back with the policy that they had in the snapshot.
-
-    Elasticsearch counts the age of an index from when it was first made or rolled over, not from its restore.
-    """
-    return (
-        f"{listed(found.indices, 4)}: had it a lifecycle policy in the snapshot? That comes back, and may delete it at "
-        "once. Then `POST _ilm/stop` first, `POST INDEX/_ilm/remove` when it is back, then `POST _ilm/start` "
-        "(OpenSearch: `POST _plugins/_ism/remove/INDEX` at once); or restore it beside, without --into-place"
-    )
+def policy_notes(found: Replacement) -> list[str]:
+    """Tell the operator that the indices come back without a lifecycle policy, and which policies they have now."""
+    by_policy = defaultdict(list)
+    for name, index in found.live.items():
+        if index.policy:
+            by_policy[index.policy].append(name)
+    return [
+        "indices are restored without their lifecycle policy, which could delete them at once",
+        *(
+            f"lifecycle policy {policy} stops managing {listed(names, 4)}. Set `index.lifecycle.name` after the "
+            "restore if it should roll them over and delete them"
+            for policy, names in sorted(by_policy.items())
+        ),
+    ]
 
 
 def shown(summary: str, lines: Sequence[str]) -> str:

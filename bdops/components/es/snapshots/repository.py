@@ -16,6 +16,7 @@ from bdops.components.es.client import Node
 from bdops.components.es.snapshot_failures import mended_by
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
 from bdops.core.plan import Target
+from bdops.core.redaction import redact_setting
 from bdops.core.result import Column, Report, Table
 from bdops.core.units import format_size, plural
 from bdops.errors import BdopsError, OperationFailed, UsageError
@@ -136,12 +137,24 @@ def register_target(
     """Register a repository, give it other settings, or have one read anew that is disabled; None: nothing to do."""
     if before == wanted and not is_disabled:
         return None
+    for one in filter(None, (wanted, before)):
+        _require_no_secret(one)
     settings = ", ".join(f"{key}={value}" for key, value in wanted["settings"].items())
     was = f"; it was {before['type']}, {before['settings']}" if before and before != wanted else ""
     if is_disabled:
         was += f"; Elasticsearch has disabled it: {WHY_DISABLED}"
     args = as_json(Registration(destination=name, wanted=wanted, before=before))
     return Target(name=name, acts=(REGISTER,), role="repository", note=f"{wanted['type']}, {settings}{was}", args=args)
+
+
+def _require_no_secret(repository: Definition) -> None:
+    """The plan stores both registrations in full. A URL may have a password in it."""
+    for name, value in repository["settings"].items():
+        if "://" in value and redact_setting(name, value) != value:
+            raise UsageError(
+                f"the repository setting {name} contains a secret, which the plan would store",
+                hint="Change this registration with `PUT _snapshot/NAME`.",
+            )
 
 
 def clean_up_target(name: str) -> Target:

@@ -21,6 +21,8 @@ from bdops.components.es.recoveries import Recoveries
 from bdops.components.es.snapshots.indices import CALL_S, LiveIndex, health, live_indices
 from bdops.components.es.snapshots.pace import INTERVAL_S, Pace, seen
 from bdops.components.es.snapshots.placement import kept_settings
+from bdops.components.es.snapshots.primaries import read_primaries
+from bdops.components.es.snapshots.safety import Saver
 from bdops.components.es.state import Shard
 from bdops.core.actor import DONE, ActContext, Progress, pending
 from bdops.core.plan import Step
@@ -31,7 +33,9 @@ from bdops.snapshots.arguments import Dated, OfSnapshot
 INDICES, CLOSED = "indices", "closed for a restore"
 """Object and key of what a restore borrows: indices that are open again when it does not come to it."""
 _ALLOCATION = "index.routing.allocation.*"
-NOT_RESTORED = ("index.lifecycle.name", "index.default_pipeline", _ALLOCATION, "index.blocks.*")
+_POLICIES = ("index.lifecycle.name", "index.*.index_state_management.policy_id")
+"""A policy counts the age of a restored index from its first creation, and may delete it at once."""
+NOT_RESTORED = (*_POLICIES, "index.default_pipeline", _ALLOCATION, "index.blocks.*")
 """Settings that would have a restored copy deleted, changed, left unassigned or refused to be read."""
 FEATURES = "feature_states"
 CLOCK_SKEW = timedelta(seconds=5)
@@ -54,6 +58,7 @@ class Over(Dated):
     `replaced` has the signature that each had when it was planned. Over those in `deleted_first` nothing can be
     restored: they have another number of shards in the snapshot. `their_allocation` has what these keep, for a resume
     that finds them deleted. `new_shards` are the primaries of each index that is made anew, as far as they are known.
+    `saved_as` is the job's snapshot of the live indices, and `sequence_numbers` are those of their shards at planning.
     """
 
     indices: tuple[str, ...]
@@ -61,6 +66,9 @@ class Over(Dated):
     deleted_first: tuple[str, ...]
     their_allocation: Mapping[str, Any] | None = None
     new_shards: Mapping[str, int] | None = None
+    saved_as: str | None = None
+    sequence_numbers: Mapping[str, int] | None = None
+    by: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -98,16 +106,13 @@ def restore_state(node: Node, wanted: GlobalState) -> None:
     _begin(node, wanted, body, timeout_s=_CLOSE_S, wait_for_completion=True)
 
 
-def restore(entry: Callable[[], Node], wanted: Beside | Over, context: ActContext, sizes: Mapping[str, int]) -> None:
-    """Begin the restore, unless it has begun, and watch it to its end. Raises OperationFailed when shards fail.
+def await_restored(
+    entry: Callable[[], Node], wanted: Beside | Over, context: ActContext, sizes: Mapping[str, int]
+) -> None:
+    """Wait for the end of a restore. Raises OperationFailed when shards fail.
 
     `entry` gives a node that answers; `sizes` are the bytes of the snapshot's indices, as far as they are known.
     """
-    node = entry()
-    if isinstance(wanted, Over):
-        _begin_over(node, wanted, context)
-    else:
-        _begin_beside(node, wanted)
     pace, total_bytes = Pace(), sum(sizes.get(index, 0) for index in wanted.indices)
     while not (progress := seen(lambda: restored(entry(), wanted), context)).done:
         if gone := seen(lambda: _missing(entry(), wanted), context):
@@ -158,10 +163,11 @@ def stands(node: Node, wanted: Over, can_go_on: Callable[[], bool]) -> str | Non
 
 
 def to_be_saved(node: Node, wanted: Over) -> tuple[list[str], list[str]]:
-    """The indices that are still to be replaced: those with all their primaries, and the others."""
+    """Return the indices that are still to be replaced and have an active primary, and those that lack a primary."""
     alive = sorted(n for n, i in live_indices(node, wanted.indices).items() if wanted.replaced.get(n) == i.signature)
-    red = _without_primaries(node, alive)
-    return [name for name in alive if name not in red], red
+    primaries = read_primaries(node, alive)
+    lost = {name for name, index in primaries.items() if not index.active}
+    return [name for name in alive if name not in lost], [name for name in primaries if primaries[name].unavailable]
 
 
 def not_begun(node: Node, wanted: Over) -> list[str]:
@@ -177,7 +183,7 @@ def reopen(node: Node, names: Sequence[str]) -> str | None:
     """
     there = live_indices(node, names)
     for batch in name_batches(name for name, index in there.items() if index.closed):
-        node.calls(timeout_s=CALL_S).indices.open(index=batch, wait_for_active_shards=0)
+        node.calls(timeout_s=CALL_S).indices.open(index=batch, ignore_unavailable=True, wait_for_active_shards=0)
     return None if there else f"{listed(names, 4)}: deleted meanwhile"
 
 
@@ -191,7 +197,8 @@ def _missing(node: Node, wanted: Beside | Over) -> list[str]:
     return [name for name in names if name not in there]
 
 
-def _begin_beside(node: Node, wanted: Beside) -> None:
+def begin_beside(node: Node, wanted: Beside) -> None:
+    """Begin to restore the indices that are not there yet."""
     missing = set(_missing(node, wanted))
     if indices := [index for index, name in targets_of(wanted).items() if name in missing]:
         body = {
@@ -207,19 +214,23 @@ def _begin_beside(node: Node, wanted: Beside) -> None:
         _begin(node, wanted, body)
 
 
-def _begin_over(node: Node, wanted: Over, context: ActContext) -> None:
-    """Close (or, of another number of shards, delete) what lives, and begin. What is closed is borrowed: it is opened
-    again when the restore does not begin."""
+def begin_over(node: Node, wanted: Over, saver: Saver, context: ActContext) -> None:
+    """Close and save the live indices, delete those with another number of shards, and begin the restore.
+
+    The closed indices are recorded, so that the job opens them again if the restore does not begin.
+    """
     there = live_indices(node, wanted.indices)
     left = _not_yet_over(node, wanted, there)
     if not left:
         return
     alive = [name for name in left if name in there]
     away = [name for name in alive if name in wanted.deleted_first]
-    if open_ones := [name for name in alive if name not in away and not there[name].closed]:
+    primaries = read_primaries(node, alive)
+    if open_ones := [name for name in alive if not there[name].closed]:
         context.borrow(INDICES, CLOSED, previous="open", value=",".join(open_ones))
         for batch in name_batches(open_ones):
-            node.calls(timeout_s=_CLOSE_S).indices.close(index=batch, wait_for_active_shards=0)
+            node.calls(timeout_s=_CLOSE_S).indices.close(index=batch, ignore_unavailable=True, wait_for_active_shards=0)
+    saver.save_closed(primaries, context)
     for name in away:
         node.calls(timeout_s=CALL_S).indices.delete(index=name)
     kept = dict(wanted.their_allocation or {})
@@ -244,9 +255,11 @@ def requests_over(
     """
     alike: dict[str, dict[str, Any]] = {}
     for name in sorted(indices, key=lambda name: name in alive):
-        more: dict[str, Any] = {"include_aliases": False} if name in alive else {}
+        more: dict[str, Any] = {"ignore_index_settings": [*_POLICIES]}
+        if name in alive:
+            more["include_aliases"] = False
         if name in kept:
-            more |= {"ignore_index_settings": [_ALLOCATION], "index_settings": kept[name]}
+            more |= {"ignore_index_settings": [*_POLICIES, _ALLOCATION], "index_settings": kept[name]}
         alike.setdefault(json.dumps(more, sort_keys=True), {**more, "indices": []})["indices"].append(name)
     return [body | _of(body["indices"]) for body in alike.values()]
 
@@ -306,9 +319,8 @@ def _recoveries(node: Node, names: str) -> Mapping[str, Any]:
 
 def _without_primaries(node: Node, names: Iterable[str]) -> list[str]:
     wanted = list(names)
-    found = health(node, wanted)
-    shards = {name: (f.get("active_primary_shards", 0), f.get("number_of_shards")) for name, f in found.items()}
-    return [name for name in wanted if len(set(shards.get(name, (0, 1)))) > 1]
+    primaries = read_primaries(node, wanted)
+    return [name for name in wanted if name not in primaries or primaries[name].unavailable]
 
 
 def _how_far(entry: Callable[[], Node], wanted: Beside | Over, pace: Pace, total_bytes: int) -> str | None:
@@ -357,7 +369,9 @@ def _unassigned(node: Node, names: Sequence[str]) -> Iterator[tuple[Shard, Mappi
     """The primaries without a node, each with its entry in the routing table."""
     for part in name_lists(names):
         path = f"_cluster/state/routing_table/{part}"
-        table = node.get(path, {"expand_wildcards": "all"}, timeout_s=CALL_S).get("routing_table", {})
+        table = node.get(path, {"expand_wildcards": "all", "ignore_unavailable": "true"}, timeout_s=CALL_S).get(
+            "routing_table", {}
+        )
         for index, found in table.get("indices", {}).items():
             for shard, copies in found["shards"].items():
                 for copy in copies:

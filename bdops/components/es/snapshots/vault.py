@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
@@ -21,8 +21,6 @@ from bdops.components.es.snapshots.indices import (
     CALL_S,
     LiveIndex,
     all_names,
-    count_documents,
-    health,
     live_indices,
     mounts,
     sizes,
@@ -30,10 +28,13 @@ from bdops.components.es.snapshots.indices import (
 )
 from bdops.components.es.snapshots.pace import INTERVAL_S, Pace, seen
 from bdops.components.es.snapshots.parse import IndexSize
+from bdops.components.es.snapshots.primaries import current_documents, read_primaries, sequence_numbers
 from bdops.components.es.snapshots.replacement import Replacement
 from bdops.components.es.snapshots.restore import Beside, GlobalState, Over, wanted_of
+from bdops.components.es.snapshots.safety import SafetySnapshot, Saver
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
 from bdops.core.plan import Step
+from bdops.core.shell import command
 from bdops.core.units import listed
 from bdops.errors import BdopsError, OperationFailed
 from bdops.snapshots.arguments import Creation, Deletion, Marking, OfSnapshot
@@ -62,6 +63,24 @@ class NewSnapshot(Creation):
     """What a step is told that makes a snapshot: `body` is what Elasticsearch is asked for."""
 
     body: Mapping[str, Any]
+
+
+def safety_snapshot(
+    id: str,
+    restored: OfSnapshot,
+    indices: Collection[str],
+    *,
+    by: str | None,
+    global_state: bool = False,
+    partial: bool = False,
+) -> NewSnapshot:
+    """Return the held snapshot of what a restore replaces. `partial` saves the available shards of red indices."""
+    reason = saved_for(restored.id)
+    ours = {"by": by, "reason": reason, "partial_allowed": partial}
+    body = parse.create_body(list(indices) or ["-*"], ours, global_state=global_state, partial=partial)
+    # An index that has been deleted since the plan was made needs no saving.
+    body |= {"feature_states": ["none"], "ignore_unavailable": True}
+    return NewSnapshot(id=id, destination=restored.destination, by=by, reason=reason, hold=reason, body=body)
 
 
 @dataclass
@@ -99,8 +118,9 @@ class EsVault:
         """What a restore of these indices of a snapshot into place replaces."""
         node, wanted = self.entry(), tuple(sorted(indices))
         live = live_indices(node, wanted)
-        states = {name: found.get("status") for name, found in health(node, live).items()}
-        countable = [n for n, i in live.items() if not i.closed and states.get(n) in ("green", "yellow")]
+        primaries = read_primaries(node, live)
+        lost = frozenset(name for name, index in primaries.items() if not index.active)
+        countable = [name for name, index in live.items() if not index.closed and name not in lost]
         sizes = self.sizes(id)
         if any(name in sizes and sizes[name].shards is None for name in live):
             # OpenSearch tells shards only here. That reads a file for each, and may take too long.
@@ -110,8 +130,10 @@ class EsVault:
         return Replacement(
             indices=wanted,
             live=live,
-            documents=dict.fromkeys(live) | count_documents(node, countable),
-            red=frozenset(n for n, status in states.items() if status == "red"),
+            documents=dict.fromkeys(live) | current_documents(node, countable),
+            red=frozenset(name for name, index in primaries.items() if index.unavailable),
+            lost=lost,
+            sequence_numbers=sequence_numbers(node, live.keys() - lost),
             wanted=sizes,
         )
 
@@ -209,7 +231,8 @@ class EsVault:
             with suppress(BdopsError):  # It ends by itself too: a broken repository keeps no job open.
                 self._cancel_saving(wanted)
         if isinstance(wanted, GlobalState):
-            return f"the global state may be that of {wanted.id}: `bdops es snapshot diff {wanted.id}` compares"
+            compare = command("bdops es snapshot diff", wanted.id)
+            return f"the global state may be that of {wanted.id}: `{compare}` compares"
         if isinstance(wanted, Over):
             return restore.stands(self.entry(), wanted, lambda: is_as_planned(self._one(wanted.id), wanted))
         live = self.live(restore.targets_of(wanted).values())
@@ -219,25 +242,49 @@ class EsVault:
     def _restore(self, step: Step, context: ActContext) -> None:
         wanted = wanted_of(step)
         require_as_planned(self._one(wanted.id), wanted)
-        if not isinstance(wanted, Beside) and (before := context.former_step(CREATE)):
-            save_again(lambda: self._keep_again(arguments_of(before, NewSnapshot), wanted, context), context)
         if isinstance(wanted, GlobalState):
-            restore.restore_state(self.entry(), wanted)
+            self._restore_state(wanted, context)
             return
+        if isinstance(wanted, Over):
+            restore.begin_over(self.entry(), wanted, self._saver(wanted, context), context)
+        else:
+            restore.begin_beside(self.entry(), wanted)
         bytes_of = {name: found.size_bytes or 0 for name, found in self.sizes(wanted.id).items()}
-        restore.restore(self.entry, wanted, context, bytes_of)
+        restore.await_restored(self.entry, wanted, context, bytes_of)
 
-    def _keep_again(self, before: NewSnapshot, wanted: Over | GlobalState, context: ActContext) -> None:
-        """Save what is still to be replaced. Raises OperationFailed also for an index that has lost a primary since."""
-        self._cancel_saving(wanted)
-        whole, red = restore.to_be_saved(self.entry(), wanted) if isinstance(wanted, Over) else (["-*"], [])
-        if whole:
-            id = next_name(before.id, self._one)
-            context.say(f"the job was paused: what it still replaces is saved again, as {id}")
-            body = {**before.body, "indices": ",".join(whole), GLOBAL: isinstance(wanted, GlobalState)}
-            self._create(replace(before, id=id, body=body), context)
-        if lost := sorted(set(red).intersection(before.body["indices"].split(","))):
-            raise OperationFailed(f"{listed(lost, 4)}: a primary is missing (`bdops es why {lost[0]}`)")
+    def _restore_state(self, wanted: GlobalState, context: ActContext) -> None:
+        def save(first: NewSnapshot) -> None:
+            self._cancel_saving(wanted)
+            id = next_name(first.id, self._one)
+            context.say(f"the job was paused, so the global state is saved again, as {id}")
+            self._create(safety_snapshot(id, wanted, (), by=first.by, global_state=True), context)
+
+        if former := context.former_step(CREATE):
+            save_again(lambda: save(arguments_of(former, NewSnapshot)), context)
+        restore.restore_state(self.entry(), wanted)
+
+    def _saver(self, wanted: Over, context: ActContext) -> Saver:
+        """After a pause, the open indices are saved again first, which keeps the time that they are closed short."""
+        former = context.former_step(CREATE)
+        first_id = arguments_of(former, NewSnapshot).id if former else wanted.saved_as or f"{wanted.id}-before"
+        latest = SafetySnapshot(first_id, wanted.sequence_numbers or {})
+
+        def create(indices: Collection[str]) -> str:
+            self._cancel_saving(wanted)
+            id = next_name(first_id, self._one)
+            self._create(safety_snapshot(id, wanted, indices, by=wanted.by, partial=True), context)
+            return id
+
+        def save_open() -> None:
+            nonlocal latest
+            if serving := restore.to_be_saved(self.entry(), wanted)[0]:
+                numbers = sequence_numbers(self.entry(), serving)
+                latest = SafetySnapshot(create(serving), numbers)
+                context.say(f"the job was paused, so the indices were saved again, as {latest.id}")
+
+        if former:
+            save_again(save_open, context)
+        return Saver(entry=self.entry, repository=self.destination, latest=latest, create=create)
 
     def _cancel_saving(self, wanted: Over | GlobalState) -> None:
         """Cancel the snapshot that a killed resume has begun."""

@@ -1,0 +1,118 @@
+"""What a restore destroys."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+
+from bdops.arguments import arguments_of
+from bdops.components.es.client import Node
+from bdops.components.es.snapshots import policies
+from bdops.components.es.snapshots.global_state import read_global_state
+from bdops.components.es.snapshots.indices import live_indices
+from bdops.components.es.snapshots.placement import POLICY, UNAVAILABLE_SHARDS
+from bdops.components.es.snapshots.primaries import current_documents, read_primaries
+from bdops.components.es.snapshots.restore import Beside, GlobalState, Over, made_later, targets_of, wanted_of
+from bdops.components.es.snapshots.vault import GLOBAL, EsVault, NewSnapshot
+from bdops.components.es.standing import absent_data_nodes
+from bdops.components.es.state import EsState
+from bdops.core.loss import Loss, LossQuery
+from bdops.core.plan import Step
+from bdops.snapshots.record import CREATE
+from bdops.snapshots.resuming import NOT_SAVED, saved_for
+
+
+def restore_losses(vault: EsVault, read: Callable[[], EsState], query: LossQuery) -> Iterator[Loss]:
+    """Measure a restore step. `read` returns a fresh state."""
+    wanted, node = wanted_of(query.step), vault.entry()
+    saved = _safety_snapshot(query.job, wanted.id)
+    if isinstance(wanted, GlobalState):
+        yield from _global_state(vault, wanted, saved)
+        return
+    if isinstance(wanted, Over):
+        yield from _overwritten(node, wanted, saved, read)
+    yield from _claimed_by_ism(node, wanted)
+
+
+def _safety_snapshot(job: Sequence[Step], restored: str) -> NewSnapshot | None:
+    created = (arguments_of(step, NewSnapshot) for step in job if step.component == "es" and CREATE in step.acts)
+    return next((snapshot for snapshot in created if snapshot.reason == saved_for(restored)), None)
+
+
+def _overwritten(node: Node, wanted: Over, saved: NewSnapshot | None, read: Callable[[], EsState]) -> Iterator[Loss]:
+    # An index with another signature has been restored already, or is somebody else's and stops the job.
+    live = {n: i for n, i in live_indices(node, wanted.indices).items() if wanted.replaced.get(n) == i.signature}
+    primaries = read_primaries(node, live)
+    serving = [name for name in live if name not in primaries or primaries[name].active]
+    documents = current_documents(node, [name for name in serving if not live[name].closed])
+    in_snapshot = set(saved.body["indices"].split(",")) if saved else set()
+    for name in serving:
+        yield Loss(
+            object=f"index {name}",
+            kind="overwritten",
+            amount=documents.get(name),
+            unit="documents",
+            recovery=f"restore snapshot {saved.id}" if saved and name in in_snapshot else None,
+            saved_first=name in in_snapshot,
+            rule=NOT_SAVED,
+        )
+    if red := [name for name, index in primaries.items() if index.unavailable]:
+        yield from unavailable_shards(red, read())
+
+
+def unavailable_shards(red: Collection[str], state: EsState) -> Iterator[Loss]:
+    """Shards without a primary cannot be saved. While a data node is away, it may still have their documents."""
+    may_return = state.members is None or bool(absent_data_nodes(state))
+    for name in sorted(red):
+        yield Loss(
+            object=f"the unavailable shards of index {name}",
+            kind="overwritten",
+            amount=None,
+            unit="documents",
+            announced_by=() if may_return else ("restore",),
+            rule=UNAVAILABLE_SHARDS,
+        )
+
+
+def _claimed_by_ism(node: Node, wanted: Beside | Over) -> Iterator[Loss]:
+    if not (templates := policies.read_ism_templates(node)):
+        return
+    names = set(targets_of(wanted).values())
+    if isinstance(wanted, Over):
+        # An index that is restored over itself keeps the age and the policy that it has anyway.
+        live = live_indices(node, wanted.replaced)
+        names -= live.keys() - {*made_later(wanted, live), *wanted.deleted_first}
+    for name, policy in policies.claimed_by(templates, sorted(names)):
+        yield Loss(
+            object=f"restored index {name}, by ISM policy {policy}",
+            kind="deleted",
+            amount=None,
+            unit="documents",
+            rule=POLICY,
+        )
+
+
+def _global_state(vault: EsVault, wanted: GlobalState, saved: NewSnapshot | None) -> Iterator[Loss]:
+    is_saved = saved is not None and saved.body[GLOBAL]
+    yield Loss(
+        object="the global state",
+        kind="overwritten",
+        amount=None,
+        unit="settings, templates, policies and pipelines",
+        recovery=f"restore snapshot {saved.id} with --global-state" if saved and is_saved else None,
+        saved_first=is_saved,
+        rule=NOT_SAVED,
+    )
+    node = vault.entry()
+    if not (managed := policies.read_managed(node)):
+        return
+    record = next((record for record in vault.records() if record.id == wanted.id), None)
+    noted = vault.side(record).state if record else None
+    restored = noted.state if noted and not noted.changed else None
+    for policy in policies.replaced_policies(managed, read_global_state(node), restored):
+        yield Loss(
+            object=f"live indices that the snapshot's version of lifecycle policy {policy} may expire",
+            kind="deleted",
+            amount=managed[policy],
+            unit="indices",
+            rule=POLICY,
+        )
