@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-EXAMPLES = ("inventory", "monitoring", "playbooks")
+EXAMPLES = ("examples", "inventory", "monitoring", "playbooks")
 """The folders of files that people copy and change."""
 
 

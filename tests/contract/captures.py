@@ -116,7 +116,7 @@ def page() -> str:
 
 def picture() -> str:
     """The README's terminal as SVG: a broker is down, and bdops is asked why, and whether a second one may stop."""
-    columns, state = 100, ROOT / "tests/unit/kafka/data/broker_down.json"
+    columns, state = 100, ROOT / "examples/kafka-broker-down.json"
     console = Console(record=True, width=columns, file=io.StringIO(), color_system="truecolor")
     for command in ("why KAFKA_AT_MIN_ISR", "kafka can-stop node3 --accept-risk KAFKA_SILENT"):
         with TemporaryDirectory() as home:
