@@ -21,5 +21,5 @@ nav:
   - Changes: [safety.md, jobs.md, reports.md, playbooks.md, rebalance.md, moves.md]
   - Snapshots: [snapshots.md, snapshots-kafka.md, snapshots-hdfs.md, snapshots-es.md, snapshots-zk.md]
   - Trouble: [troubleshooting.md, checks.md, errors.md]
-  - Reference: [commands.md, terminal.md, output.md, captures.md, exit-codes.md, journal.md]
+  - Reference: [commands.md, terminal.md, output.md, captures.md, limits.md, exit-codes.md, journal.md]
   - Development: [architecture.md, adding-a-component.md]

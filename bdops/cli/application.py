@@ -14,7 +14,7 @@ from typing import Any
 import typer
 from typer.core import TyperCommand, TyperGroup
 
-from bdops.cli.options import common_params
+from bdops.cli.options import common_params, require_in_range
 from bdops.errors import ExitCode, ReaderGone, UsageError
 
 
@@ -31,7 +31,10 @@ def _validate_only_what_is_given(param: Any) -> None:
             return param.callback(ctx, param, None) if param.callback else None
         if (plain := plain_value(param, value)) is not None:
             return param.callback(ctx, param, plain) if param.callback else plain
-        return process_value(ctx, value)
+        processed = process_value(ctx, value)
+        for item in processed if isinstance(processed, list | tuple) else [processed]:
+            require_in_range(param, item)
+        return processed
 
     param.process_value = process
 

@@ -9,6 +9,7 @@ from typing import Any
 from bdops.errors import ConfigError
 
 MAX_BYTES = 64 * 1024
+VERSION = 1
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -41,6 +42,7 @@ def read_config() -> Config:
     if not there:
         return Config()
     from bdops.inventory.problems import Problems, raise_all
+    from bdops.user_files.reading import refuse_newer
     from bdops.user_files.yaml_source import parse_yaml, read_text
 
     errors: list[ConfigError] = []
@@ -52,6 +54,7 @@ def read_config() -> Config:
         raise ConfigError(
             "the config file must be a mapping", where=f"{file}:1", hint="inventory: /etc/bdops/inventory.yaml"
         )
+    refuse_newer(data.get("version"), VERSION, "the config file", str(file), code="CONFIG_INVALID")
     problems = Problems(data, str(file), code="CONFIG_INVALID")
     config = _checked(data, file, problems)
     raise_all(problems.errors())
@@ -59,12 +62,14 @@ def read_config() -> Config:
 
 
 def _checked(data: dict[str, Any], file: Path, problems: Any) -> Config:
-    from bdops.core.units import parse_duration
+    from bdops.core.units import parse_timeout
     from bdops.inventory.problems import likely_or_known
 
     known = {"inventory", "cluster", "timeout", "verbose"}
     values: dict[str, Any] = {}
     for key, value in data.items():
+        if (key, value) == ("version", VERSION):
+            continue
         if key not in known:
             problems.add((key,), "there is no such setting", hint=likely_or_known(key, known, "settings"))
         elif key == "verbose":
@@ -75,7 +80,7 @@ def _checked(data: dict[str, Any], file: Path, problems: Any) -> Config:
         elif key == "timeout":
             try:
                 number = isinstance(value, (int, float)) and not isinstance(value, bool)
-                values["timeout_s"] = float(value) if number else parse_duration(str(value))
+                values["timeout_s"] = parse_timeout(f"{max(value, 0):f}s" if number else str(value))
             except ValueError as e:
                 problems.add((key,), str(e))
             else:

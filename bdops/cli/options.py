@@ -10,10 +10,11 @@ from typing import Annotated, Any, TypeVar
 import typer
 
 from bdops.cli.session import SINKS
-from bdops.core.units import parse_duration, parse_rate
+from bdops.core.units import parse_duration, parse_rate, parse_timeout
 from bdops.errors import UsageError
 
 T = TypeVar("T")
+MAX_COUNT, MAX_NUMBER = 2**31 - 1, 2**63 - 1
 
 SelectorArgument = Annotated[
     str | None,
@@ -75,14 +76,26 @@ def value_of(option: str, text: str, parse: Callable[[str], T], *, hint: str | N
         raise UsageError(f"{option} {text}: {e}", hint=hint) from None
 
 
-def parse_time(text: str | float) -> float:
+def parse_time(text: str | float, parse: Callable[[str], float] = parse_duration) -> float:
     """Seconds of an option's value: `90`, `10s`, `1h30m`."""
     if isinstance(text, float):
         return text
     try:
-        return float(text) if text.replace(".", "", 1).isdigit() else parse_duration(text)
+        return parse(f"0{text.rstrip('.')}s" if text.replace(".", "", 1).isdigit() else text)
     except ValueError as e:
         raise typer.BadParameter(str(e)) from None
+
+
+def _timeout(text: str | float) -> float:
+    return parse_time(text, parse_timeout)
+
+
+def require_in_range(param: Any, value: Any) -> None:
+    """Raise BadParameter for nan, infinity, and a number that is too large for any parameter of its kind."""
+    is_count = isinstance(value, int) and param.metavar != "ID"
+    limit = MAX_COUNT if is_count else MAX_NUMBER
+    if isinstance(value, int | float) and not abs(value) <= limit:
+        raise typer.BadParameter(f"expected a number of at most {limit}", param=param)
 
 
 def parse_throttle(text: str | None) -> str | None:
@@ -126,7 +139,7 @@ def _common(
         typer.Option(
             "--timeout",
             metavar="TIME",
-            parser=parse_time,
+            parser=_timeout,
             envvar="BDOPS_TIMEOUT",
             show_envvar=True,
             help="Deadline of each reading (default: 10s).",

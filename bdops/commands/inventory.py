@@ -88,20 +88,27 @@ def explain(
 @app.command("import-ansible", reads=True)
 def import_ansible(
     ctx: typer.Context,
-    file: Annotated[Path, typer.Argument(metavar="FILE", help="An Ansible inventory, YAML or INI.")],
+    file: Annotated[
+        Path,
+        typer.Argument(
+            metavar="FILE",
+            help="An Ansible inventory: INI, YAML, a directory, or the JSON of ansible-inventory --list.",
+        ),
+    ],
     name: Annotated[str, typer.Option("--name", metavar="CLUSTER", help="The cluster's name.")] = "imported",
 ) -> None:
     """Turn an Ansible inventory into one of bdops, on stdout; groups and host variables are kept.
 
     Example: bdops inventory import-ansible hosts.ini > inventory.yaml
     """
+    from bdops.core.redaction import Verbatim
     from bdops.inventory.ansible import import_inventory
 
     session = session_of(ctx)
     text, notes = import_inventory(file, name)
     for note in notes:
         session.say(note)
-    print(text, end="")
+    print(Verbatim(text), end="")
 
 
 def init(

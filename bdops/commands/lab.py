@@ -8,6 +8,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.session import session_of
+from bdops.core.shell import command
 
 app = App(help="Real clusters of real servers on this machine.")
 
@@ -134,7 +135,7 @@ def fault(
 
 
 def _signal_command(verb: str, text: str) -> None:
-    @app.command(verb, at_once=True, help=f"{text}\n\nExample: bdops lab {verb} zk/node2")
+    @app.command(verb, at_once=True, help=f"{text}\n\nExample: {command('bdops lab', verb, 'zk/node2')}")
     def act(ctx: typer.Context, instances: Instances, name: Name = None) -> None:
         from bdops.lab import operations, reports, store
 

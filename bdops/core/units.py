@@ -11,6 +11,12 @@ _SIZES = {
 }  # fmt: skip
 _SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0, "d": 86400.0, "w": 604800.0}
 _NUMBER = r"(\d+(?:\.\d+)?)\s*"
+MAX_SIZE_BYTES = 2**63
+MAX_DURATION_YEARS = 1000
+"""A date that far from today is still one that `datetime` can hold."""
+MAX_TIMEOUT_S = 86400
+"""Sockets take at most 2**31 ms, which is 24 days, and some deadlines are multiples of the timeout."""
+MAX_PERCENT = 10**6
 
 
 def parse_size(text: str) -> int:
@@ -18,7 +24,7 @@ def parse_size(text: str) -> int:
     match = re.fullmatch(_NUMBER + r"([a-zA-Z]*)", text.strip())
     if not match or match[2].lower() not in _SIZES:
         raise ValueError(f"{text!r} is not a size: expected a number with B, kB, MB, GB, TB or KiB, MiB, GiB, TiB")
-    return int(float(match[1]) * _SIZES[match[2].lower()])
+    return int(_at_most(float(match[1]) * _SIZES[match[2].lower()], MAX_SIZE_BYTES, "a size is at most 8192 PiB"))
 
 
 def parse_rate(text: str) -> int:
@@ -31,7 +37,13 @@ def parse_duration(text: str) -> float:
     parts = re.findall(_NUMBER + r"(ms|[smhdw])", text.strip())
     if not parts or not re.fullmatch(rf"(?:{_NUMBER}(?:ms|[smhdw])\s*)+", text.strip()):
         raise ValueError(f"{text!r} is not a duration: expected numbers with ms, s, m, h, d or w, such as 1h30m")
-    return sum(float(number) * _SECONDS[unit] for number, unit in parts)
+    seconds = sum(float(number) * _SECONDS[unit] for number, unit in parts)
+    return _at_most(seconds, MAX_DURATION_YEARS * 366 * 86400, f"a duration is at most {MAX_DURATION_YEARS} years")
+
+
+def parse_timeout(text: str) -> float:
+    """Seconds of a request timeout. As `parse_duration`, with a lower limit."""
+    return _at_most(parse_duration(text), MAX_TIMEOUT_S, "a timeout is at most 1d")
 
 
 def parse_age(text: str) -> float:
@@ -46,7 +58,13 @@ def parse_percent(text: str) -> float:
     match = re.fullmatch(_NUMBER + "%", text.strip())
     if not match:
         raise ValueError(f"{text!r} is not a percentage: expected a number with %, such as 85%")
-    return float(match[1])
+    return _at_most(float(match[1]), MAX_PERCENT, f"a percentage is at most {MAX_PERCENT}%")
+
+
+def _at_most(value: float, limit: float, rule: str) -> float:
+    if value > limit:
+        raise ValueError(f"the number is too large: {rule}")
+    return value
 
 
 def format_size(size_bytes: float) -> str:

@@ -15,6 +15,7 @@ import yaml
 
 from bdops.core.discovery import Discovery, Entrance, FoundServer
 from bdops.core.model import Instance, is_ip
+from bdops.core.shell import command
 from bdops.errors import BdopsError, ConfigError, StateUnknown, Unreachable, UsageError
 from bdops.inventory.load import load_inventory
 from bdops.inventory.origins import LoadedInventory
@@ -61,7 +62,7 @@ class Named:
             host = port = None
         shown = text.rpartition("@")[2]  # a password may have any other sign in it
         if not host:
-            hint = f"bdops inventory init --{component} HOST"
+            hint = command("bdops inventory init", f"--{component}", "HOST")
             raise UsageError(f"--{component} {shown}: that is no HOST:PORT", hint=hint)
         if who:
             raise UsageError(

@@ -26,6 +26,6 @@ def given_settings(words: Iterable[str]) -> dict[str, dict[str, Any]]:
                 raise UsageError(f"--setting {word}: {key} has a value already")
         try:
             section[keys[-1]] = yaml.safe_load(value)
-        except yaml.YAMLError:
+        except (yaml.YAMLError, RecursionError, ValueError):
             section[keys[-1]] = value
     return found

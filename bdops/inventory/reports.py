@@ -8,11 +8,11 @@ from datetime import datetime
 from typing import Any
 
 from bdops.core.model import CheckOverride, Cluster, Deployment, Host, Instance, Inventory, Mute, SecretRef, Ssh
+from bdops.core.redaction import may_name_secret
 from bdops.core.result import Column, Report, Table
 from bdops.core.units import plural
 from bdops.errors import UsageError
 from bdops.inventory.origins import Explanation, Origins, Said
-from bdops.inventory.problems import looks_secret
 from bdops.inventory.ranges import fold
 from bdops.inventory.selectors import select, select_cluster_hosts
 
@@ -35,7 +35,7 @@ def as_data(value: Any, name: str = "") -> Any:
         return [as_data(each, name) for each in value]
     if isinstance(value, datetime):
         return value.isoformat()
-    return HIDDEN if looks_secret(name) and isinstance(value, str) else value
+    return HIDDEN if may_name_secret(str(name)) and isinstance(value, str) else value
 
 
 InForce = Callable[[str, Any], Any]

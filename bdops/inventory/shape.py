@@ -17,8 +17,9 @@ from pydantic import BaseModel, TypeAdapter, ValidationError
 
 from bdops.core.component import ComponentSettings
 from bdops.core.model import SecretRef
+from bdops.core.redaction import may_name_secret
 from bdops.inventory.edge import ComponentDoc, FileDoc, InstanceDoc, RoleDoc
-from bdops.inventory.problems import Problems, likely_or_known, looks_secret
+from bdops.inventory.problems import Problems, likely_or_known
 from bdops.user_files.yaml_data import Key, plain
 
 D = TypeVar("D", bound=BaseModel)
@@ -43,6 +44,10 @@ def checked_file(root: Any, problems: Problems) -> FileDoc | None:
         return None
     data = plain(root)
     version = data.get("version")
+    if type(version) is int and version > 1:
+        # Its keys may mean something else, so errors about them would mislead.
+        problems.add(("version",), f"expected 1, found {version}", hint="this bdops reads version 1: upgrade bdops")
+        return None
     if version is not None and (type(version) is not int or version != 1):
         problems.add(("version",), f"expected 1, found {_found(version, ())}", hint="this bdops reads version 1")
         data["version"] = 1
@@ -222,7 +227,11 @@ def _kind(value: Any) -> str:
 
 
 def _found(value: Any, path: Sequence[Key]) -> str:
-    if isinstance(value, bool) or not isinstance(value, str | int | float) or any(looks_secret(p) for p in path):
+    if (
+        isinstance(value, bool)
+        or not isinstance(value, str | int | float)
+        or any(may_name_secret(str(p)) for p in path)
+    ):
         return _kind(value)
     text = repr(value)
     return text if len(text) <= 60 else f"{text[:57]}..."

@@ -6,20 +6,25 @@ absent is None, which checks read as UNKNOWN.
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
 from datetime import UTC, datetime
 from functools import cache
 from pathlib import Path
 from typing import Any
 
+from bdops.core.redaction import redact_data
+from bdops.core.shell import command
 from bdops.errors import ConfigError, ConfigErrors
 from bdops.files import writing
+from bdops.user_files.reading import parse_json, read_file, refuse_newer
+
+VERSION = 1
+"""The newest `version` of a state file that this bdops reads, for all components."""
 
 
 def save_state(state: Any, path: Path) -> None:
     """Write a component's state as JSON, whole or not at all, readable by its owner alone. Raises OperationFailed."""
-    data = _adapter(state.__class__).dump_json(state, indent=1, exclude_none=True)
+    data = _adapter(state.__class__).dump_json(redact_data(state), indent=1, exclude_none=True)
     with writing(path, "the state") as file:
         file.write(data + b"\n")
 
@@ -30,12 +35,9 @@ def load_state(path: Path, types: Mapping[str, type]) -> Any:
     A type with `from_text` is asked for text that is no JSON: the output of the system's own tool.
     Raises ConfigError naming the file, the path in it, and what was expected there.
     """
+    text = read_file(path, "the state file")
     try:
-        text = path.read_bytes()
-    except OSError as e:
-        raise ConfigError(f"cannot read the state file: {e.strerror}", where=str(path)) from None
-    try:
-        head = json.loads(text)
+        head = parse_json(text, str(path), code="STATE_INVALID")
     except ValueError as e:
         for known in types.values():
             if read := getattr(known, "from_text", None):
@@ -50,6 +52,8 @@ def parse_state(head: Any, path: Path, types: Mapping[str, type]) -> Any:
     """The state in a file's parsed JSON. Raises like `load_state`; `path` is named in the errors."""
     from pydantic import ValidationError
 
+    if isinstance(head, dict):
+        refuse_newer(head.get("version"), VERSION, "the state file", str(path), code="STATE_INVALID")
     name = head.get("component") if isinstance(head, dict) else None
     if not isinstance(name, str) or name not in types:
         raise ConfigError(
@@ -60,13 +64,14 @@ def parse_state(head: Any, path: Path, types: Mapping[str, type]) -> Any:
     try:
         return _adapter(types[name]).validate_python(head, strict=False)
     except ValidationError as e:
+        show_schema = command("bdops docs", f"state-{name}.schema.json")
         raise ConfigErrors(
             [
                 ConfigError(
                     f"at {_path(error['loc'])}: {error['msg']}",
                     where=str(path),
                     code="STATE_INVALID",
-                    hint=f"compare it with what `state save` writes, or with `bdops docs state-{name}.schema.json`",
+                    hint=f"compare it with what `state save` writes, or with `{show_schema}`",
                 )
                 for error in e.errors(include_url=False, include_context=False, include_input=False)
             ]

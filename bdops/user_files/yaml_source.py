@@ -15,11 +15,10 @@ from typing import Any
 
 import yaml
 
-from bdops.core.units import format_size
 from bdops.errors import ConfigError
+from bdops.user_files.reading import MAX_TEXT_BYTES, read_utf_8
 from bdops.user_files.yaml_data import Origin, YamlList, YamlMap, path_text
 
-MAX_FILE_BYTES = 32 * 2**20
 MAX_DEPTH = 40
 MAX_NODES = 2_000_000
 """Nodes with every alias counted as if written out: what a bomb of aliases would expand to."""
@@ -36,25 +35,9 @@ _WORDS: dict[str, Any] = {
 }  # fmt: skip
 
 
-def read_text(path: Path, what: str = "the inventory file", max_bytes: int = MAX_FILE_BYTES) -> str:
-    """The text of a file. Raises ConfigError when it cannot be read, is too large or is not UTF-8."""
-    try:
-        with path.open("rb") as file:
-            raw = file.read(max_bytes + 1)
-    except OSError as e:
-        reason = "it is a directory" if isinstance(e, IsADirectoryError) else (e.strerror or str(e))
-        raise _error(f"cannot read {what}: {reason}", str(path)) from None
-    if len(raw) > max_bytes:
-        raise _error(f"the file is larger than {format_size(max_bytes)}", str(path))
-    try:
-        return raw.decode("utf-8-sig")
-    except UnicodeDecodeError as e:
-        line = raw.count(b"\n", 0, e.start) + 1
-        raise _error(
-            f"the file is not UTF-8 text: byte 0x{raw[e.start]:02x} in line {line}",
-            f"{path}:{line}",
-            hint="save it as UTF-8",
-        ) from None
+def read_text(path: Path, what: str = "the inventory file", max_bytes: int = MAX_TEXT_BYTES) -> str:
+    """The text of a YAML file. Raises ConfigError when it cannot be read, is too large or is not UTF-8."""
+    return read_utf_8(path, what, max_bytes, code="INVENTORY_INVALID")
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +47,8 @@ class Dialect:
     words: Mapping[str, Any] = field(default_factory=dict)
     tags: Mapping[str, Callable[[str], Any]] = field(default_factory=dict)
     max_nodes: int = MAX_NODES
+    exact_numbers: bool = False
+    """A number that would be written differently, such as 1.10 or 0x1F, stays text."""
 
 
 def parse_yaml(text: str, file: str, problems: list[ConfigError], dialect: Dialect | None = None) -> Any:
@@ -211,7 +196,8 @@ class _Builder:
             return value
         if not event.implicit[0]:
             return text
-        return self._dialect.words[text] if text in self._dialect.words else _plain_scalar(text)
+        value = self._dialect.words[text] if text in self._dialect.words else _plain_scalar(text)
+        return text if self._dialect.exact_numbers and type(value) in (int, float) and str(value) != text else value
 
     def _check_tag(self, event: Any, kind: str) -> None:
         if event.tag and event.tag not in ("!", _CORE + kind):
@@ -220,7 +206,7 @@ class _Builder:
     def _count(self, weight: int, event: Any) -> None:
         self._nodes += weight
         if self._nodes > (most := self._dialect.max_nodes):
-            raise self._fail(f"the file expands to more than {most} values through its aliases", event)
+            raise self._fail(f"the file expands to more than {most} values, written out or through its aliases", event)
 
     def _origin(self, event: Any) -> Origin:
         return Origin(self._file, _line(event))

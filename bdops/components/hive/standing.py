@@ -64,7 +64,7 @@ def seconds_of(server: Server, setting: str, unit: str) -> float | None:
     """A time in its settings; None where it is not told. `unit` is that of a bare number."""
     # Hive goes by how a unit begins (HiveConf.unitFor).
     told = re.fullmatch(r"(\d+) *(?:(ms|[smhd])[a-z]*|l)?", server.conf.get(setting, "").strip().lower())
-    return parse_duration(told[1] + (told[2] or unit)) if told else None
+    return int(told[1]) * parse_duration(f"1{told[2] or unit}") if told else None
 
 
 def serving(state: HiveState) -> Mapping[str, bool | None]:

@@ -14,6 +14,7 @@ from bdops.components.kafka.settings import Sasl, Security
 from bdops.core.model import Kerberos, PropertyRef
 from bdops.errors import ConfigError
 from bdops.hosts.properties import login_modules, parsed
+from bdops.user_files.reading import MAX_TEXT_BYTES, read_file
 
 LOGIN = "sasl.jaas.config"
 _TOKEN_CLIENT = "sasl.oauthbearer.client.credentials.client."
@@ -55,10 +56,8 @@ def security_of(security: Security) -> Security:
     if security.client_properties is None:
         return security
     path = Path(security.client_properties).expanduser()
-    try:
-        return _Properties(str(path), parsed(path.read_bytes(), str(path))).security()
-    except OSError as e:
-        raise ConfigError(f"cannot read the client's properties: {e.strerror}", where=str(path)) from None
+    content = read_file(path, "the client's properties", MAX_TEXT_BYTES)
+    return _Properties(str(path), parsed(content, str(path))).security()
 
 
 def shown(security: Security) -> Mapping[str, Any]:

@@ -12,7 +12,8 @@ from bdops.cli.application import App
 from bdops.cli.options import parse_time, value_of
 from bdops.cli.session import session_of
 from bdops.core.units import parse_size
-from bdops.errors import ExitCode, UsageError
+from bdops.errors import ConfigError, ExitCode, UsageError
+from bdops.user_files.reading import read_utf_8
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
@@ -98,10 +99,10 @@ def _script(path: Path | None) -> Script | None:
     if path is None:
         return None
     try:
-        return Script(sys.stdin.read() if str(path) == "-" else path.read_text(encoding="utf-8-sig"), path.name)
-    except (OSError, UnicodeError) as e:
-        why = e.strerror if isinstance(e, OSError) else "it is not UTF-8"
-        raise UsageError(f"this file cannot be read: {why}", where=str(path), hint="name a file of SQL") from None
+        return Script(sys.stdin.read() if str(path) == "-" else read_utf_8(path, "the file"), path.name)
+    except (ConfigError, UnicodeError) as e:
+        why = e.message if isinstance(e, ConfigError) else "the input is not UTF-8"
+        raise UsageError(why, where=str(path), hint="name a file of SQL") from None
 
 
 def _advised(session: Session, asked: Asked) -> Advised:

@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
-import orjson
 
 from bdops.components.kafka.described import is_described
 from bdops.components.kafka.planner import compact, tool_formats
@@ -20,6 +19,7 @@ from bdops.components.kafka.planner.from_state import source_of, source_of_file
 from bdops.components.kafka.state import KafkaState
 from bdops.errors import ConfigError
 from bdops.placement.model import Layout
+from bdops.user_files.reading import parse_json, read_file, read_utf_8
 
 KNOWN = (
     "a state (`bdops kafka state save FILE`), a compact layout, the JSON of kafka-reassign-partitions,"
@@ -115,13 +115,18 @@ def read_brokers(path: Path) -> list[BrokerRow]:
 
     Raises ConfigError naming the file and the broker.
     """
-    import yaml
+    from bdops.user_files.yaml_data import plain
+    from bdops.user_files.yaml_source import parse_yaml
 
     where = str(path)
+    text = read_utf_8(path, "the racks file")
+    duplicates: list[ConfigError] = []
     try:
-        content = yaml.safe_load(_bytes(path))
-    except (yaml.YAMLError, UnicodeDecodeError, ValueError) as e:
-        raise invalid(f"neither YAML nor JSON: {' '.join(str(e).split())[:200]}", where) from None
+        content = plain(parse_yaml(text, where, duplicates))
+        if duplicates:
+            raise duplicates[0]
+    except ConfigError as e:
+        raise invalid(e.message, e.where or where, hint=e.hint) from None
     if not isinstance(content, dict):
         raise invalid("expected a mapping of broker numbers to racks", where, hint="1: rack-a")
     rows = []
@@ -159,17 +164,9 @@ def _merged(old: BrokerRow | None, new: BrokerRow | None) -> BrokerRow:
     )
 
 
-def _bytes(path: Path) -> bytes:
-    try:
-        return path.read_bytes()
-    except (OSError, ValueError) as e:
-        why = e.strerror if isinstance(e, OSError) else str(e)
-        raise ConfigError(f"cannot read the file: {why}", where=str(path)) from None
-
-
 def _source(path: Path) -> tuple[Source, KafkaState | None]:
     where = str(path)
-    data = _bytes(path)
+    data = read_file(path, "the file")
     if data.lstrip()[:1] in (b"{", b"["):
         return _of_json(_json(data, where), path)
     try:
@@ -186,8 +183,8 @@ def _source(path: Path) -> tuple[Source, KafkaState | None]:
 
 def _json(data: bytes, where: str) -> Any:
     try:
-        return orjson.loads(data)
-    except orjson.JSONDecodeError as e:
+        return parse_json(data, where, code="STATE_INVALID")
+    except ValueError as e:
         raise invalid(f"the file is not JSON: {e}", where) from None
 
 

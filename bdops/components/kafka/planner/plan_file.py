@@ -20,11 +20,11 @@ from bdops.components.kafka.planner.assembly import invalid
 from bdops.components.kafka.planner.compact import broker_row, write_compact
 from bdops.components.kafka.planner.request import Asked
 from bdops.components.kafka.planner.tool_formats import reassignment_json
-from bdops.errors import ConfigError
 from bdops.files import writing
 from bdops.placement.figures import PlanFigures, peak_bytes
 from bdops.placement.model import Layout
 from bdops.placement.room import new_dirs
+from bdops.user_files.reading import parse_json, read_file, refuse_newer
 
 COMPONENT = "kafka-plan"
 VERSION = 1
@@ -220,11 +220,11 @@ def read_plan(path: Path) -> PlanFile:
     """Read plan.json. Raises ConfigError (STATE_INVALID) naming the file and what is wrong with it."""
     where = str(path)
     try:
-        content = orjson.loads(path.read_bytes())
-    except OSError as e:
-        raise ConfigError(f"cannot read the plan: {e.strerror}", where=where) from None
-    except orjson.JSONDecodeError as e:
+        content = parse_json(read_file(path, "the plan"), where, code="STATE_INVALID")
+    except ValueError as e:
         raise invalid(f"the plan is not JSON: {e}", where) from None
+    if isinstance(content, dict) and content.get("component") == COMPONENT:
+        refuse_newer(content.get("version"), VERSION, "the plan", where, code="STATE_INVALID")
     if not isinstance(content, dict) or content.get("component") != COMPONENT or content.get("version") != VERSION:
         raise invalid(
             "this is no plan of bdops", where, hint="bdops kafka rebalance --state FILE --plan-out plan.json makes one"

@@ -128,7 +128,7 @@ def change(path: str, value: Any) -> dict[str, Any]:
 @pytest.mark.parametrize(
     ("path", "value", "said"),
     [
-        ("version", 2, "at version: expected 1"),
+        ("version", 2, "has format version 2"),
         ("cluster", 7, "at cluster: expected text"),
         ("extra", 7, "unknown key 'extra'"),
         ("brokers", ..., "at brokers: expected a list"),
@@ -144,7 +144,7 @@ def change(path: str, value: Any) -> dict[str, Any]:
         ("topics.0.replicas", [1, 1, 3, -1], "t-5: a broker is there twice among its replicas: 1,1"),
         ("topics.0.replicas", [1, 3, -1, 3], "t-0: it has no replicas, or a gap before them"),
         ("topics.0.replicas", [1, 3, "3", -1], r"replicas\[2\]: expected a whole number"),
-        ("topics.0.replicas", [1, 3, 2**70, -1], r"replicas\[2\]: expected a whole number of 64 bits"),
+        ("topics.0.replicas", [1, 3, 2**65, -1], r"replicas\[2\]: expected a whole number of 64 bits"),
         ("topics.0.leaders", [2, -1], "t-5: its leader 2 is none of its replicas"),
         ("topics.0.leaders", [1], "leaders: expected 2 values, found 1"),
         ("topics.0.size_bytes", [10, -20], "t-0: its size is -20"),
@@ -294,7 +294,7 @@ def test_racks_come_from_a_file_and_brokers_from_options(tmp_path: Path) -> None
     for text in ("- 1", "a: b", "1: [x]", "1: {rak: a}", "1: {rack: 7}", ": :", "-1: a", "\x00"):
         with pytest.raises(ConfigError, match=r".") as caught:
             read_brokers(write(tmp_path / "racks.yaml", text))
-        assert caught.value.where == str(path)
+        assert caught.value.where in (str(path), f"{path}:1")
 
 
 def test_a_file_of_racks_brings_no_broker_to_life(tmp_path: Path) -> None:
