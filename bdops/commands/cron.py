@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -34,6 +35,10 @@ CommandArgument = Annotated[
     ),
 ]
 NameOption = Annotated[str, typer.Option("--name", metavar="NAME", help="The name of its block in the crontab.")]
+NewNameOption = Annotated[
+    str | None,
+    typer.Option("--name", metavar="NAME", help="The block to add or replace (default: a name from the command)."),
+]
 EveryOption = Annotated[
     float | None,
     typer.Option("--every", metavar="TIME", parser=parse_time, help="How often (default: 5m)."),
@@ -65,7 +70,7 @@ JitterOption = Annotated[
 def print_(
     ctx: typer.Context,
     command: CommandArgument = None,
-    name: NameOption = "check",
+    name: NewNameOption = None,
     every: EveryOption = None,
     at: AtOption = None,
     limit: LimitOption = None,
@@ -81,7 +86,7 @@ def print_(
     session = session_of(ctx)
     job = _job(session, command, name, every, at, limit, jitter)
     if session.output == "table":
-        print(block(name, job.line()), end="")
+        print(block(job.name, job.line()), end="")
     else:
         session.show(Report(facts=_facts(job)))
 
@@ -90,7 +95,7 @@ def print_(
 def install(
     ctx: typer.Context,
     command: CommandArgument = None,
-    name: NameOption = "check",
+    name: NewNameOption = None,
     every: EveryOption = None,
     at: AtOption = None,
     limit: LimitOption = None,
@@ -102,11 +107,17 @@ def install(
 
     Example: bdops cron install --name snapshot --at 03:10 -- zk snapshot create prod/zk --yes
     """
-    from bdops.core.crontab import with_block
+    from bdops.core.crontab import free_name, with_block
+    from bdops.hosts.crontab import read_crontab
 
     session = session_of(ctx)
     job = _job(session, command, name, every, at, limit, jitter)
-    _change(session, lambda text: with_block(text, name, job.line()), "installed", _facts(job))
+    before = read_crontab()
+    with _readable_blocks():
+        if name is None:
+            job = _job(session, command, free_name(before, job), every, at, limit, jitter)
+        after = with_block(before, job.name, job.line())
+    _change(session, before, after, "installed", _facts(job))
 
 
 @app.command()
@@ -116,33 +127,38 @@ def remove(ctx: typer.Context, name: NameOption = "check") -> None:
     Example: bdops cron remove --name snapshot
     """
     from bdops.core.crontab import blocks, without_block
-
-    def changed(text: str) -> str:
-        if name not in (found := blocks(text)):
-            raise UsageError(
-                f"the crontab has no block {name!r} of bdops",
-                hint=f"it has: {', '.join(found)}" if found else "it has none at all",
-            )
-        return without_block(text, name)
-
-    _change(session_of(ctx), changed, "removed", {"name": name})
-
-
-def _change(session: Session, edit: Callable[[str], str], word: str, facts: dict[str, object]) -> None:
-    from difflib import unified_diff
-
-    from bdops.cli.changes import confirm
-    from bdops.core.crontab import BadCrontab
-    from bdops.core.result import Report
-    from bdops.hosts.crontab import read_crontab, write_crontab
+    from bdops.hosts.crontab import read_crontab
 
     before = read_crontab()
+    with _readable_blocks():
+        found = blocks(before)
+    if name not in found:
+        raise UsageError(
+            f"the crontab has no block {name!r} of bdops",
+            hint=f"it has: {', '.join(found)}" if found else "it has none at all",
+        )
+    _change(session_of(ctx), before, without_block(before, name), "removed", {"name": name})
+
+
+@contextmanager
+def _readable_blocks() -> Iterator[None]:
+    from bdops.core.crontab import BadCrontab
+
     try:
-        after = edit(before)
+        yield
     except BadCrontab as e:
         raise ConfigError(
             f"the blocks of bdops in the crontab are damaged: {e}", where="crontab -l", hint="put it right: crontab -e"
         ) from None
+
+
+def _change(session: Session, before: str, after: str, word: str, facts: dict[str, object]) -> None:
+    from difflib import unified_diff
+
+    from bdops.cli.changes import confirm
+    from bdops.core.result import Report
+    from bdops.hosts.crontab import write_crontab
+
     if after == before:
         session.show(Report(summary="it is there already: nothing to do", facts={**facts, "_changed": False}))
         return
@@ -159,8 +175,11 @@ def _change(session: Session, edit: Callable[[str], str], word: str, facts: dict
 
 
 def _shown(text: str) -> list[str]:
-    """Its lines, with a mark for each byte that is no UTF-8: such a crontab is edited all the same."""
-    return text.encode("utf-8", "surrogateescape").decode("utf-8", "replace").splitlines()
+    """Return the lines for a diff: other people's lines may have secrets, control characters and any encoding."""
+    from bdops.core.redaction import redact
+    from bdops.core.shown import shown
+
+    return [shown(redact(line)) for line in text.removesuffix("\n").split("\n")] if text else []
 
 
 def _facts(job: CronJob) -> dict[str, object]:
@@ -170,7 +189,7 @@ def _facts(job: CronJob) -> dict[str, object]:
 def _job(
     session: Session,
     command: list[str] | None,
-    name: str,
+    name: str | None,
     every_s: float | None,
     at: str | None,
     limit_s: float | None,
@@ -180,10 +199,11 @@ def _job(
     import platform
 
     from bdops.commands.root import require_command
-    from bdops.core.crontab import NAME, BadCrontab, CronJob, daily, delay, every
+    from bdops.core.crontab import NAME, BadCrontab, CronJob, daily, default_name, delay, every
     from bdops.folders import private_folder, state_dir
 
     words = tuple(command or CHECK)
+    name = default_name(words) if name is None else name
     if not NAME.fullmatch(name):
         raise UsageError(f"{name!r} cannot be a block's name", hint="lower-case letters, digits, - and _")
     if every_s is not None and at is not None:

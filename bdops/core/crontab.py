@@ -11,11 +11,17 @@ import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from hashlib import sha256
+from itertools import count, takewhile
+
+from bdops.core import shell
 
 NAME = re.compile(r"[a-z0-9][a-z0-9_-]{0,39}")
 _BEGIN = "# BEGIN bdops {} (made by `bdops cron`; `bdops cron remove --name {}` takes it out)"
 _END = "# END bdops {}"
 _MARK = re.compile(r"# (BEGIN|END) bdops (\S+)(?: .*)?")
+_COMMAND_WORD = re.compile(r"[a-z][a-z-]*")
+_COMMAND = re.compile(r" timeout -k \d+ \d+ (?:'[^']*'|\S+) (.*?)(?: 2>&1\))? \|\| \{ code=")
+"""The arguments of bdops in a line that `CronJob.line` wrote."""
 TIMED_OUT = "124|137"
 """What timeout(1) exits with when it ended the program, and when it had to kill it."""
 KILL_AFTER_S = 60
@@ -54,7 +60,7 @@ class CronJob:
                 shlex.join(["timeout", "-k", str(KILL_AFTER_S), str(self.limit_s), *self.argv]),
             ]
         )
-        told = shlex.quote(f"bdops cron {self.name}: stopped, it took longer than {self.limit_s} s")
+        told = shlex.quote(f"{shell.command('bdops cron', self.name)}: stopped, it took longer than {self.limit_s} s")
         late = f"case $code in {TIMED_OUT}) echo {told};; esac"
         if self.says_news_alone:
             text = f"{command} || {{ code=$?; {late}; }}"
@@ -122,6 +128,21 @@ def without_block(text: str, name: str) -> str:
 def blocks(text: str) -> dict[str, str]:
     """The lines of each block, without its marks, by name. Raises BadCrontab."""
     return {name: "".join(text[a:b].splitlines(keepends=True)[1:-1]) for name, (a, b) in _spans(text).items()}
+
+
+def default_name(words: Sequence[str]) -> str:
+    """Return a block name from the leading words of a command: `zk-snapshot-create`."""
+    return "-".join(takewhile(_COMMAND_WORD.fullmatch, words[:3]))[:36] or "job"
+
+
+def free_name(text: str, job: CronJob) -> str:
+    """Return the name of the block that runs the job's command, else a name like the job's that is not in use."""
+    existing = blocks(text)
+    for name, line in existing.items():
+        if (found := _COMMAND.search(line.replace("\\%", "%"))) and found[1] == shlex.join(job.argv[1:]):
+            return name
+    names = (job.name if number == 1 else f"{job.name}-{number}" for number in count(1))
+    return next(name for name in names if name not in existing)
 
 
 def _spans(text: str) -> dict[str, tuple[int, int]]:

@@ -11,14 +11,17 @@ TIMEOUT_S = 20.0
 
 
 def read_crontab() -> str:
-    """The crontab's text; "" when the user has none. Bytes that are no UTF-8 come back as they were.
+    """The crontab's text; "" when the user has none. Writing the text back gives the same bytes.
 
     Raises ConfigError when there is no `crontab` here, OperationFailed when it would not tell.
     """
     done = _crontab("-l")
+    if done.returncode == 0 and b"\\r" in done.stdout:
+        # Debian's `crontab -l` prints a carriage return as these two characters. The editor gets the real bytes.
+        done = _crontab("-e")
     if done.returncode == 0:
-        return done.stdout
-    if "no crontab for" in done.stderr.lower():
+        return os.fsdecode(done.stdout)
+    if b"no crontab for" in done.stderr.lower():
         return ""
     raise _failed("cannot be read", done)
 
@@ -37,16 +40,14 @@ def write_crontab(text: str, before: str) -> None:
         raise OperationFailed("the crontab is not what was written to it", where="crontab -l", hint="look at it")
 
 
-def _crontab(argument: str, text: str | None = None) -> subprocess.CompletedProcess[str]:
+def _crontab(argument: str, text: str | None = None) -> subprocess.CompletedProcess[bytes]:
     try:
         return subprocess.run(
             ["crontab", argument],
-            input=text,
+            input=None if text is None else os.fsencode(text),
             stdin=subprocess.DEVNULL if text is None else None,
             capture_output=True,
-            encoding="utf-8",
-            errors="surrogateescape",
-            env={**os.environ, "LC_ALL": "C"},
+            env={**os.environ, "LC_ALL": "C", "VISUAL": "cat"},
             timeout=TIMEOUT_S,
             check=False,
         )
@@ -60,6 +61,6 @@ def _crontab(argument: str, text: str | None = None) -> subprocess.CompletedProc
         raise OperationFailed(f"`crontab {argument}` did not end within {TIMEOUT_S:g} s") from None
 
 
-def _failed(what: str, done: subprocess.CompletedProcess[str]) -> OperationFailed:
-    said = (done.stderr.strip() or f"exit code {done.returncode}").splitlines()[0]
+def _failed(what: str, done: subprocess.CompletedProcess[bytes]) -> OperationFailed:
+    said = (os.fsdecode(done.stderr).strip() or f"exit code {done.returncode}").splitlines()[0]
     return OperationFailed(f"the crontab {what}: {said}", where="crontab", code="CRON_REFUSED")

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from bdops.core.crontab import blocks
 from tests import needs
 from tests.contract.cli import bdops
 
@@ -21,7 +22,7 @@ clusters:
     components:
       zk: {hosts: node1, client_port: 1, admin_port: 2}
 """
-OTHERS = b"MAILTO=ops@example.org\n# by \xff\xfe hand\n0 4 * * * /usr/bin/backup \\%F\n\n"
+OTHERS = b"MAILTO=ops@example.org\n# by \xff\xfe hand\r\n# one\rline, not \\r\n0 4 * * * /usr/bin/backup \\%F\n\n"
 IN_OWN_SPOOL = """
 set -e
 mount -t tmpfs none /var/spool/cron
@@ -42,17 +43,22 @@ SCENARIO = """
 set -u
 bdops() { "$PYTHON" -m bdops "$@"; }
 step() { echo "== $1"; }
+stored() { tail -n +4 /var/spool/cron/crontabs/root; }
 crontab others
-step install; bdops cron install -i "$INVENTORY" --jitter 0 --yes; echo "code $?"; crontab -l >installed
-step again; bdops cron install -i "$INVENTORY" --jitter 0 </dev/null; echo "code $?"; crontab -l >again
+step install; bdops cron install -i "$INVENTORY" --jitter 0 --yes; echo "code $?"; stored >installed
+step again; bdops cron install -i "$INVENTORY" --jitter 0 </dev/null; echo "code $?"; stored >again
 step second; bdops cron install -i "$INVENTORY" --name backup --at 03:10 --yes -- zk snapshot create prod/zk --yes
 step unasked; bdops cron remove </dev/null; echo "code $?"
 step dry; bdops cron remove --dry-run; echo "code $?"; crontab -l >with_both
-step remove; bdops cron remove --yes; bdops cron remove --name backup --yes; echo "code $?"; crontab -l >removed
+step remove; bdops cron remove --yes; bdops cron remove --name backup --yes; echo "code $?"; stored >removed
 step gone; bdops cron remove --yes; echo "code $?"
 crontab -r
 step none; bdops cron install -i "$INVENTORY" --yes >/dev/null; bdops cron remove --yes >/dev/null
 crontab -l; echo "code $?"
+step unnamed; for again in 1 2; do
+  bdops cron install -i "$INVENTORY" --yes; bdops cron install -i "$INVENTORY" --yes -- check prod/zk --record
+  bdops cron install -i "$INVENTORY" --at 0$again:00 --yes -- zk purge --yes
+done; crontab -l >unnamed
 step damaged; echo '# BEGIN bdops check' | crontab -; bdops cron install -i "$INVENTORY" --yes; echo "code $?"
 """
 
@@ -88,6 +94,10 @@ def test_the_life_of_two_blocks_in_a_real_crontab(tmp_path: Path, inventory: str
     assert (tmp_path / "removed").read_bytes() == OTHERS
     assert "code 2" in parts["gone"]
     assert parts["none"] == "code 1\n"  # crontab's own: there is none any more
+    unnamed = blocks((tmp_path / "unnamed").read_text())
+    assert list(unnamed) == ["check", "check-2", "zk-purge"]
+    assert "--only-changes" in unnamed["check"]
+    assert unnamed["zk-purge"].startswith("0 2 * * * ")
     assert "code 3" in parts["damaged"]
     assert "no end" in done.stderr
 
