@@ -160,6 +160,19 @@ def tell_errors(results: Sequence[HostResult[Any]]) -> None:
         print(f"{folded(idle)} (not run)")
 
 
+def copy_lines(results: Sequence[HostResult[Copied]], changed: str) -> list[str]:
+    """Return a line for each group of hosts with the same result, followed by their diff."""
+    from bdops.core.shown import shown
+
+    groups: dict[tuple[str, tuple[str, ...]], list[str]] = {}
+    for result in results:
+        if copied := result.value:
+            word = changed if copied.change == "changed" else copied.change
+            saved = f"; the old file is {copied.saved_as}" if copied.saved_as else ""
+            groups.setdefault((f"{copied.path} {word}{saved}", copied.diff), []).append(result.target.name)
+    return [shown(line) for (text, diff), names in groups.items() for line in (f"{folded(names)}: {text}", *diff)]
+
+
 def show_copies(session: Session, results: Sequence[HostResult[Copied]], changed: str) -> None:
     """Show what came of copies, and set the exit code. `changed` is the word for those that were made."""
     from bdops.core.result import Column, Report, Table
@@ -177,17 +190,14 @@ def show_copies(session: Session, results: Sequence[HostResult[Copied]], changed
             "path": result.value and result.value.path,
             "size_bytes": result.value and result.value.size_bytes,
             "verified": result.value and result.value.verified,
+            "saved_as": result.value and result.value.saved_as,
+            "diff": result.value and list(result.value.diff),
         }
         for result in results
     ]
     if session.output == "table":
-        groups: dict[tuple[str, str], list[str]] = {}
-        for result in results:
-            if copied := result.value:
-                word = changed if copied.change == "changed" else copied.change
-                groups.setdefault((word, copied.path), []).append(result.target.name)
-        for (word, path), names in groups.items():
-            print(f"{folded(names)}: {path} {word}")
+        for line in copy_lines(results, changed):
+            print(line)
         tell_errors(results)
         session.say(words)
     else:

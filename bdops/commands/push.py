@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -47,10 +48,12 @@ def push(
 ) -> None:
     """Copy a file to hosts where it differs; exits 1 if that failed anywhere, else 4 if a host was not reached.
 
-    The new file is checked and on the disk before it takes the old one's place; links there are not followed.
+    Shows the differences and asks first. The replaced file is kept beside the new one. Links are not followed.
 
     Example: bdops push server.properties prod/kafka /etc/kafka/server.properties --mode 0640
     """
+    from bdops.cli.changes import confirm
+    from bdops.core.units import plural
     from bdops.hosts.files import local_file
     from bdops.hosts.files import push as push_file
 
@@ -62,11 +65,29 @@ def push(
     batches = on_hosts.batches_of(session, selector, serial=serial, batch=batch)
     timeout_s = on_hosts.deadline_s(session, own_timeout_s, DEFAULT_TIMEOUT_S)
 
+    copy = partial(push_file, source=source, target=remote, mode=bits, timeout_s=timeout_s)
+
+    def compare(pool: SshPool, target: Recipient) -> Copied:
+        return copy(pool, target.host, dry_run=True)
+
+    compared = on_hosts.run_on_hosts(session, batches, compare, parallel=parallel, keep_going=True)
+    planned = {result.target.name: result for result in compared}
+    changes = sum(result.value.change == "changed" for result in compared if result.value)
+    if session.dry_run or not changes:
+        on_hosts.show_copies(session, compared, "would change" if session.dry_run else "changed")
+        return
+    for line in on_hosts.copy_lines(compared, "will change"):
+        session.say(line)
+    confirm(session, f"Change the file on {plural(changes, 'host')}?")
+
     def work(pool: SshPool, target: Recipient) -> Copied:
-        return push_file(pool, target.host, source, remote, mode=bits, timeout_s=timeout_s, dry_run=session.dry_run)
+        result = planned[target.name]
+        if result.error:
+            raise result.error
+        return copy(pool, target.host, planned=result.value)
 
     results = on_hosts.run_on_hosts(session, batches, work, parallel=parallel, keep_going=keep_going)
-    on_hosts.show_copies(session, results, "would change" if session.dry_run else "changed")
+    on_hosts.show_copies(session, results, "changed")
 
 
 def _mode(text: str | None) -> int | None:

@@ -12,13 +12,17 @@ import posixpath
 import re
 import stat
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
+from difflib import unified_diff
 from pathlib import Path
 from typing import Literal
 
 from bdops.core.model import Host
+from bdops.core.redaction import redact_config
+from bdops.core.units import format_size
 from bdops.errors import OperationFailed, UsageError
 from bdops.files import replacing
 from bdops.hosts.outcomes import where
@@ -27,14 +31,20 @@ from bdops.hosts.ssh_files import PIECE_BYTES, Remote, RemoteStat, open_remote
 
 Change = Literal["changed", "unchanged"]
 
+MAX_DIFF_BYTES = 256 * 1024
+PAGE_BYTES = 65536
+"""Files in /proc and /sys report a size of 0 or one page, whatever they hold."""
+MAX_UNSIZED_BYTES = 256 << 20
+
 # Parameters: the file, how many bytes of it count. Nothing is printed where there is no sha256sum.
 _SUM = 'head -c "$2" <"$1" | sha256sum 2>/dev/null'
-# Parameters: the temporary file, its size, its checksum, the target. What is in its place by now is replaced whole.
+# Parameters: the temporary file, its size, its checksum, the target, the path for the replaced file.
 _FINISH = """\
 sum=$(head -c "$2" <"$1" | sha256sum 2>/dev/null)
 case ${sum%% *} in "$3" | '') ;; *) echo "checksum ${sum%% *}"; exit 0 ;; esac
 sync "$1" 2>/dev/null || sync
 if [ -h "$4" ] || [ -d "$4" ]; then echo "target"; exit 0; fi
+if [ -e "$4" ]; then ln "$4" "$5" 2>/dev/null || cp -p "$4" "$5" || exit; fi
 mv -f "$1" "$4" || exit
 sync "${4%/*}/" 2>/dev/null
 echo "done ${sum%% *}"
@@ -59,6 +69,12 @@ class Copied:
     path: str
     size_bytes: int
     verified: bool
+    saved_as: str | None = None
+    """Where the replaced file is kept."""
+    diff: tuple[str, ...] = ()
+    """What a dry run would change, without secrets."""
+    replaces: str | None = None
+    """The size and checksum of the file that a dry run found."""
 
 
 def local_file(path: Path) -> LocalFile:
@@ -83,29 +99,54 @@ def push(
     mode: int | None,
     timeout_s: float,
     dry_run: bool = False,
+    planned: Copied | None = None,
 ) -> Copied:
     """Make `target` (an absolute path, or a folder to put it into) on the host equal to the source.
 
     The mode is `mode`, else the one of the file that is replaced, else the source's; a file that is replaced keeps its
-    owner. With `dry_run` nothing is written, and `changed` is what would be. Raises what SshPool.run does and
-    OperationFailed: FILE_LINK, FILE_TARGET, FILE_CHECKSUM, FILE_FAILED.
+    owner. With `dry_run` nothing is written, and `changed` is what would be. The replaced file is kept beside
+    the new one, and must be the one that the `planned` dry run found. Raises what SshPool.run does and
+    OperationFailed: FILE_CHANGED, FILE_LINK, FILE_TARGET, FILE_CHECKSUM, FILE_FAILED.
     """
     end = time.monotonic() + timeout_s
     with open_remote(pool, host, timeout_s=timeout_s) as remote:
         path, there = _target(remote, source, target)
         wanted = mode if mode is not None else there.mode if there else source.mode
-        if there and there.size_bytes == source.size_bytes:
-            same = _remote_sum(pool, host, path, source.size_bytes, end) == source.sha256
-            if same and there.mode == wanted:
-                return Copied(change="unchanged", path=path, size_bytes=source.size_bytes, verified=True)
-            if same:
-                if not dry_run:
-                    remote.chmod(path, wanted)
-                return Copied(change="changed", path=path, size_bytes=source.size_bytes, verified=True)
+        digest = there and _remote_sum(pool, host, path, there.size_bytes, end)
+        replaces = there and f"{there.size_bytes} {digest}"
+        same = there is not None and (there.size_bytes, digest) == (source.size_bytes, source.sha256)
+        copied = Copied(change="changed", path=path, size_bytes=source.size_bytes, verified=same, replaces=replaces)
+        if there and same and there.mode == wanted:
+            return replace(copied, change="unchanged")
         if dry_run:
-            return Copied(change="changed", path=path, size_bytes=source.size_bytes, verified=False)
-        verified = _upload(pool, host, remote, source, path, wanted, there, end)
-    return Copied(change="changed", path=path, size_bytes=source.size_bytes, verified=verified)
+            mode_change = [f"mode {there.mode:04o} -> {wanted:04o}"] if there and there.mode != wanted else []
+            content_change = _diff(remote, path, there, source, end) if there and not same else []
+            return replace(copied, diff=(*mode_change, *content_change))
+        if planned and planned.replaces != replaces and not same:
+            raise OperationFailed(f"{path} has changed since it was compared", where=where(host), code="FILE_CHANGED")
+        if same:
+            remote.chmod(path, wanted)
+            return copied
+        backup = posixpath.join(posixpath.dirname(path), _backup_name(posixpath.basename(path)))
+        verified = _upload(pool, host, remote, source, path, wanted, there, end, backup)
+    return replace(copied, verified=verified, saved_as=there and backup)
+
+
+def _backup_name(name: str) -> str:
+    """A hidden name with another suffix, so that a server that reads `conf.d/*.conf` does not load the old file."""
+    return f".{name[:200]}.before-{datetime.now(UTC):%Y%m%d-%H%M%S-%f}"
+
+
+def _diff(remote: Remote, path: str, there: RemoteStat, source: LocalFile, end: float) -> list[str]:
+    sizes = [f"{format_size(there.size_bytes)} are replaced by {format_size(source.size_bytes)}"]
+    if max(there.size_bytes, source.size_bytes) > MAX_DIFF_BYTES:
+        return sizes
+    contents = b"".join(remote.read(path, there.size_bytes, deadline=end)), b"".join(_pieces(source.path))
+    try:
+        before, after = (redact_config(content.decode()).split("\n") for content in contents)
+    except UnicodeDecodeError:
+        return sizes
+    return list(unified_diff(before, after, path, str(source.path), lineterm="")) or ["only secret values differ"]
 
 
 def _target(remote: Remote, source: LocalFile, target: str) -> tuple[str, RemoteStat | None]:
@@ -140,6 +181,7 @@ def _upload(
     mode: int,
     there: RemoteStat | None,
     end: float,
+    backup: str,
 ) -> bool:
     """Write, prove, rename. Tells whether the checksum was compared."""
     temporary = posixpath.join(
@@ -152,7 +194,7 @@ def _upload(
         if there:
             remote.take_owner(temporary, there)
         remote.chmod(temporary, mode)
-        argv = ("sh", "-c", _FINISH, "bdops-push", temporary, str(source.size_bytes), source.sha256, path)
+        argv = ("sh", "-c", _FINISH, "bdops-push", temporary, str(source.size_bytes), source.sha256, path, backup)
         done = pool.run(host, argv, timeout_s=max(0.1, end - time.monotonic()))
     finally:
         # It is gone when all went well.
@@ -194,28 +236,49 @@ def pull(pool: SshPool, host: Host, source: str, folder: Path, *, timeout_s: flo
         if there.kind != "file":
             raise OperationFailed(f"{source} is not a file", where=where(host), code="FILE_TARGET")
         size = there.size_bytes
+        if size <= PAGE_BYTES and len(content := remote.read_all(source, MAX_UNSIZED_BYTES, deadline=end)) != size:
+            # The file is generated for each reader, so the host's checksum would be of another text.
+            return _store(path, [content], len(content), None, host)
         theirs = _remote_sum(pool, host, source, size, end)
-        if theirs and _is_equal(path, size, theirs):
+        if theirs and _is_prefix(path, size, theirs) and path.stat().st_size == size:
             return Copied(change="unchanged", path=str(path), size_bytes=size, verified=True)
-        try:
-            path.parent.mkdir(parents=True, exist_ok=True)
-            with replacing(path, there.mode & 0o777) as copy:
-                digest = hashlib.sha256()
-                got = 0
-                for piece in remote.read(source, size, deadline=end):
-                    digest.update(piece)
-                    got += copy.write(piece)
-                if got != size or (theirs and digest.hexdigest() != theirs):
-                    raise _changed_meanwhile(host, f"{source} changed while it was read")
-        except OSError as e:
-            raise UsageError(f"cannot write {path}: {e.strerror}", code="FILE_LOCAL") from None
-    return Copied(change="changed", path=str(path), size_bytes=size, verified=bool(theirs))
+        return _store(path, remote.read(source, size, deadline=end), size, theirs, host)
 
 
-def _is_equal(path: Path, size_bytes: int, sha256: str) -> bool:
-    with suppress(OSError, UsageError):
-        return not path.is_symlink() and path.stat().st_size == size_bytes and local_file(path).sha256 == sha256
-    return False
+def _store(path: Path, pieces: Iterable[bytes], size_bytes: int, sha256: str | None, host: Host) -> Copied:
+    """Write a pulled file. An earlier copy is kept unless the new one begins with it, as a log that has grown does."""
+    backup = path.with_name(_backup_name(path.name))
+    try:
+        path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        earlier = local_file(path) if path.is_file() and not path.is_symlink() else None
+        with replacing(path) as copy:
+            digest = hashlib.sha256()
+            got = 0
+            for piece in pieces:
+                digest.update(piece)
+                got += copy.write(piece)
+            if got != size_bytes or (sha256 and digest.hexdigest() != sha256):
+                raise _changed_meanwhile(host, "the file changed while it was read")
+            if earlier:
+                path.rename(backup)
+        if earlier and _is_prefix(path, earlier.size_bytes, earlier.sha256):
+            backup.unlink()
+    except OSError as e:
+        raise UsageError(f"cannot write {path}: {e.strerror}", code="FILE_LOCAL") from None
+    saved_as = str(backup) if backup.exists() else None
+    return Copied(change="changed", path=str(path), size_bytes=size_bytes, verified=bool(sha256), saved_as=saved_as)
+
+
+def _is_prefix(path: Path, size_bytes: int, sha256: str) -> bool:
+    """Return whether the first bytes of a local regular file have this checksum."""
+    if path.is_symlink() or not path.is_file():
+        return False
+    digest, left = hashlib.sha256(), size_bytes
+    for piece in _pieces(path):
+        digest.update(piece[:left])
+        if (left := left - len(piece)) <= 0:
+            break
+    return digest.hexdigest() == sha256
 
 
 def _remote_sum(pool: SshPool, host: Host, path: str, size_bytes: int, end: float) -> str | None:

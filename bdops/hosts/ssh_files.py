@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal
 
 from bdops.core.model import Host
+from bdops.core.units import format_size
 from bdops.errors import OperationFailed, Unreachable
 from bdops.hosts.outcomes import PhaseTimeout, where
 from bdops.hosts.ssh import SshPool
@@ -108,6 +109,17 @@ class Remote:
                     if not piece:
                         return
                     yield piece
+
+    def read_all(self, path: str, max_bytes: int, *, deadline: float) -> bytes:
+        """Read to the end of a file whose size is not known."""
+        content = bytearray()
+        with self._told(path), self._client.open(path, "rb") as file:
+            while piece := file.read(PIECE_BYTES):
+                self._check(deadline)
+                content += piece
+                if len(content) > max_bytes:
+                    raise OSError(f"the file reports no size, and has more than {format_size(max_bytes)}")
+        return bytes(content)
 
     def _check(self, deadline: float) -> None:
         if time.monotonic() > deadline:

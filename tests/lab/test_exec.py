@@ -188,7 +188,7 @@ class TestPush:
     """The lab's hosts share one file system: one host at a time."""
 
     def push(self, bdops: Any, *argv: object, **more: Any) -> Any:
-        return bdops("push", *map(str, argv), "-o", "json", **more)
+        return bdops("push", *map(str, argv), "--yes", "-o", "json", **more)
 
     def test_a_file_gets_there_once(self, bdops, source: Path, tmp_path: Path) -> None:
         target = tmp_path / "there" / "a file"
@@ -329,7 +329,7 @@ class TestPull:
         for host in hosts:
             copy = tmp_path / "got" / host / source.name
             assert copy.read_bytes() == source.read_bytes()
-            assert copy.stat().st_mode & 0o777 == 0o640
+            assert copy.stat().st_mode & 0o777 == 0o600
             assert [p.name for p in copy.parent.iterdir()] == [source.name]
         again = bdops("pull", lab.name, str(source), str(tmp_path / "got"), "-o", "json")
         assert {row["change"] for row in again.json["data"]["hosts"]} == {"unchanged"}
