@@ -2,21 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bdops.arguments import arguments_of, as_json
+from bdops.components.host import reboot
+from bdops.core import shell
 from bdops.core.actor import Act, ActContext, ActTable, RestartRules, StatelessActor
 from bdops.core.loss import Effect, NoLoss
 from bdops.core.model import Cluster, Host
 from bdops.core.plan import Step, Target
+from bdops.core.redaction import redact_config
 from bdops.errors import OperationFailed
-from bdops.hosts.acts import ActState, forget_act, start_act, wait_act
+from bdops.hosts.acts import ActState, forget_act, read_act, start_act, wait_act
 from bdops.hosts.ssh import SshPool
 
 ACT_TIMEOUT_S = 4 * 3600.0
 READ_TIMEOUT_S = 20.0
-_BOOT_ID = ("cat", "/proc/sys/kernel/random/boot_id")
+_KILLED = (129, 137, 143)
+"""A shell's exit status after SIGHUP, SIGKILL and SIGTERM."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,14 +43,14 @@ class HostActor(StatelessActor):
         self._pool = pool
         self._hosts = {h.name: h for h in cluster.hosts}
 
-    def command(self, host: str, argv: Collection[str]) -> Target:
+    def command(self, host: str, argv: Sequence[str]) -> Target:
         """The target that runs `argv` on the host. Raises what the host raises when it cannot be reached."""
         return Target(
             name=f"{self.cluster_name}/{host}",
             acts=("run",),
             role="host",
-            note=" ".join(argv),
-            args=as_json(Command(host=host, argv=tuple(argv), boot_id=self._boot_id(self._hosts[host]))),
+            note=shell.command("", *argv) + (", then wait for the reboot" if reboot.requests_reboot(argv) else ""),
+            args=as_json(Command(host=host, argv=tuple(argv), boot_id=reboot.boot_id(self._pool, self._hosts[host]))),
         )
 
     def actions(self, step: Step) -> ActTable:
@@ -60,35 +64,44 @@ class HostActor(StatelessActor):
         """A restart since the plan would be taken for the one that the command was to cause."""
         commands = {step.id: arguments_of(step, Command) for step in steps}
         return {
-            id: [] if self._boot_id(self._hosts[c.host]) == c.boot_id else [f"{c.host} was restarted"]
+            id: [] if reboot.boot_id(self._pool, self._hosts[c.host]) == c.boot_id else [f"{c.host} was restarted"]
             for id, c in commands.items()
         }
 
     def _run(self, step: Step, context: ActContext) -> None:
-        """Run the command. One that is cut off by the host's restart has done what a reboot is for."""
+        """Run the command, and wait for the reboot if it causes one."""
         command = arguments_of(step, Command)
         host = self._hosts[command.host]
+        adopted = read_act(self._pool, host, context.act_id, timeout_s=READ_TIMEOUT_S).started
+        boot_id = command.boot_id if adopted else reboot.boot_id(self._pool, host)
         start_act(self._pool, host, context.act_id, command.argv, timeout_s=READ_TIMEOUT_S)
         ended = wait_act(self._pool, host, context.act_id, timeout_s=context.timeout_s)
         if ended.state == "running":
             raise OperationFailed("the command has not ended yet", where=host.name, code="ACT_TIMEOUT")
-        rebooted = ended.state == "lost" and self._boot_id(host) != command.boot_id
-        if not rebooted and (ended.state == "lost" or ended.exit_status != 0):
+        # A shutdown may kill the command, and clear the directory that has its exit status.
+        was_killed = ended.exit_status is None or ended.exit_status in _KILLED
+        if (was_killed or ended.exit_status == 0) and self._reboots(host, command, boot_id):
+            reboot.await_reboot(self._pool, host, boot_id, context)
+        elif ended.exit_status != 0:
             # The folder goes, so that a resume runs the command again.
             forget_act(self._pool, host, context.act_id, timeout_s=READ_TIMEOUT_S)
             raise _failed(host, ended)
         forget_act(self._pool, host, context.act_id, timeout_s=READ_TIMEOUT_S)
 
-    def _boot_id(self, host: Host) -> str:
-        return self._pool.run(host, _BOOT_ID, timeout_s=READ_TIMEOUT_S).last_line
+    def _reboots(self, host: Host, command: Command, boot_id: str) -> bool:
+        return (
+            reboot.requests_reboot(command.argv)
+            or reboot.is_going_down(self._pool, host)
+            or reboot.boot_id(self._pool, host) != boot_id
+        )
 
 
 def _failed(host: Host, ended: ActState) -> OperationFailed:
-    lines = ended.output.strip().splitlines()
-    how = "was killed" if ended.state == "lost" else f"exits {ended.exit_status}"
+    lines = redact_config(ended.output).strip().splitlines()
+    how = "was killed" if ended.exit_status is None else f"exits {ended.exit_status}"
     return OperationFailed(
         f"the command {how}: {lines[-1] if lines else 'it printed nothing'}",
         where=host.name,
-        hint="what was stopped is still stopped, and `bdops jobs undo JOB` starts it. To try again, mend the cause",
+        hint="what was stopped is still stopped, and `bdops jobs undo JOB` starts it. To try again, fix the cause",
         code="COMMAND_FAILED",
     )

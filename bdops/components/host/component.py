@@ -9,6 +9,7 @@ from bdops.components.host.bystanders import RULES
 from bdops.components.host.causation import CAUSATION, silence
 from bdops.components.host.checks import CHECKS
 from bdops.components.host.read import read_state
+from bdops.components.host.risks import COMMAND_RULES
 from bdops.components.host.state import HostState
 from bdops.core.actor import Actor
 from bdops.core.component import Component, ReadState
@@ -46,7 +47,7 @@ COMPONENT = Component(
     # The first argument is a Cluster, as that of `actor`: whoever asks for hosts knows that.
     read_state=cast("ReadState[HostState]", read_state),
     serving=serving,
-    gate_rules=RULES,
+    gate_rules=RULES | COMMAND_RULES,
     actor=actor,
     traces=Traces(traits=traits),
 )

@@ -45,6 +45,7 @@ def maintain(
 ) -> None:
     """Stop all that runs on a host, run a command there, start it again, and verify.
 
+    After a command that reboots the host, the servers start only when the host has a new boot ID.
     Engines are drained first and come back last. The plan warns of Java processes that the inventory does not know.
     Doris is never stopped or started: where it may run, this is refused (HOST_SHARED).
 
@@ -139,6 +140,7 @@ def _maintain(
     from bdops.cli.paused import went_on
     from bdops.cli.site import opened_site
     from bdops.components.host.bystanders import bystanders
+    from bdops.components.host.risks import require_no_secret
     from bdops.jobs.executor import Limits
     from bdops.jobs.maintenance import maintenance
     from bdops.registry import READ_ONLY
@@ -149,6 +151,7 @@ def _maintain(
     components = [d.component for d in deployments] + (["host"] if argv else [])
     # A playbook has one rule for all of its hosts, and not all systems are on each.
     accepted = rolling.accepted_risks([*(d.component for d in cluster.deployments), "host"], risks)
+    require_no_secret(argv, accepted)
     with opened_site(session, cluster.name, components) as site:
         there = [i.name for d in deployments for i in d.instances if i.host.name == host.name]
         if not argv and went_on(session, site, command, there, Limits(accepted=accepted)):
