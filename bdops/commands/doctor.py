@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
@@ -24,7 +24,13 @@ app = App(cls=OwnCommandGroup, help="Find and remove what jobs, or anyone, left 
 def doctor(
     ctx: typer.Context,
     selector: SelectorArgument = None,
-    fix: Annotated[bool, typer.Option("--fix", help="Remove what can be removed without harm. Asks first.")] = False,
+    fix: Annotated[bool, typer.Option("--fix", help="Remove what is not in use. Asks first.")] = False,
+    accept_risk: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--accept-risk", metavar="CODE", help="FOREIGN_SETTING: with --yes, remove settings that bdops did not set."
+        ),
+    ] = None,
 ) -> None:
     """Temporary settings, leases, acts on hosts and jobs that were never ended; exits 6 when it finds any.
 
@@ -35,10 +41,12 @@ def doctor(
     from bdops.cli.changes import store
     from bdops.cli.site import opened_site
     from bdops.errors import ExitCode, UsageError
-    from bdops.jobs.remains import read_remains
+    from bdops.jobs.remains import FOREIGN_SETTING, read_remains
     from bdops.registry import READ_ONLY
 
     session = session_of(ctx)
+    if unknown := set(accept_risk or ()) - {FOREIGN_SETTING}:
+        raise UsageError(f"--accept-risk {min(unknown)}: the only rule of this command is {FOREIGN_SETTING}")
     selections = session.selections(None, selector)
     clusters = list(dict.fromkeys(s.deployment.cluster for s in selections))
     if len(clusters) != 1:
@@ -49,33 +57,58 @@ def doctor(
         session.show(report(remains, clusters[0]))
         for name in sorted(READ_ONLY.intersection(components)):
             session.say(f"{clusters[0]}/{name} was left out: `bdops {name} doctor` looks at it")
+        if fix and not session.dry_run and (remains.fixable or remains.idle):
+            remains = _fix(session, site, remains, accepted=bool(accept_risk))
         pending = ExitCode.CHANGES_PENDING if remains.found else ExitCode.OK
         session.exit_code = ExitCode.CONFIG if remains.unread else pending
-        if fix and not session.dry_run and (remains.fixable or remains.idle):
-            _fix(session, site, remains)
-            session.exit_code = ExitCode.OK
 
 
-def _fix(session: Session, site: Site, remains: Remains) -> None:
-    """Ask, and remove what can be removed. Raises LeaseHeld while a job is at work, BdopsError for what stays."""
-    from bdops.cli.changes import confirm
-    from bdops.errors import BdopsError
+def _fix(session: Session, site: Site, shown: Remains, *, accepted: bool) -> Remains:
+    """Ask, remove what was shown and is still unused, and return what is left. Raises BdopsError."""
+    from bdops.cli.changes import confirm, store
+    from bdops.errors import BdopsError, Refused
+    from bdops.folders import private_folder, state_dir
+    from bdops.jobs.remains import FOREIGN_SETTING, read_remains, remove, save_settings
+
+    _require_no_job(shown)
+    # A person at the prompt consents to these very settings. `--yes` was typed without seeing them.
+    allowed = shown.fixable if accepted or not session.yes else []
+    for x in allowed:
+        session.say(f"bdops did not set this, and will remove it: {x.component} {x.object}: {x.key} = {x.value}")
+    confirm(session, f"Remove {len(allowed)} settings and {len(shown.idle)} directories of ended actions?")
+    now = read_remains(site, store())
+    _require_no_job(now)
+    chosen = [x for x in now.fixable if x in allowed]
+    if chosen:
+        path = save_settings(private_folder(state_dir() / "doctor"), site.cluster.name, chosen)
+        session.say(f"the former values are in {path}")
+    failed = remove(site, now, chosen)
+    for name, why in failed:
+        session.say(f"bdops: {name}: {why.message}")
+    if failed:
+        raise BdopsError(f"{len(failed)} could not be removed", code="NOT_REMOVED")
+    session.say(f"removed {len(chosen)} settings and {len(now.idle)} directories of ended actions")
+    if shown.fixable and not allowed:
+        raise Refused(
+            f"{len(shown.fixable)} settings were not removed, because bdops did not set them",
+            hint=f"If nobody needs them, add --accept-risk {FOREIGN_SETTING}",
+            code="FOREIGN_SETTING",
+        )
+    return replace(
+        now,
+        leftovers=tuple(x for x in now.leftovers if x not in chosen),
+        acts=tuple(act for act in now.acts if act not in now.idle),
+    )
+
+
+def _require_no_job(remains: Remains) -> None:
     from bdops.jobs.lease import LeaseHeld
-    from bdops.jobs.remains import remove
 
     if live := remains.live_lease:
         raise LeaseHeld(
             f"job {live.owner.job} of {live.owner.by} is at work on this cluster: what is set may be its own",
             hint="wait for it to end",
         )
-    what = f"{len(remains.fixable)} settings and {len(remains.idle)} folders of ended acts"
-    confirm(session, f"Remove {what}?")
-    failed = remove(site, remains, remains.fixable)
-    for name, why in failed:
-        session.say(f"bdops: {name}: {why.message}")
-    if failed:
-        raise BdopsError(f"{len(failed)} could not be removed", code="NOT_REMOVED")
-    session.say(f"removed {what}")
 
 
 @app.command(reads=True)
@@ -119,8 +152,9 @@ def report(remains: Remains, cluster: str) -> Report:
     for h in remains.leases:
         how = f"runs another {h.left_s} s" if h.left_s > 0 else "has run out"
         rows.append({"kind": "lease", "what": f"{h.host}: {how}", "whose": f"{h.owner.job}, {h.owner.by}"})
+    idle = remains.idle
     for a in remains.acts:
-        remedy = "wait for it" if a.running else "bdops doctor --fix"
+        remedy = "wait for it" if a.running else "bdops doctor --fix" if a in idle else "resume or abort its job"
         rows.append({"kind": "act", "what": f"{a.host}: {a.id}", "remedy": remedy})
     for j in remains.open_jobs:
         harm = j.state().why or "what it has started may still run, until it is resumed or aborted"

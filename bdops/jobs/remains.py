@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from datetime import UTC, datetime
+from pathlib import Path
 
 from bdops.core.actor import Leftover
 from bdops.core.model import Host
 from bdops.core.timeouts import collection_timeout
 from bdops.errors import BdopsError
+from bdops.files import writing
 from bdops.hosts.acts import forget_act, read_act
 from bdops.hosts.ssh import SshPool
 from bdops.jobs.launch import Site
@@ -17,6 +21,8 @@ from bdops.jobs.lease import TTL_S, Held, lease_hosts, read_leases
 from bdops.jobs.store import Job, JobStore
 
 READ_TIMEOUT_S = 15.0
+FOREIGN_SETTING = "FOREIGN_SETTING"
+"""The risk of removing a setting that no job of this user has made."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,13 +61,14 @@ class Remains:
 
     @property
     def fixable(self) -> list[Leftover]:
-        """The settings that can go without harm. What a job has borrowed is for that job to put back."""
+        """The settings that nothing seems to use. A job restores its own, so somebody else has set all of these."""
         return [x for x in self.leftovers if x.fixable and (x.component, x.object, x.key) not in self.lent]
 
     @property
     def idle(self) -> list[ActFolder]:
-        """The folders of acts that have ended."""
-        return [a for a in self.acts if not a.running]
+        """The directories of actions that have ended. An open job needs its own, or a resume would run them again."""
+        needed = tuple(f"{job.id}." for parent in self.open_jobs for job in (parent, *parent.children()))
+        return [a for a in self.acts if not a.running and not a.id.startswith(needed)]
 
 
 def read_remains(site: Site, store: JobStore) -> Remains:
@@ -142,6 +149,15 @@ def _on_boards(site: Site, unread: dict[str, str]) -> list[Held]:
     return found
 
 
+def save_settings(folder: Path, cluster: str, settings: Sequence[Leftover]) -> Path:
+    """Write settings that are about to be removed to a new file, and return its path. Raises OperationFailed."""
+    path = folder / f"{datetime.now(UTC):%Y%m%d-%H%M%S-%f}.json"
+    values = [{"component": x.component, "object": x.object, "key": x.key, "value": x.value} for x in settings]
+    with writing(path, "the former settings") as file:
+        file.write(json.dumps({"version": 1, "cluster": cluster, "settings": values}, indent=1).encode())
+    return path
+
+
 def remove(site: Site, remains: Remains, chosen: Sequence[Leftover]) -> list[tuple[str, BdopsError]]:
     """Clear leftovers, and the folders of acts that have ended. Returns what could not be removed, and why."""
     failed: list[tuple[str, BdopsError]] = []
@@ -151,12 +167,11 @@ def remove(site: Site, remains: Remains, chosen: Sequence[Leftover]) -> list[tup
         except BdopsError as e:
             failed.append((f"{leftover.object} {leftover.key}", e))
     hosts = {h.name: h for h in site.cluster.hosts}
-    for act in remains.acts:
-        if not act.running:
-            try:
-                forget_act(site.pool, hosts[act.host], act.id, timeout_s=READ_TIMEOUT_S)
-            except BdopsError as e:
-                failed.append((f"{act.host}: {act.id}", e))
+    for act in remains.idle:
+        try:
+            forget_act(site.pool, hosts[act.host], act.id, timeout_s=READ_TIMEOUT_S)
+        except BdopsError as e:
+            failed.append((f"{act.host}: {act.id}", e))
     return failed
 
 

@@ -243,7 +243,9 @@ def test_allocation_that_was_left_off_is_refused_found_and_mended_by_doctor(lab:
         assert "ES_ALLOCATION_LEFT" in refused.stderr
         found = bdops("doctor")
         assert f"transient/{ENABLE}" in found.stdout
-        mended = bdops("doctor", "--fix", "--yes")
+        unasked = bdops("doctor", "--fix", "--yes")
+        assert (unasked.returncode, cluster_settings(lab) == {}) == (5, False), unasked.stderr
+        mended = bdops("doctor", "--fix", "--yes", "--accept-risk", "FOREIGN_SETTING")
         assert mended.returncode == 0, mended.stderr
         assert cluster_settings(lab) == {}
     finally:
