@@ -49,6 +49,8 @@ class Run:
     in_flight: dict[str, Step] = field(default_factory=dict)
     seen_down: dict[str, int] = field(default_factory=dict)
     """How many readings in a row each instance that should serve did not."""
+    log_before: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    """By step, the tail of its instance's log just before the start."""
     lock: threading.RLock = field(default_factory=threading.RLock)
     acting: set[str] = field(default_factory=set)
     """The steps whose component is changing something right now."""

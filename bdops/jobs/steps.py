@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import time
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -21,6 +20,7 @@ from bdops.hosts.stop_timeouts import stop_timeout
 from bdops.jobs import losses
 from bdops.jobs.control import Deadline
 from bdops.jobs.run import Context, Run
+from bdops.jobs.start_failure import cause_of_failure, lines_since
 from bdops.jobs.stopping import start_answer, start_words, stop_answer
 
 DOWN_READINGS = 2
@@ -31,8 +31,7 @@ FRESH_FOR_S = 3.0
 """A gate is asked once more if the host then took so long to show its files."""
 ENDED_FOR_S = 15.0
 """A process that is gone so long, by its service manager, does not come back by itself."""
-LOG_LINES, SHOWN_LOG_LINES = 60, 20
-_ERROR = re.compile(r"\b(ERROR|FATAL|SEVERE|error:)\b|Exception\b|^Error: |Caused by")
+LOG_LINES, SHOWN_LOG_LINES = 400, 20
 
 
 class GateRefused(Refused):
@@ -256,6 +255,8 @@ def _perform(run: Run, step: Step, act: str, *, anew: bool) -> None:
     act_id = _act_id(run, step, act)
     if act in SERVICE_ACTS:
         assert step.instance is not None
+        if act != "stop":
+            run.log_before[step.id] = services.log_tail(run.pool, run.instances[step.instance], LOG_LINES)
         services.act_on_service(
             run.pool,
             run.instances[step.instance],
@@ -381,18 +382,14 @@ def _pause_s(deadline: Deadline, rules: RestartRules, *, took_s: float) -> float
 
 def not_back(run: Run, step: Step, act: str, progress: Progress, deadline: Deadline) -> OperationFailed:
     """The error of a verify that did not come true, with the last lines of the instance's log."""
-    log = services.log_tail(run.pool, run.instances[step.instance], LOG_LINES) if step.instance else ()
+    log: Sequence[str] = services.log_tail(run.pool, run.instances[step.instance], LOG_LINES) if step.instance else ()
+    log = lines_since(run.log_before.get(step.id, ()), log)
     error = OperationFailed(
         f"{step.name} is not back {format_duration(deadline.passed_s)} after its {act}; "
         f"still waiting for: {progress.waiting_for}",
         where=step.name,
-        hint=f"repair it, then `bdops jobs resume {run.job_id}`; its log says: {telling_line(log)}",
+        hint=f"repair it, then `bdops jobs resume {run.job_id}`; its log says: {cause_of_failure(log)}",
         code="NOT_BACK",
     )
     run.note("log_fetched", step=step.id, lines=list(log[-SHOWN_LOG_LINES:]))
     return error
-
-
-def telling_line(log: Sequence[str]) -> str:
-    """The first error among the last lines of a log: the last line only says that the process ends."""
-    return next((line for line in log if _ERROR.search(line)), log[-1] if log else "nothing")

@@ -278,18 +278,6 @@ def test_a_process_that_ends_at_once_is_told_when_its_service_manager_says_so(
     assert time.monotonic() - began < steps.RestartRules().verify_timeout_s / 10
 
 
-def test_the_first_error_of_a_log_says_more_than_its_last_line() -> None:
-    log = [
-        "INFO starting",
-        "ERROR Invalid config, exiting abnormally",
-        "java.lang.Exception: x",
-        "Exiting JVM with code 2",
-    ]
-    assert steps.telling_line(log) == log[1]
-    assert steps.telling_line(["INFO starting", "INFO bye"]) == "INFO bye"
-    assert steps.telling_line([]) == "nothing"
-
-
 def test_a_gate_that_refuses_before_anything_was_changed_closes_the_job(tmp_path: Path) -> None:
     world = World(THREE, setting="all")
     plan = plan_of(world)
