@@ -201,7 +201,7 @@ def conclude(session: Session, job: Job, outcome: Outcome, how: str) -> None:
     error.exit_code = outcome.exit_code
     facts = {**session.first.facts, **facts} if session.first else facts
     error.data = {name.lstrip("_"): value for name, value in facts.items()} | dict(error.data)
-    if outcome.exit_code is not ExitCode.REFUSED:
+    if not state.is_over:
         resume = f"bdops jobs resume {job.id}"
         if isinstance(error, GateRefused) and error.overrides:
             error.hint = f"if that is acceptable: {resume} {' '.join(error.overrides)}"

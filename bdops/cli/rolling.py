@@ -118,8 +118,9 @@ def add_verbs(app: App, component: str, title: str) -> None:
     def start(
         ctx: typer.Context,
         selector: Annotated[str, typer.Argument(metavar="SELECTOR", help="Which instances.")],
+        accept_risk: AcceptRisk = None,
     ) -> None:
-        roll(session_of(ctx), component, "start", selector)
+        roll(session_of(ctx), component, "start", selector, accepted=accepted_risks([component], accept_risk))
 
 
 def add_can_stop(app: App, component: str) -> None:

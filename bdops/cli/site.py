@@ -57,7 +57,8 @@ def opened_site(
             target: Any = found if name == "host" else deployments[name]
             made = make(target, pool)
             stack.callback(made.close)
-            made.meet(partial(_kept_files, [d for d in found.deployments if d.component != name]))
+            made.neighbours = [d for d in found.deployments if d.component != name]
+            made.meet(partial(_kept_files, made.neighbours))
             return made
 
         actors = {name: more[name](session, found) if name in more else actor(name) for name in components}

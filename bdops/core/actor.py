@@ -15,7 +15,7 @@ from typing import Any, Protocol, TypeVar
 from bdops.core.board import Board
 from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Effect
-from bdops.core.model import Instance
+from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step, Target
 
 S = TypeVar("S")
@@ -226,6 +226,8 @@ class Actor(Protocol[S]):
     rules: RestartRules
     way_back: Mapping[str, str]
     """Of its own acts, a sentence on what `reversal` does about each, or on why nothing is to be done."""
+    neighbours: Sequence[Deployment]
+    """The cluster's other deployments. The site sets them."""
 
     def meet(self, kept_files: Callable[[float], Sequence[KeptFile]]) -> None:
         """Before all else: how to ask, within so many seconds, for the files of the cluster's other systems."""
@@ -360,6 +362,7 @@ class BaseActor:
     component: str
     rules: RestartRules = RestartRules()
     way_back: Mapping[str, str] = MappingProxyType({})
+    neighbours: Sequence[Deployment] = ()
 
     def read_for(self, acts: Collection[str]) -> None:
         return None

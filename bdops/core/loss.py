@@ -20,6 +20,7 @@ LOSS_GREW = "LOSS_GREW"
 LOSS_RULES = {
     DATA_LOSS: "the job destroys data that cannot be recovered, and the command's name does not say so",
     LOSS_GREW: "an action would destroy more than the confirmed plan lists",
+    "KEPT_SNAPSHOT_UNCONFIRMED": "prune cannot confirm that a snapshot it keeps exists, and may delete the last one",
 }
 """The rules of `--accept-risk` that apply to every system."""
 

@@ -15,6 +15,7 @@ from typing import Any, Literal
 
 from bdops.core.gate import GateFacts
 from bdops.core.loss import Loss, PlannedLoss
+from bdops.core.redaction import redact
 from bdops.core.units import listed
 from bdops.core.waves import Candidate, WaveMode, plan_waves
 
@@ -232,7 +233,7 @@ def steps_in_waves(
                     instance=target.instance,
                     role=target.role,
                     leader_last=target.leader_last,
-                    note=target.note,
+                    note=redact(target.note),
                     args=target.args,
                     phase=target.phase,
                 )

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from bdops.core.extras import install_hint
 from bdops.core.model import PropertyRef, SecretRef
+from bdops.core.redaction import remember_secret
 from bdops.errors import ConfigError
 
 COMMAND_TIMEOUT_S = 30.0
@@ -38,6 +39,8 @@ def reveal(ref: SecretRef, *, command_timeout_s: float = COMMAND_TIMEOUT_S, publ
         raise _error("a secret's reference names no source", "in the inventory", "give file, env, keyring or command")
     if not value:
         raise _error("the secret is empty", str(ref))
+    if not public:
+        remember_secret(value)
     return value
 
 

@@ -13,7 +13,7 @@ from bdops.core.gate import Permission, judge
 from bdops.core.plan import Phase, Step
 from bdops.core.units import format_duration, plural
 from bdops.core.waves import Candidate, plan_waves
-from bdops.errors import BdopsError, ExitCode, OperationFailed, StillGoing
+from bdops.errors import BdopsError, ExitCode, FailedCleanly, OperationFailed, StillGoing
 from bdops.jobs import forecast
 from bdops.jobs.control import Deadline, LeaveNow, Paused
 from bdops.jobs.independent import Streak, first_failure
@@ -90,6 +90,9 @@ def _conclude(run: Run, error: BdopsError | None, left: list[tuple[Borrowed, Bdo
     if isinstance(error, GateRefused) and not isinstance(error, LossRefused) and not run.state.has_acted:
         run.note("aborted", why=error.message, code=error.code)
         return Outcome(exit_code=ExitCode.REFUSED, error=error)
+    if isinstance(error, FailedCleanly) and not left and "playbook" not in run.plan.components:
+        run.note("aborted", why=error.message, code=error.code)
+        return Outcome(exit_code=ExitCode.FAILED, error=error)
     try:
         run.note("paused", why=error.message, code=error.code, hint=error.hint, where=error.where)
     except BdopsError as e:

@@ -13,6 +13,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+from bdops.core.redaction import redact_data
 from bdops.errors import ConfigError, OperationFailed
 
 Event = Mapping[str, Any]
@@ -25,6 +26,9 @@ EVENT_KINDS = frozenset({
     "reopened", "child", "gate_passed", "act_announced", "act_ended", "verified", "said", "log_fetched", "borrowed",
     "given_back", "kept", "restored",
 })  # fmt: skip
+
+_MESSAGES = frozenset({"text", "lines", "message", "hint", "why", "where", "command"})
+"""The fields that are redacted. Names and former settings stay exact, because a resume needs them."""
 
 
 class Journal:
@@ -52,6 +56,7 @@ class Journal:
         with self._lock:
             entry = {"n": len(self.events) + 1, "at": datetime.now(UTC).isoformat(timespec="milliseconds")}
             entry |= {"event": event, **fields}
+            entry |= redact_data({key: fields[key] for key in _MESSAGES & fields.keys()})
             line = json.dumps(entry, ensure_ascii=False, separators=(",", ":")).encode() + b"\n"
             try:
                 written = 0

@@ -14,6 +14,7 @@ from bdops.core.actor import Actor, NextStart
 from bdops.core.gate import Answer, GateFacts, Permission, Reason, describe, judge
 from bdops.core.model import Deployment, Instance, SecretRef
 from bdops.core.plan import EMPTY, SERVICE_ACTS, Plan, Step, Target, steps_in_waves
+from bdops.core.redaction import redact
 from bdops.core.timeouts import collection_timeout
 from bdops.core.units import listed, plural
 from bdops.core.waves import WaveMode
@@ -159,14 +160,14 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
         waves=tuple(waves),
         made_at=datetime.now(UTC).isoformat(timespec="seconds"),
         by=options.by,
-        reason=options.reason,
+        reason=options.reason and redact(options.reason),
         identities={c: r.identity for c, r in readings.items()},
         inventory={name: fingerprint(i) for name, i in instances.items()},
         processes=processes,
         baseline={c: r.baseline for c, r in readings.items()},
         down=tuple(sorted(down)),
         accepted=options.accepted,
-        consequences=tuple(consequences),
+        consequences=tuple(map(redact, consequences)),
         losses=losses,
         options={"inventory": options.inventory, "mode": options.mode, **({"beside": True} if options.beside else {})},
     )

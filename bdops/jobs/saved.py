@@ -13,6 +13,7 @@ from bdops.arguments import as_json, from_json
 from bdops.core.actor import Actor
 from bdops.core.gate import Permission, Reason, describe, judge
 from bdops.core.plan import EMPTY, GATE, Plan, Step, dump_plan, load_plan
+from bdops.core.redaction import redact_data
 from bdops.core.review import Review
 from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_duration, listed, plural
@@ -47,7 +48,7 @@ def review_of(plan: Plan) -> Review:
 
 def with_review(plan: Plan, review: Review) -> Plan:
     """The plan with this kept in it."""
-    return replace(plan, review=as_json(review))
+    return replace(plan, review=redact_data(as_json(review)))
 
 
 def save_plan(plan: Plan, path: Path, *, beside: bytes | None = None) -> None:
@@ -118,7 +119,7 @@ def taken_over(plan: Plan, saved: Plan, *, reason: str | None, inventory: str) -
     """The plan as that of who starts it. Its review keeps whose the `saved` one was, and its digest."""
     review = replace(review_of(saved), saved_digest=saved.digest, saved_by=saved.by)
     options = {**plan.options, "inventory": inventory}
-    return with_review(replace(plan, by=who(), reason=reason or plan.reason, options=options), review)
+    return with_review(replace(plan, by=who(), reason=redact_data(reason) or plan.reason, options=options), review)
 
 
 def require_unused(plan: Plan, store: JobStore) -> None:

@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, BinaryIO, Self
 from urllib.parse import urljoin, urlsplit
 
 from bdops.core.model import SecretRef, Tls
+from bdops.core.redaction import remember_secret
 from bdops.net.failures import NotHttp, bad_status, no_answer
 from bdops.net.tls import tls_context
 
@@ -25,6 +26,7 @@ if TYPE_CHECKING:
 
 LARGEST_BYTES = 64 << 20
 """Of an answer that is read at once."""
+MAX_LINE_BYTES = 16 << 20
 CHUNK_BYTES = 1 << 18
 ERROR_BYTES = 64 << 10
 CHALLENGE = "WWW-Authenticate"
@@ -40,8 +42,9 @@ def basic(user: str, password: SecretRef) -> Login:
     """A name and a password, which is read here, once. Raises ConfigError when it is not to be had."""
     from bdops.hosts.secrets import reveal
 
-    value = "Basic " + base64.b64encode(f"{user}:{reveal(password)}".encode()).decode()
-    return lambda address: value
+    credentials = base64.b64encode(f"{user}:{reveal(password)}".encode()).decode()
+    remember_secret(credentials)
+    return lambda address: f"Basic {credentials}"
 
 
 InWords = Callable[[], AbstractContextManager[None]]
@@ -85,6 +88,8 @@ class Response:
         while part := self._some():
             *lines, rest = (rest + part).split(b"\n")
             yield from (line.decode(errors="replace") for line in lines)
+            if len(rest) > MAX_LINE_BYTES:
+                raise NotHttp(f"the answer to {self._page} has a line longer than 16 MiB", where=self._where)
         if rest:
             yield rest.decode(errors="replace")
 
@@ -138,7 +143,12 @@ class Http:
         return next((one[2:] for one in fields if one.startswith("u=")), None)
 
     def ask(
-        self, target: str, *, method: str = "GET", body: bytes | None = None, headers: Mapping[str, str] | None = None
+        self,
+        target: str,
+        *,
+        method: str = "GET",
+        body: bytes | Iterable[bytes] | None = None,
+        headers: Mapping[str, str] | None = None,
     ) -> Response:
         """A whole exchange; any status is an answer. `target` is the path with its query.
 
