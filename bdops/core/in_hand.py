@@ -14,6 +14,7 @@ class InHand:
     """Instances that a job has taken down or is bringing back, and settings that it has borrowed.
 
     `settings` are their names. `until`: when the job should have finished with all of it at the latest.
+    `removed` is an instance that the job has drained and stopped. It explains its own absence, but no consequences.
     """
 
     job: str
@@ -21,6 +22,7 @@ class InHand:
     until: datetime
     instances: frozenset[str] = frozenset()
     settings: frozenset[str] = frozenset()
+    removed: str | None = None
 
     @property
     def words(self) -> str:
@@ -28,6 +30,8 @@ class InHand:
 
     def explains(self, finding: Finding) -> bool:
         """Whether a finding is only about what is in hand. One that blames anything else too is not."""
+        if self.removed:
+            return finding.blames == (self.removed,) and finding.object in (self.removed, self.removed.split("/")[-1])
         if finding.blames and self.instances.issuperset(finding.blames):
             return True
         return finding.object.rpartition(" ")[2] in self.settings

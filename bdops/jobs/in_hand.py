@@ -1,11 +1,13 @@
-"""What the running jobs of this user have in hand, for checks."""
+"""The alerts that this user's jobs are expected to cause: running jobs, and recent removals of servers."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 
 from bdops.core.in_hand import InHand
-from bdops.core.plan import TAKES_DOWN, Plan
+from bdops.core.plan import EMPTY, TAKES_DOWN, Plan
 from bdops.errors import BdopsError
 from bdops.jobs.fold import JobState
 from bdops.jobs.store import Job, JobStore
@@ -15,6 +17,9 @@ NO_END = datetime.max.replace(tzinfo=UTC)
 
 PATIENCE = timedelta(minutes=15)
 """From the last act on a server: an act may take 3 minutes and its proof 10, by the engine's own rules."""
+
+REMOVAL_GRACE = timedelta(hours=24)
+"""The operator has this long to delete a drained and stopped server from the inventory."""
 
 
 def in_hand(job: str, plan: Plan, state: JobState) -> InHand | None:
@@ -32,7 +37,7 @@ def in_hand(job: str, plan: Plan, state: JobState) -> InHand | None:
 
 
 def running_jobs(store: JobStore) -> tuple[InHand, ...]:
-    """Of all jobs that a live process carries out now. One that cannot be read explains nothing."""
+    """Return what running jobs and recent removals explain. A job that cannot be read explains nothing."""
     found = []
     for job in store.unended():
         for each in _running(job):
@@ -40,7 +45,34 @@ def running_jobs(store: JobStore) -> tuple[InHand, ...]:
                 found.append(in_hand(each.id, each.plan(), each.state()))
             except BdopsError:
                 continue
-    return tuple(one for one in found if one)
+    return (*filter(None, found), *_recent_removals(store, datetime.now(UTC)))
+
+
+def _recent_removals(store: JobStore, now: datetime) -> tuple[InHand, ...]:
+    """Return the servers that jobs have recently drained and stopped."""
+    jobs = []
+    for job in reversed(store.jobs()):
+        with suppress(BdopsError, OSError):
+            # A drain can take days, so the time in the job's name does not show when it ended.
+            if now - datetime.fromtimestamp(job.journal_path.stat().st_mtime, UTC) < REMOVAL_GRACE:
+                jobs += [(each.id, each.plan(), each.state()) for each in (job, *reversed(job.children()))]
+    return removals(jobs)
+
+
+def removals(jobs: Iterable[tuple[str, Plan, JobState]]) -> tuple[InHand, ...]:
+    """Return the servers that were drained and stopped, and that no later job has touched. The oldest job is first."""
+    removed: dict[str, InHand] = {}
+    for job, plan, state in jobs:
+        for step in plan.steps:
+            progress = state.step(step.id)
+            if step.instance is None or not progress.started:
+                continue
+            removed.pop(step.instance, None)
+            if progress.done and {EMPTY, "stop"} <= set(step.acts):
+                until = datetime.fromisoformat(progress.announced_at or plan.made_at) + REMOVAL_GRACE
+                by = state.by or plan.by
+                removed[step.instance] = InHand(job=job, by=by, until=until, removed=step.instance)
+    return tuple(removed.values())
 
 
 def _running(job: Job) -> list[Job]:

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from bdops.core.checks import CheckResult, Finding, Severity
 from bdops.core.in_hand import without_planned
-from bdops.core.plan import Plan, Step
-from bdops.jobs.fold import fold
-from bdops.jobs.in_hand import PATIENCE, in_hand
+from bdops.core.plan import EMPTY, Plan, Step
+from bdops.jobs.fold import JobState, fold
+from bdops.jobs.in_hand import PATIENCE, REMOVAL_GRACE, in_hand, removals
 
 NOW = datetime(2026, 3, 1, 3, tzinfo=UTC)
 NODE3, NODE4 = "prod/kafka/node3", "prod/kafka/node4"
@@ -68,3 +69,16 @@ def test_a_throttle_that_the_job_has_borrowed_is_planned_until_it_is_put_back() 
     assert without_planned([throttle], [found], NOW)[0].severity is Severity.OK
     given_back = {"event": "restored", "at": NOW.isoformat(), "step": "node3", **loan}
     assert in_hand("job1", PLAN, fold([*events, given_back])) is None
+
+
+def test_a_drained_and_stopped_server_is_no_alarm_until_it_is_started_or_a_day_has_passed() -> None:
+    done = fold([*BEGUN, {"event": "step_done", "at": NOW.isoformat(), "step": "node3", "seconds": 1}])
+    removal = ("job1", replace(PLAN, waves=((replace(STEPS[0], acts=(EMPTY, "stop")),),)), done)
+    absent = replace(under_replicated(), objects=(Finding(NODE3, Severity.CRITICAL, "not registered", (NODE3,)),))
+
+    def severities(jobs: list[tuple[str, Plan, JobState]], at: datetime = NOW) -> list[Severity]:
+        return [r.severity for r in without_planned([absent, under_replicated((NODE3,))], removals(jobs), at)]
+
+    assert severities([removal]) == [Severity.OK, Severity.CRITICAL]
+    assert severities([removal], NOW + REMOVAL_GRACE) == [Severity.CRITICAL] * 2
+    assert severities([removal, ("job2", PLAN, fold(BEGUN))]) == [Severity.CRITICAL] * 2
