@@ -234,7 +234,15 @@ def test_what_an_older_admin_server_does_not_have_is_no_fault() -> None:
 
 
 @pytest.mark.parametrize(
-    ("version", "mended"), [("3.9.3", "3.9.4"), ("3.5.9", "3.5.10"), ("3.5.10", None), ("3.9.4", None)]
+    ("version", "mended"),
+    [
+        ("3.9.1", "3.9.4"),
+        ("3.9.2", "3.9.4"),
+        ("3.9.3", "3.9.4"),
+        ("3.5.9", "3.5.10"),
+        ("3.5.10", None),
+        ("3.9.4", None),
+    ],
 )
 def test_a_release_that_may_lose_writes_is_named(version: str, mended: str | None) -> None:
     """https://github.com/apache/zookeeper/pull/2266 https://github.com/apache/druid/pull/13715"""

@@ -9,6 +9,7 @@ from bdops.components.zk import ensemble
 from bdops.components.zk.standing import NEW_TREE, in_step, server_of
 from bdops.components.zk.state import Server, ZkState
 from bdops.core.quorum import majority
+from bdops.core.shell import command
 from bdops.core.units import listed
 
 KEEP_TREES = (
@@ -183,7 +184,8 @@ def left_behind(state: ZkState) -> str | None:
     return (
         f"{', '.join(f'server.{n}' for n in gone)}: not in the inventory, not following the leader, and still counted "
         "for the quorum. Still needed? Then start it, and add it to the inventory. Gone for good? Then take it out "
-        f"before you add another, one at a time: `bdops zk members remove {gone[0]}`, where `reconfigEnabled=true`. "
+        f"before you add another, one at a time: `{command('bdops zk members remove', gone[0])}`, "
+        "where `reconfigEnabled=true`. "
         "Else take its line out of the zoo.cfg of all, and restart them, the leader last: without a spare voter each "
         "restart is a short outage"
     )

@@ -15,6 +15,7 @@ from bdops.components.zk.client.probe import PREFIX as PROBE
 from bdops.components.zk.client.probe import answer_of
 from bdops.components.zk.client.session import session
 from bdops.core.model import Instance
+from bdops.core.shell import command
 from bdops.errors import ConfigError
 
 if TYPE_CHECKING:
@@ -58,7 +59,7 @@ class Znodes:
             self._ask("delete", self._path(f"{PREFIX}{number}"))
 
     def removal(self, number: int) -> str:
-        return f"zkCli.sh delete {self._path(f'{PREFIX}{number}')}"
+        return command("zkCli.sh delete", self._path(f"{PREFIX}{number}"))
 
     def _path(self, name: str) -> str:
         return f"/{self.under.strip('/')}/{name}".replace("//", "/").rstrip("/") or "/"

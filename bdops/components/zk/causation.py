@@ -28,6 +28,7 @@ CAUSATION = Causation(
             "ZK_CLIENT_CONNECTIONS",
             "ZK_CONFIG",
             "ZK_DATA_DIFFERS",
+            "ZK_DATA_LOST",
             "ZK_ELECTIONS",
             "ZK_ELECTION_PORT",
             "ZK_INTERFACES",

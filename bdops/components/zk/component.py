@@ -17,7 +17,9 @@ from bdops.components.zk.losses import RULES as LOSS_RULES
 from bdops.components.zk.members import RULES as MEMBER_RULES
 from bdops.components.zk.ports import DOORS
 from bdops.components.zk.read import read_state
+from bdops.components.zk.removed import ignoring_removed, read_removed
 from bdops.components.zk.rights import missing_right
+from bdops.components.zk.snapshot_marks import read_snapshot_marks
 from bdops.components.zk.state import ZkState
 from bdops.components.zk.views import LISTS, TRACES
 from bdops.core.actor import Actor
@@ -43,11 +45,15 @@ def read_all(deployment: Deployment, *, timeout_s: float, readings: frozenset[st
     def wanted(reading: str) -> bool:
         return readings is None or reading in readings
 
+    def is_down(name: str) -> bool:
+        return any(server.name == name and server.error_code == "ZK_REFUSED" for server in servers(reading.result()))
+
+    # Before the servers: a snapshot that ends in between would be ahead of them.
+    marks = read_snapshot_marks(deployment, timeout_s=timeout_s) if wanted("backups") else None
     with ThreadPoolExecutor(1) as beside:
-        files = beside.submit(read_files, deployment, timeout_s=timeout_s) if wanted("files") else None
-        state = read_state(deployment, timeout_s=timeout_s)
-    if files:
-        state = replace(state, files=files.result())
+        reading = beside.submit(read_state, deployment, timeout_s=timeout_s)
+        files = read_files(deployment, timeout_s=timeout_s, is_down=is_down) if wanted("files") else None
+    state = replace(reading.result(), files=files, snapshot_marks=marks, removed=read_removed(reading.result()))
     return replace(state, backups=read_snapshots(deployment, timeout_s=timeout_s)) if wanted("backups") else state
 
 
@@ -69,7 +75,7 @@ COMPONENT = Component(
     name="zk",
     title="ZooKeeper",
     state=ZkState,
-    checks=with_texts(CHECKS),
+    checks=with_texts(tuple(map(ignoring_removed, CHECKS))),
     causation=CAUSATION,
     silence=silence,
     read_state=read_all,

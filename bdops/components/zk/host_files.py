@@ -8,13 +8,13 @@ of their own, which ZooKeeper writes anew at each reconfiguration (Dynamic Recon
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
-from bdops.components.zk.ensemble import by_proxy
+from bdops.components.zk.ensemble import ANY_ADDRESS, by_proxy
 from bdops.components.zk.host_logs import FUNCTIONS, said
 from bdops.components.zk.log_lines import MESSAGES, marks
 from bdops.components.zk.parse import conf_fields
@@ -22,7 +22,7 @@ from bdops.components.zk.settings import Settings
 from bdops.components.zk.state import DataFolder, Listens, Member, ServerFiles
 from bdops.components.zk.zoo_cfg import settings_of
 from bdops.core.log_messages import telling, why_ended
-from bdops.core.model import Deployment, Instance
+from bdops.core.model import Deployment, Instance, is_ip
 from bdops.errors import BdopsError
 from bdops.hosts.service_acts import own_log
 from bdops.hosts.ssh import SshPool
@@ -186,6 +186,12 @@ class Running:
         return {"config_version": version, **fields, **({"myid": self.myid} if self.myid is not None else {})}
 
     @property
+    def own_member(self) -> Member | None:
+        """Its own `server.N` line as the file has it now, even if that was changed after the start."""
+        lines = self.members.text if self.members else "\n".join(f"{k}={v}" for k, v in self.values.items())
+        return next((member for member in conf_fields(lines).get("members", ()) if member.id == self.myid), None)
+
+    @property
     def unsure(self) -> str | None:
         """The file whose members may not be those that run, as somebody changed it since the start."""
         if self.members is None:
@@ -251,6 +257,28 @@ def _full(output: str) -> Iterator[DataFolder]:
         yield DataFolder(path=mount, mount=mount, used_bytes=int(used) * 1024, available_bytes=int(available) * 1024)
 
 
+def matches(running: Running, instance: Instance) -> bool:
+    """Whether nothing in the process's configuration shows that it is another server than this instance."""
+    settings: Settings = instance.settings
+    if not running.text:
+        return True
+    if settings.data_dirs and running.folders:
+        return not {d.rstrip("/") for d in settings.data_dirs}.isdisjoint(f.path.rstrip("/") for f in running.folders)
+    if None not in (settings.myid, running.myid) and settings.myid != running.myid:
+        return False
+    own = running.own_member
+    address, _, port = ((own and own.client) or "").rpartition(":")
+    ports = {port, running.values.get("clientPort"), running.values.get("secureClientPort")} - {None, ""}
+    if ports and str(settings.client_port) not in ports:
+        return False
+    if not ports and own and own.address and f":{settings.peer_port}:" not in own.address:
+        return False
+    bound = running.values.get("clientPortAddress") or address.strip("[]")
+    # A server that is bound to localhost by mistake is still this instance.
+    is_specific = is_ip(bound) and bound not in (*ANY_ADDRESS, "127.0.0.1", "::1")
+    return not (is_specific and is_ip(instance.host.address) and bound != instance.host.address)
+
+
 def which(found: Sequence[Running], instance: Instance) -> Running:
     """The one of a host's servers that is this instance. Raises LookupError when that cannot be told."""
     settings: Settings = instance.settings
@@ -258,6 +286,7 @@ def which(found: Sequence[Running], instance: Instance) -> Running:
     addresses = {"clientPortAddress", "secureClientPortAddress", "admin.serverAddress"}
     left = [r for r in found if r.text] or list(found)
     for fits in (
+        lambda r: matches(r, instance),
         lambda r: str(settings.client_port) in {r.values.get(k) for k in ports},
         lambda r: instance.host.address in {r.values.get(k) for k in addresses},
         lambda r: settings.myid is not None and r.myid == settings.myid,
@@ -334,10 +363,18 @@ def _folders(lines: Sequence[str]) -> Iterator[DataFolder]:
         )
 
 
-def files_of(pool: SshPool, instance: Instance, *, timeout_s: float) -> ServerFiles:
-    """What the checks want to know of the server's files. Never raises for a host that does not tell."""
+def files_of(
+    pool: SshPool, instance: Instance, *, timeout_s: float, is_down: Callable[[str], bool] = lambda name: False
+) -> ServerFiles:
+    """What the checks want to know of the server's files. Never raises for a host that does not tell.
+
+    The only process on the host of a live server is that server, even behind a port mapping. If the server `is_down`,
+    a process counts only if it matches the inventory.
+    """
     try:
         running = read_running(pool, instance, known=marks(), timeout_s=timeout_s)
+        if not matches(running, instance) and is_down(instance.name):
+            raise LookupError(f"its process does not run: process {running.pid} ({running.path}) is another server")
     except NoProcess as e:
         return ServerFiles(name=instance.name, error=str(e), folders=e.full, log=e.log)
     except LookupError as e:
@@ -383,7 +420,9 @@ def read_folders(pool: SshPool, deployment: Deployment, *, timeout_s: float) -> 
     return tuple(ServerFiles(name=name, folders=running.folders) for name, running in read.values.items())
 
 
-def read_files(deployment: Deployment, *, timeout_s: float) -> tuple[ServerFiles, ...] | None:
+def read_files(
+    deployment: Deployment, *, timeout_s: float, is_down: Callable[[str], bool] = lambda name: False
+) -> tuple[ServerFiles, ...] | None:
     """What the hosts tell of the servers' zoo.cfg and data folders; back by `timeout_s`.
 
     None where they are not ours to ask: they take no logins, or no host answers and the inventory names no service on
@@ -391,7 +430,7 @@ def read_files(deployment: Deployment, *, timeout_s: float) -> tuple[ServerFiles
     """
     asked = [i for i in deployment.instances if not i.host.ssh.none]
     with SshPool([i.host for i in deployment.instances]) as pool:
-        tasks = {i.name: partial(files_of, pool, i, timeout_s=timeout_s * 0.9) for i in asked}
+        tasks = {i.name: partial(files_of, pool, i, timeout_s=timeout_s * 0.9, is_down=is_down) for i in asked}
         read = read_all(tasks, timeout_s=timeout_s)
     found = tuple(read.values.get(i.name) or ServerFiles(name=i.name, error=read.unread[i.name]) for i in asked)
     ours = any(i.service for i in asked) or not all(f.error for f in found)

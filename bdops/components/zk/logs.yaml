@@ -1072,6 +1072,9 @@ clients:
   advice: >-
     Somebody made the principal's keys anew: `klist -kte KEYTAB` and `kvno PRINCIPAL` must show the same number. Make
     the keytab of the server anew, and restart it
+- means: 'the server refuses passwords: from 3.9.6 on FIPS mode, which is the default, forbids DIGEST-MD5'
+  marks: [SaslServer will not use DIGEST-MD5, FIPS mode may have blocked DIGEST-MD5]
+  advice: Set `-Dzookeeper.fips-mode=false` in the Java options of all servers and restart them, or change to Kerberos
 - means: 'a client sends no password: from 3.9.4 on FIPS mode, which is the default, forbids it'
   marks: Client will not use DIGEST-MD5
   advice: >-

@@ -20,6 +20,7 @@ from bdops.core.actor import DONE, Progress, pending
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Instance
 from bdops.core.plan import GATE, TAKEN_DOWN, Step, Target
+from bdops.core.shell import command
 from bdops.core.units import listed
 from bdops.errors import ConfigError, Refused, StateUnknown, UsageError
 
@@ -146,8 +147,8 @@ def change_of(state: ZkState, joins: Member | None, leaves: Member | None) -> Ch
     if taken:
         raise UsageError(
             f"the id {taken.id} is taken: {line(taken)}",
-            hint=f"give the new server another `myid`. Or stop it, `bdops zk members remove {taken.id}`, start it "
-            "again with empty data folders, and add it",
+            hint=f"give the new server another `myid`. Or stop it, "
+            f"`{command('bdops zk members remove', taken.id)}`, start it again with empty data folders, and add it",
         )
     rest = [m for m in before if m != leaves and (joins is None or m.id != joins.id)]
     return Change(before=before, after=tuple(sorted([*rest, *filter(None, [joins])], key=lambda m: m.id)))

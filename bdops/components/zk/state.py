@@ -204,12 +204,26 @@ class ServerFiles:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class SnapshotMark:
+    """How far the ensemble was when a good snapshot was taken. `znodes` does not count ephemeral znodes."""
+
+    __pydantic_config__: ClassVar[dict[str, str]] = FORBID
+
+    id: str
+    taken_at: datetime
+    zxid: str
+    znodes: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ZkState:
     """An ensemble at one moment (UTC). `unread` maps `servers/HOST` or `servers/HOST/FIELD` to the reason.
 
     files: None where the hosts were not asked.
     max_behind: so many transactions may a server be behind the leader and still count as caught up
         (`restart.max_behind` of the inventory).
+    snapshot_marks: the newest good snapshot, then the one with the highest zxid if that is another.
+    removed: servers of the inventory that a job of `bdops zk members` has taken out of the ensemble.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -224,6 +238,8 @@ class ZkState:
     files: tuple[ServerFiles, ...] | None = None
     max_behind: int = MAX_BEHIND
     backups: SnapshotStanding | None = None
+    snapshot_marks: tuple[SnapshotMark, ...] | None = None
+    removed: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, order=True)

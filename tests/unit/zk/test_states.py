@@ -19,6 +19,7 @@ OF_HOSTS = {"ZK_DATA_DISK", "ZK_AUTOPURGE", "ZK_SETTINGS", "ZK_SERVER_LOG", "ZK_
 """Left out: these states have nothing of the servers' hosts."""
 COMPARED = {
     "ZK_DATA_DIFFERS",
+    "ZK_DATA_LOST",
     "ZK_ELECTIONS",
     "ZK_ZXID_ROLLOVER",
     "ZK_CLIENT_CONNECTIONS",

@@ -14,7 +14,9 @@ from bdops.components.zk import members
 from bdops.components.zk.commands import upkeep
 from bdops.components.zk.purge import _WHOLE, files_in, not_needed
 from bdops.components.zk.state import Member, ZkState
+from bdops.core.checks import Severity
 from bdops.errors import Refused, UsageError
+from tests.answers import check_of, checks_of
 from tests.unit.zk.kit import Condition, change, state_of
 
 
@@ -92,3 +94,14 @@ def test_an_empty_name_does_not_make_half_a_replacement(new: str, old: str) -> N
     session: Any = None
     with pytest.raises(UsageError, match="empty"):
         upkeep._change(session, new, old, None, None)
+
+
+@pytest.mark.parametrize("condition", ["follower", "refused"])
+def test_the_checks_leave_out_a_member_that_bdops_has_removed(condition: Any) -> None:
+    state = state_of("leader", "follower", "follower", condition)
+    three = state_of("leader", "follower", "follower").servers or ()
+    state = replace(state, servers=(*three, replace((state.servers or ())[3], members=three[0].members)))
+    assert check_of(state, "ZK_CONFIG").severity is Severity.CRITICAL
+    results = checks_of(replace(state, removed=("prod/zk/node4",)))
+    assert not [code for code, result in results.items() if result.objects and result.objects[0].object == "node4"]
+    assert (results["ZK_CONFIG"].severity, results["ZK_SERVER_DOWN"].severity) == (Severity.OK, Severity.OK)

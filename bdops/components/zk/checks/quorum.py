@@ -30,6 +30,7 @@ from bdops.components.zk.state import Server, ZkState, Zxid
 from bdops.components.zk.votes import Votes
 from bdops.core.checks import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict
 from bdops.core.quorum import majority
+from bdops.core.shell import command
 from bdops.core.units import plural
 
 GROW = (
@@ -209,7 +210,7 @@ def _leader(state: ZkState, limits: Limits) -> Verdict:
         if commits_nothing(state):
             detail = f"nothing was written since its election (zxid {found[0].zxid}), and no client gets a session"
             finding = Finding(name, Severity.CRITICAL, detail, (found[0].name,))
-            hint = f"Restart the leader alone, so that another is elected: `bdops zk restart {name}`"
+            hint = f"Restart the leader alone, so that another is elected: `{command('bdops zk restart', name)}`"
             return Verdict(f"{name} leads and commits nothing", (finding,), hint=hint)
         return Verdict(f"{name} {'stands alone' if found[0].mode == 'standalone' else 'leads'}")
     if len(found) > 1:

@@ -23,7 +23,8 @@ from bdops.components.zk.checks.logs import hint_by_logs
 from bdops.components.zk.ensemble import short
 from bdops.components.zk.standing import Standing, gone_for_others, shut_out, standings
 from bdops.components.zk.state import Member, Server, ZkState
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
+from bdops.core.checks import WORTH_A_LOOK, Check, Finding, Limits, Metric, Severity, Verdict
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 
 WRONG_ID = (
@@ -125,7 +126,9 @@ def _config(state: ZkState, limits: Limits) -> Verdict:
     )
     version = f"version {copy.config_version}" if copy.config_version else "version not told (word conf)"
     if not findings:
-        return Verdict(f"{plural(len(copy.members), 'member')}, {version}, equal on all and in the inventory")
+        summary = f"{plural(len(copy.members), 'member')}, {version}, equal on all and in the inventory"
+        removed = f"{WORTH_A_LOOK}{listed(map(short, state.removed))} left the ensemble, but not yet the inventory"
+        return Verdict(summary + (removed if state.removed else ""))
     return Verdict(
         f"{plural(len(findings), 'difference')} from {short(copy.name)}'s configuration, {version}",
         tuple(findings),
@@ -161,8 +164,9 @@ def _voteless(state: ZkState) -> str | None:
     # Lists that differ by two voters can each elect a leader (`ensemble.may_take_over`).
     each = ", one server at a time" if len(found) > 1 else ""
     return (
-        f"Give {listed(map(short, found))} a vote{each}: see that it runs, then `bdops zk members add "
-        f"{short(found[0])}`, where `reconfigEnabled=true`. Else write its line `server.N=HOST:2888:3888` into the "
+        f"Give {listed(map(short, found))} a vote{each}: see that it runs, then "
+        f"`{command('bdops zk members add', short(found[0]))}`, where `reconfigEnabled=true`. "
+        "Else write its line `server.N=HOST:2888:3888` into the "
         "zoo.cfg of all, and restart them one after the other, the leader last (`bdops zk restart`)"
     )
 
@@ -282,13 +286,16 @@ def _held_up(state: ZkState) -> str | None:
     told = listed((f"{short(name)} ({where.value})" for name, where in out.items()), 4)
     return (
         f"restart no other server yet. First these must be in step: {told}. If that lasts, "
-        f"`bdops logs {next(iter(out))}` says why: the next server may fail in the same way, and its vote is lost"
+        f"`{command('bdops logs', next(iter(out)))}` says why: "
+        "the next server may fail in the same way, and its vote is lost"
     )
 
 
 MENDED_IN = {
     **{f"3.5.{n}": ("3.5.10", "ZOOKEEPER-3642") for n in range(10)},
     **{f"3.6.{n}": ("3.6.3", "ZOOKEEPER-3642") for n in range(3)},
+    **dict.fromkeys(("3.9.0", "3.9.1"), ("3.9.4", "ZOOKEEPER-4785")),
+    "3.9.2": ("3.9.4", "ZOOKEEPER-4712"),
     "3.9.3": ("3.9.4", "ZOOKEEPER-4925"),
 }
 """Releases in which a server that joins, and is restarted or leads later, may lose writes that were confirmed."""

@@ -16,6 +16,7 @@ from bdops.components.zk.standing import (
 )
 from bdops.components.zk.state import ZkState
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.core.shell import command
 from bdops.core.units import plural
 
 
@@ -64,7 +65,8 @@ def _by_owner(state: ZkState) -> str:
     other = min(name for name, number in znodes.items() if number != znodes[one])
     return (
         "They differ in ephemeral znodes alone, and most need not be right. Compare "
-        f"`bdops zk tree {short(one)} --ephemerals` with that of {short(other)}. Does the program that owns such a "
+        f"`{command('bdops zk tree', short(one), '--ephemerals')}` with that of {short(other)}. "
+        "Does the program that owns such a "
         "znode still run in that session? Then the servers without it are wrong, else those that have it. Restart a "
         "wrong one that leads. Then stop the wrong ones, one after the other, move the `version-2` folders of dataDir "
         "and dataLogDir away, and start them"

@@ -153,7 +153,8 @@ def refusal(sasl: Sasl, rounds: int, where: str) -> NotAuthorised:
         return NotAuthorised(
             "the server takes no logins by DIGEST-MD5",
             where=where,
-            hint="`sasl: {mechanism: GSSAPI}`, which is Kerberos",
+            hint="Use Kerberos with `sasl: {mechanism: GSSAPI}`. From ZooKeeper 3.9.6 on, DIGEST-MD5 needs "
+            "`-Dzookeeper.fips-mode=false` on the servers.",
             code="ZK_LOGIN_REFUSED",
         )
     return NotAuthorised(

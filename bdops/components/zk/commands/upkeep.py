@@ -10,6 +10,7 @@ from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
 from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks, carry_out
 from bdops.cli.session import session_of
+from bdops.core.shell import command
 from bdops.errors import BdopsError, UsageError
 
 if TYPE_CHECKING:
@@ -27,8 +28,8 @@ def register(app: App) -> None:
     """Give `bdops zk` these commands."""
     members = App(help="Add, remove and replace members of the ensemble, without a restart.")
     app.add_typer(members, name="members")
-    for command in (add, remove, replace):
-        members.command()(command)
+    for verb in (add, remove, replace):
+        members.command()(verb)
     app.command()(purge)
 
 
@@ -83,7 +84,8 @@ def _change(session: Session, new: str | None, old: str | None, address: str | N
     if targets and not session.dry_run:
         names = ensemble.ids(state)
         for name in (ensemble.short(names[m.id]) for m in change.leaving if m.id in names):
-            session.say(f"next: `bdops zk stop {name}` if it still runs, then take it out of the inventory")
+            stop = command("bdops zk stop", name)
+            session.say(f"next: `{stop}` if it still runs, then take it out of the inventory")
         session.say("clients keep their own list of servers: change it in Kafka, HDFS and the others")
 
 

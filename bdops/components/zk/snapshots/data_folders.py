@@ -21,6 +21,7 @@ from bdops.components.zk.client.wire import tls_context
 from bdops.components.zk.settings import Settings
 from bdops.components.zk.snapshots.format import GZIP
 from bdops.core.model import Instance
+from bdops.core.shell import command, quote
 from bdops.errors import BdopsError, ConfigError, OperationFailed, StateUnknown
 from bdops.hosts.files import LocalFile, local_file, push
 from bdops.hosts.ssh import SshPool
@@ -184,11 +185,11 @@ def require_usable(pool: SshPool, instance: Instance, folders: DataFolders, *, a
                 code="ZK_NO_DATA_DIR",
             )
     if not found[0].myid and not alone:
-        number = instance.settings.myid or "N"
+        write = f"{command('echo', instance.settings.myid or 'N')} >{quote(f'{folders.data}/myid')}"
         raise ConfigError(
             f"{folders.data} has no myid: the server would not know which one it is",
             where=instance.host.name,
-            hint=f"write the server's number into it: echo {number} >{folders.data}/myid",
+            hint=f"Write the server's ID into that file with `{write}`.",
             code="ZK_NO_MYID",
         )
     return found

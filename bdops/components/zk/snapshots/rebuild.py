@@ -31,6 +31,7 @@ from bdops.core.actor import Act, ActContext, RestartRules
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import GATE, Target
+from bdops.core.shell import command
 from bdops.core.units import format_duration, format_size, listed, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Refused, StateUnknown
 from bdops.hosts.acts import read_act
@@ -52,7 +53,8 @@ EMPTY = ["zookeeper"]
 STOP, PLACE, START, VERIFY, TIDY = REBUILD_ACTS
 HAS_DATA, RUNS, UNKNOWN = "ZK_REBUILD_DATA", "ZK_REBUILD_RUNS", "ZK_REBUILD_UNKNOWN"
 RULES: Mapping[str, str] = {
-    HAS_DATA: "it serves, and has znodes: this is for an ensemble that has lost all of them (`--into-place` replaces)",
+    HAS_DATA: "the server has znodes. Replace them with --into-place. If that is refused because the data was lost "
+    "and clients have written since, stop all servers first",
     RUNS: "it runs and does not serve: it may be the one that still has the data (look at it, then stop it)",
     UNKNOWN: "whether it has any data cannot be told",
 }
@@ -361,7 +363,7 @@ class Rebuild:
             raise OperationFailed(
                 f"not the snapshot's tree: {'; '.join(f'{ensemble.short(n)}: {w}' for n, w in wrong.items())}",
                 where=self.deployment.name,
-                hint=f"bdops zk snapshot diff {self.args.id} shows what differs",
+                hint=f"`{command('bdops zk snapshot diff', self.args.id)}` shows what differs.",
                 code="RESTORE_DIFFERS",
             )
         servers = f"all {plural(len(self.deployment.instances), 'server')}"

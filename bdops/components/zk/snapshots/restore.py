@@ -28,6 +28,7 @@ from bdops.components.zk.state import ZkState
 from bdops.core.actor import ActContext
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Deployment, Instance
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable
 from bdops.readings.reading import read_all
@@ -43,8 +44,9 @@ STALE_CLIENTS = (
 """Of servers whose numbers begin again at those of a snapshot (ZooKeeperServer.processConnectRequest)."""
 SERVERS, CLIENTS, YOUNGER = "ZK_RESTORE_SERVERS", "ZK_RESTORE_CLIENTS", "ZK_RESTORE_YOUNGER"
 RULES: Mapping[str, str] = {
-    SERVERS: "not every server serves: one that is down comes back with the old tree",
-    YOUNGER: "its last transaction is older than the snapshot's: it would give the same numbers to others once more",
+    SERVERS: "not every server serves, and a server that is down comes back with the old tree. "
+    "If the ensemble has lost its data, restore with --empty-ensemble",
+    YOUNGER: "the ensemble's zxid is below the snapshot's, so it has lost its data. Restore with --empty-ensemble",
     CLIENTS: "clients are connected, or a server does not tell: what they write meanwhile is on some servers only",
 }
 """The gate before a restore. None of it can be overridden: the servers would not be the same afterwards."""
@@ -173,7 +175,7 @@ def compare(deployment: Deployment, file: Path, context: ActContext) -> None:
         raise OperationFailed(
             f"not the snapshot's tree after the restart: {said}",
             where=deployment.name,
-            hint=f"bdops zk snapshot diff {file.stem} shows what differs; abort this job, and restore again",
+            hint=f"`{command('bdops zk snapshot diff', file.stem)}` shows what differs. Abort, and restore again.",
             code="RESTORE_DIFFERS",
         )
 

@@ -1,0 +1,89 @@
+"""ZK_DATA_LOST: an ensemble whose servers all agree on having lost their data."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+
+from bdops.components.zk.snapshot_marks import marks_of
+from bdops.components.zk.state import ZkState
+from bdops.core.checks import Severity
+from bdops.readings.state_file import load_state
+from bdops.snapshots.record import SnapshotRecord
+from bdops.snapshots.resuming import saved_for
+from tests.answers import check_of, checks_of
+from tests.unit.zk.kit import change, state_of
+
+WIPED: ZkState = load_state(Path(__file__).parent / "data" / "zk-wiped.json", {"zk": ZkState})
+
+
+def record(
+    name: str, zxid: str, znodes: int, *, ephemerals: int = 0, hour: int = 0, reason: str = ""
+) -> SnapshotRecord:
+    return SnapshotRecord(
+        id=name,
+        destination="/backup",
+        what=(),
+        taken_at=datetime(2026, 11, 24, tzinfo=UTC) + timedelta(hours=hour),
+        status="complete",
+        reason=reason,
+        state={"zxid": zxid, "znodes": znodes, "ephemerals": ephemerals},
+    )
+
+
+def ensemble(zxid: str, znodes: int, *records: SnapshotRecord) -> ZkState:
+    state = change(state_of("leader", "follower", "follower"), 1, zxid=zxid, znodes=znodes, ephemerals=0)
+    return replace(state, snapshot_marks=marks_of(records))
+
+
+def test_a_saved_state_of_a_wiped_ensemble_is_critical() -> None:
+    result = check_of(WIPED, "ZK_DATA_LOST")
+    assert result.severity is Severity.CRITICAL
+    assert "`bdops zk snapshot restore fieldz-20270109-165710 --empty-ensemble`" in (result.hint or "")
+
+
+def test_an_ensemble_that_was_restarted_after_the_snapshot_is_not() -> None:
+    restarted = replace(WIPED, servers=tuple(replace(s, zxid="0x200000000") for s in WIPED.servers or ()))
+    assert check_of(restarted, "ZK_DATA_LOST").severity is Severity.OK
+
+
+@pytest.mark.parametrize(
+    ("zxid", "znodes", "severity"),
+    [
+        ("0x300000500", 2619, Severity.OK),
+        ("0x400000000", 1400, Severity.OK),
+        ("0x400000000", 500, Severity.WARNING),
+        ("0x400000000", 30, Severity.CRITICAL),
+        ("0x100000000", 5, Severity.CRITICAL),
+        ("0x100000900", 2619, Severity.CRITICAL),
+    ],
+)
+def test_the_zxid_and_the_size_are_compared_with_the_newest_snapshot(
+    zxid: str, znodes: int, severity: Severity
+) -> None:
+    state = ensemble(zxid, znodes, record("nightly", "0x300000500", 2619))
+    assert check_of(state, "ZK_DATA_LOST").severity is severity
+
+
+def test_ephemeral_znodes_that_are_gone_are_no_loss() -> None:
+    state = ensemble("0x400000000", 105, record("nightly", "0x300000500", 5105, ephemerals=5000))
+    assert check_of(state, "ZK_DATA_LOST").severity is Severity.OK
+
+
+def test_a_snapshot_of_the_wiped_tree_does_not_end_the_alert() -> None:
+    state = ensemble("0x100000004", 5, record("full", "0x300000500", 2619), record("empty", "0x100000002", 4, hour=1))
+    result = check_of(state, "ZK_DATA_LOST")
+    assert (result.severity, [finding.object for finding in result.objects]) == (Severity.CRITICAL, ["full"])
+
+
+def test_a_restore_of_a_smaller_tree_is_no_loss() -> None:
+    before = record("before", "0x300000500", 90_000, hour=2, reason=saved_for("small"))
+    state = ensemble("0x400000000", 100, record("small", "0x200000001", 100), before)
+    assert check_of(state, "ZK_DATA_LOST").severity is Severity.OK
+
+
+def test_without_a_snapshot_the_check_is_left_out() -> None:
+    assert "ZK_DATA_LOST" not in checks_of(ensemble("0x100000000", 5))
