@@ -36,6 +36,7 @@ from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Effect
 from bdops.core.model import Deployment, Kerberos
 from bdops.core.plan import Step, Target
+from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, Unreachable
 from bdops.hosts.ssh import SshPool
 from bdops.net.notices import NoticeBoard
@@ -121,7 +122,7 @@ class ZkActor(BaseActor):
             return None
         from bdops.hosts.kerberos import KerberosLogin
 
-        return KerberosLogin(sasl.kerberos or Kerberos(), timeout_s=LOGIN_TIMEOUT_S).ticket()
+        return KerberosLogin(sasl.kerberos or Kerberos(), timeout_s=request_timeout(LOGIN_TIMEOUT_S)).ticket()
 
     def _require_login(self, state: ZkState) -> None:
         """Raise before the first restart what the write after it would fail by: a login that is refused, or missing."""
@@ -129,7 +130,7 @@ class ZkActor(BaseActor):
         if first is None:
             return
         try:
-            ensemble_config(self._instances[first.name], timeout_s=LOGIN_TIMEOUT_S)
+            ensemble_config(self._instances[first.name], timeout_s=request_timeout(LOGIN_TIMEOUT_S))
         except BdopsError as e:
             if e.code in LOGIN_FAILED:
                 raise
@@ -166,7 +167,7 @@ class ZkActor(BaseActor):
     def _reconfigurer(self) -> Reconfigurer:
         from bdops.components.zk.reconfigure import Reconfigurer
 
-        read = partial(read_state, self._deployment, timeout_s=LOGIN_TIMEOUT_S, pool=self._pool)
+        read = partial(read_state, self._deployment, timeout_s=request_timeout(LOGIN_TIMEOUT_S), pool=self._pool)
         return Reconfigurer(self._deployment, read, self.rules)
 
     def reversal(self, state: ZkState, steps: Sequence[Step]) -> tuple[Target, ...]:
@@ -233,7 +234,9 @@ class ZkActor(BaseActor):
         """Probes whose session has not ended yet. It asks the ensemble, once: no state has them."""
         try:
             found = read_probes(
-                self._deployment.instances, under=self._rules.probe_under, timeout_s=LEFTOVERS_TIMEOUT_S
+                self._deployment.instances,
+                under=self._rules.probe_under,
+                timeout_s=request_timeout(LEFTOVERS_TIMEOUT_S),
             )
         except BdopsError as e:
             return (
@@ -258,4 +261,4 @@ class ZkActor(BaseActor):
         )
 
     def clear(self, leftover: Leftover) -> None:
-        delete_probe(self._deployment.instances, leftover.object, timeout_s=LEFTOVERS_TIMEOUT_S)
+        delete_probe(self._deployment.instances, leftover.object, timeout_s=request_timeout(LEFTOVERS_TIMEOUT_S))

@@ -16,6 +16,7 @@ from bdops.components.zk.client.probe import answer_of
 from bdops.components.zk.client.session import session
 from bdops.core.model import Instance
 from bdops.core.shell import command
+from bdops.core.timeouts import request_timeout
 from bdops.errors import ConfigError
 
 if TYPE_CHECKING:
@@ -65,11 +66,11 @@ class Znodes:
         return f"/{self.under.strip('/')}/{name}".replace("//", "/").rstrip("/") or "/"
 
     def _ask(self, call: str, path: str, *values: Any, **how: Any) -> Any:
-        return answer_of(getattr(self.client, f"{call}_async")(path, *values, **how), path, CALL_S)
+        return answer_of(getattr(self.client, f"{call}_async")(path, *values, **how), path, request_timeout(CALL_S))
 
 
 @contextmanager
 def znodes(instances: Sequence[Instance], under: str) -> Iterator[Znodes]:
     """With a session of its own. Raises Unreachable when nobody grants one."""
-    with session(instances, timeout_s=CALL_S) as client:
+    with session(instances, timeout_s=request_timeout(CALL_S)) as client:
         yield Znodes(client, under)

@@ -11,6 +11,7 @@ from bdops.components.zk import members, purge, restart
 from bdops.components.zk.read import read_state
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment
+from bdops.core.timeouts import request_timeout
 from bdops.hosts.ssh import SshPool
 from bdops.snapshots.arguments import Creation, OfSnapshot
 from bdops.snapshots.effects import SNAPSHOT_EFFECTS
@@ -59,7 +60,7 @@ class ZkLosses:
         return self._imported_znodes(query) if query.step.args.get("export") else self._replaced_tree(query)
 
     def _replaced_tree(self, query: LossQuery) -> Iterator[Loss]:
-        servers = read_state(self.deployment, timeout_s=READ_S).servers or ()
+        servers = read_state(self.deployment, timeout_s=request_timeout(READ_S)).servers or ()
         saved = snapshot_before(query)
         yield Loss(
             object=f"the tree of {self.deployment.name}",

@@ -68,15 +68,18 @@ def read_state(deployment: Deployment, *, timeout_s: float, pool: SshPool | None
     `pool` has connections to the hosts, where there are some already; they are needed for old servers, and for those
     without a quorum.
     """
-    end = time.monotonic() + timeout_s
+    began = time.monotonic()
+    end = began + timeout_s
     # A little less, so that a server's own reason arrives before the deadline of all does.
     each_s = timeout_s * 0.7
     read = read_all(
         {i.name: partial(read_server, i, timeout_s=each_s) for i in deployment.instances}, timeout_s=each_s * 1.1
     )
     servers = {i.name: read.values.get(i.name) or _unread(i, read) for i in deployment.instances}
-    servers |= _read_again(deployment, servers, until=min(end, time.monotonic() + _AGAIN_FOR_S))
-    servers |= _compared_again(deployment, servers, until=min(end, time.monotonic() + _AGAIN_FOR_S))
+    # Slow servers need as long for a second answer as for the first.
+    again_s = _AGAIN_FOR_S if read.late else max(_AGAIN_FOR_S, time.monotonic() - began)
+    servers |= _read_again(deployment, servers, until=min(end, time.monotonic() + again_s))
+    servers |= _compared_again(deployment, servers, until=min(end, time.monotonic() + again_s))
     state = ZkState(
         cluster=deployment.cluster,
         taken_at=datetime.now(UTC),

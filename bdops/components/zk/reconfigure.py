@@ -21,6 +21,7 @@ from bdops.core.actor import Act, ActContext, RestartRules
 from bdops.core.gate import Permission, Reason, describe
 from bdops.core.model import Deployment
 from bdops.core.plan import Step
+from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, OperationFailed
 
 if TYPE_CHECKING:
@@ -71,7 +72,9 @@ class Reconfigurer:
     def _session(self, state: ZkState) -> Iterator[KazooClient]:
         """With servers in step alone: a new one that stands apart would answer for itself."""
         up = in_step(state)
-        with session([i for i in self.deployment.instances if i.name in up], timeout_s=CALL_S) as client:
+        with session(
+            [i for i in self.deployment.instances if i.name in up], timeout_s=request_timeout(CALL_S)
+        ) as client:
             yield client
 
     def _change(self, step: Step, context: ActContext) -> None:
@@ -107,7 +110,7 @@ def _refusals(client: KazooClient) -> Iterator[Reason]:
     """
     try:
         with suppress(zk.BadVersionError):
-            client.reconfig_async(None, None, None, NO_CONFIG_VERSION).get(timeout=CALL_S)
+            client.reconfig_async(None, None, None, NO_CONFIG_VERSION).get(timeout=request_timeout(CALL_S))
     except (zk.ReconfigDisabledError, zk.UnimplementedError):
         yield reason("ZK_MEMBERS_OFF", "the leader", f"it takes no reconfiguration: {OFF}")
     except zk.ReconfigInProcessError:
@@ -119,7 +122,7 @@ def _refusals(client: KazooClient) -> Iterator[Reason]:
         return
     try:
         with suppress(zk.BadVersionError):
-            client.set_async(CONFIG_NODE, b"", NO_ZNODE_VERSION).get(timeout=CALL_S)
+            client.set_async(CONFIG_NODE, b"", NO_ZNODE_VERSION).get(timeout=request_timeout(CALL_S))
     except zk.NoAuthError:
         yield reason("ZK_MEMBERS_LOGIN", "the login", LOGIN)
     except (*_LOST, zk.NoNodeError) as e:
@@ -131,7 +134,7 @@ def _request(client: KazooClient, change: Change, version: int) -> None:
     joining = ",".join(map(line, change.joining)) or None
     leaving = ",".join(str(m.id) for m in change.leaving) or None
     try:
-        client.reconfig_async(joining, leaving, None, version).get(timeout=CALL_S)
+        client.reconfig_async(joining, leaving, None, version).get(timeout=request_timeout(CALL_S))
     except _LOST:
         return  # Usual where the leader changes. The servers tell whether it was made.
     except zk.ZookeeperError as e:

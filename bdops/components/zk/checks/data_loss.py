@@ -71,5 +71,11 @@ def _hint(leader: Server, snapshot: str) -> str:
 
 
 CHECKS: tuple[Check[ZkState], ...] = (
-    Check("ZK_DATA_LOST", _data_lost, uses=("servers", "backups"), thresholds=(Threshold("znodes_lost", "%", 75, 90),)),
+    Check(
+        "ZK_DATA_LOST",
+        _data_lost,
+        needs=("servers",),
+        uses=("backups",),
+        thresholds=(Threshold("znodes_lost", "%", 75, 90),),
+    ),
 )

@@ -50,7 +50,7 @@ class AdminServer:
             raise self._garbage(command, f"HTTP {status}")
         try:
             data = json.loads(body)
-        except ValueError:
+        except (ValueError, RecursionError):
             raise self._garbage(command, repr(body[:40])) from None
         if not isinstance(data, dict) or data.get("command") is None:
             raise self._garbage(command, repr(body[:40]))

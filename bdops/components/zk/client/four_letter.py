@@ -11,10 +11,11 @@ import ssl
 import time
 
 from bdops.components.zk.client.wire import connect, describe_io_error
-from bdops.core.units import format_duration
+from bdops.core.units import format_duration, format_size
 from bdops.errors import BdopsError, NotAuthorised, Unreachable
 
-MAX_ANSWER_BYTES = 4 << 20
+MAX_ANSWER_BYTES = 64 << 20
+"""`cons` takes about 300 bytes for each client."""
 
 NOT_SERVING = "not currently serving requests"
 _NOT_WHITELISTED = "is not executed because it is not in the whitelist"
@@ -53,6 +54,10 @@ def ask(word: str, address: tuple[str, int], *, timeout_s: float, tls: ssl.SSLCo
             raise describe_io_error(e, where=where, asked=f"the word {word}", timeout_s=timeout_s) from None
         except OSError as e:
             raise describe_io_error(e, where=where, asked=f"the word {word}", timeout_s=timeout_s) from None
+    if len(answer) > MAX_ANSWER_BYTES:
+        raise Unreachable(
+            f"the answer to {word} is larger than {format_size(MAX_ANSWER_BYTES)}", where=where, code="ZK_GARBAGE"
+        )
     return _text_of(word, bytes(answer), where, tls=tls is not None)
 
 

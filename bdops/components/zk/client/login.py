@@ -11,7 +11,6 @@ from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any
 
 from kazoo.exceptions import EXCEPTIONS, AuthFailedError, ConnectionDropped, ZookeeperError
-from kazoo.protocol.connection import ConnectionHandler
 from kazoo.protocol.serialization import SASL
 
 from bdops.components.zk.settings import Sasl, Settings
@@ -19,6 +18,7 @@ from bdops.core.model import Instance, Kerberos
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
 from bdops.hosts.kerberos import BY_THE_SERVER, KerberosLogin, host_names
 from bdops.net.sasl import DigestMd5, Gssapi, Mechanism
+from bdops.net.zookeeper_connection import LimitedConnection
 
 if TYPE_CHECKING:
     from kazoo.client import KazooClient
@@ -45,7 +45,7 @@ class Login:
 
     def take_over(self, client: KazooClient) -> None:
         """Have the client, which is not started yet, log in by this one."""
-        client._connection = _Connection(self, client, client._conn_retry.copy(), logger=client.logger, sasl_options={})
+        client._connection = _Connection(self, client, timeout_s=self._timeout_s, sasl_options={})
 
     def wait(self, timeout_s: float) -> bool:
         """Whether a server has taken the login in time. Raises why none does."""
@@ -71,7 +71,7 @@ class Login:
         self._settled.set()
 
 
-class _Connection(ConnectionHandler):
+class _Connection(LimitedConnection):
     def __init__(self, login: Login, *args: Any, **more: Any) -> None:
         super().__init__(*args, **more)
         self._login = login

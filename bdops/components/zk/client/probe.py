@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from bdops.components.zk.client.session import session
 from bdops.core.model import Instance
+from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, OperationFailed, Unreachable
 
 if TYPE_CHECKING:
@@ -27,7 +28,7 @@ def verify_write(instance: Instance, *, under: str, timeout_s: float) -> str:
     """
     path = f"{under.rstrip('/')}/{PREFIX}{instance.host.name}-{secrets.token_hex(4)}"
     value = instance.name.encode()
-    with session([instance], timeout_s=min(SESSION_S, timeout_s)) as client:
+    with session([instance], timeout_s=min(request_timeout(SESSION_S), timeout_s)) as client:
         owner = client.client_id[0]
         answer_of(client.create_async(path, value, ephemeral=True), path, timeout_s)
         read, stat = answer_of(client.get_async(path), path, timeout_s)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from bdops.components.zk.client.wire import tls_context
 from bdops.components.zk.settings import Settings
 from bdops.core.model import Instance
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
 from bdops.net.zookeeper import zookeeper_client
@@ -63,6 +64,8 @@ def session(instances: Sequence[Instance], *, timeout_s: float) -> Iterator[Kazo
     """
     from kazoo.exceptions import AuthFailedError, SessionClosedRequireSaslError
 
+    from bdops.net.zookeeper_connection import limit_connection
+
     settings: Settings = instances[0].settings
     login = None
     if settings.sasl:
@@ -74,6 +77,8 @@ def session(instances: Sequence[Instance], *, timeout_s: float) -> Iterator[Kazo
     client = zookeeper_client(_hosts(instances), timeout_s=timeout_s, tls=tls, auth_data=_identity(settings))
     if login:
         login.take_over(client)
+    else:
+        limit_connection(client, timeout_s=timeout_s)
     try:
         connected = client.start_async()
         if not (login.wait(timeout_s) if login else connected.wait(timeout_s)):
@@ -127,7 +132,7 @@ def _why_none(instances: Sequence[Instance]) -> BdopsError | None:
         address = (instance.host.address, settings.client_port)
         tls = tls_context(settings.tls) if settings.tls else None
         try:
-            answer = four_letter.ask("srvr", address, timeout_s=TLS_PROBE_S, tls=tls)
+            answer = four_letter.ask("srvr", address, timeout_s=request_timeout(TLS_PROBE_S), tls=tls)
             four_letter.expect(answer, "Zookeeper version", word="srvr", where=":".join(map(str, address)))
         except BdopsError as e:
             errors.append(e)

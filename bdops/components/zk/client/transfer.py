@@ -17,6 +17,7 @@ from bdops.components.zk.client.wire import describe_http_error, tls_context
 from bdops.components.zk.settings import Settings
 from bdops.core.actor import ActContext
 from bdops.core.model import Instance, Tls
+from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, OperationFailed, Unreachable
 from bdops.net.failures import HttpFailed, LoginRefused
 from bdops.net.http import Http, Response
@@ -24,6 +25,8 @@ from bdops.net.http import Http, Response
 T = TypeVar("T")
 
 MAX_ERROR_BYTES = 64 << 10
+TRANSFER_TIMEOUTS = 30
+"""A whole transfer may take this many times the timeout of one answer."""
 RATE_LIMIT_S = 330.0
 """A little more than the AdminServer's own limit, which is five minutes by default."""
 
@@ -96,7 +99,7 @@ class SnapshotStream:
 
 @contextmanager
 def snapshot_stream(endpoint: Endpoint, *, timeout_s: float) -> Iterator[SnapshotStream]:
-    """Have the server write a snapshot, and read it. `timeout_s` is for each answer, not for the whole.
+    """Have the server write a snapshot, and read it. `timeout_s` is for each wait; see TRANSFER_TIMEOUTS.
 
     Raises Unreachable, NotAuthorised, RateLimited, and OperationFailed with what the server lacks.
     """
@@ -123,8 +126,13 @@ def _request(
 ) -> Iterator[Response]:
     name = command.partition("?")[0]
     login = f"digest {endpoint.identity}"
+    timeout_s = request_timeout(timeout_s)
     http = Http(
-        *endpoint.address, timeout_s=timeout_s, tls=endpoint.tls, login=(lambda _: login) if endpoint.identity else None
+        *endpoint.address,
+        timeout_s=timeout_s,
+        tls=endpoint.tls,
+        login=(lambda _: login) if endpoint.identity else None,
+        until=time.monotonic() + TRANSFER_TIMEOUTS * timeout_s,
     )
     target = f"{endpoint.path.rstrip('/')}/{command}"
     try:
@@ -184,7 +192,7 @@ def _said(body: bytes) -> str | None:
 
     try:
         data: Any = json.loads(body)
-    except ValueError:
+    except (ValueError, RecursionError):
         return None
     error = data.get("error") if isinstance(data, dict) else None
     return str(error) if error else None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import socket
 import ssl
+import time
 
 from bdops.core.model import Tls
 from bdops.core.units import format_duration
@@ -29,6 +30,7 @@ def tls_context(tls: Tls) -> ssl.SSLContext:
 def connect(address: tuple[str, int], *, timeout_s: float, tls: ssl.SSLContext | None) -> socket.socket:
     """A connected socket, over TLS if asked. Raises Unreachable with the reason in words."""
     where = f"{address[0]}:{address[1]}"
+    deadline = time.monotonic() + timeout_s
     try:
         plain = socket.create_connection(address, timeout=timeout_s)
     except OSError as e:
@@ -36,6 +38,7 @@ def connect(address: tuple[str, int], *, timeout_s: float, tls: ssl.SSLContext |
     if tls is None:
         return plain
     try:
+        plain.settimeout(max(0.001, deadline - time.monotonic()))
         return tls.wrap_socket(plain, server_hostname=address[0])
     except OSError as e:
         plain.close()

@@ -22,6 +22,7 @@ from bdops.components.zk.settings import Settings
 from bdops.components.zk.snapshots.format import GZIP
 from bdops.core.model import Instance
 from bdops.core.shell import command, quote
+from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, ConfigError, OperationFailed, StateUnknown
 from bdops.hosts.files import LocalFile, local_file, push
 from bdops.hosts.ssh import SshPool
@@ -199,7 +200,9 @@ def _told_by_server(instance: Instance) -> DataFolders | None:
     settings: Settings = instance.settings
     try:
         endpoint = endpoint_of(instance)
-        with AdminServer(endpoint.address, endpoint.path, timeout_s=READ_S / 4, tls=endpoint.tls) as admin:
+        with AdminServer(
+            endpoint.address, endpoint.path, timeout_s=request_timeout(READ_S) / 4, tls=endpoint.tls
+        ) as admin:
             told = admin.ask("configuration")
         return _of_version_2(told.get("data_dir"), told.get("data_log_dir"))
     except BdopsError:
@@ -207,7 +210,7 @@ def _told_by_server(instance: Instance) -> DataFolders | None:
     try:
         tls = tls_context(settings.tls) if settings.tls else None
         address = (instance.host.address, settings.client_port)
-        return folders_in(four_letter.ask("conf", address, timeout_s=READ_S / 4, tls=tls))
+        return folders_in(four_letter.ask("conf", address, timeout_s=request_timeout(READ_S) / 4, tls=tls))
     except BdopsError:
         return None
 

@@ -28,6 +28,11 @@ CHUNK_BYTES = 1 << 20
 MAX_FIELD_BYTES = 1 << 28
 """A length beyond this is damage, not a znode: `jute.maxbuffer` is 1 MB by default."""
 MAX_ACLS = 1 << 20
+"""The entries of all distinct ACLs together."""
+MAX_ACL_TABLE_BYTES = 64 << 20
+MAX_SESSIONS = 1 << 21
+MAX_SNAPSHOT_BYTES = 64 << 30
+"""After decompression. A server holds its whole tree in its heap."""
 
 SEAL_BYTES = 13
 _INT, _LONG = struct.Struct(">i"), struct.Struct(">q")
@@ -187,7 +192,7 @@ class SnapshotReader:
     def __iter__(self) -> Iterator[Node]:
         try:
             yield from self._nodes()
-        except struct.error as e:
+        except (struct.error, UnicodeDecodeError) as e:
             raise Damaged(f"at byte {self.position:,}: {e}") from None
 
     @property
@@ -237,25 +242,30 @@ class SnapshotReader:
         self._take(8)  # the database's id, which is always -1
 
     def _sessions(self) -> None:
-        self.summary.sessions = self._count_of("sessions", 1 << 28)
+        self.summary.sessions = self._count_of("sessions", MAX_SESSIONS)
         for _ in range(self.summary.sessions):
             session, timeout_ms = _SESSION.unpack(self._take(_SESSION.size))
             self.session_timeouts[session] = timeout_ms
 
     def _acl_table(self) -> None:
         found: dict[int, tuple[Acl, ...]] = {-1: (Acl(31, "world", "anyone"),)}
+        end, total = self.position + MAX_ACL_TABLE_BYTES, 0
         for _ in range(self._count_of("ACLs", MAX_ACLS)):
-            key = self._long()
-            entries = self._int()
-            found[key] = tuple(
-                Acl(self._int(), self._bytes("a scheme").decode(), self._bytes("an id").decode())
-                for _ in range(max(0, entries))
-            )
+            key, entries = self._long(), max(0, self._int())
+            if (total := total + entries) > MAX_ACLS:
+                raise Damaged(f"its ACLs have more than {MAX_ACLS:,} entries")
+            found[key] = tuple(Acl(self._int(), self._acl_text(end), self._acl_text(end)) for _ in range(entries))
         self._acls = found
         self._acl_texts = {
             id(acl): b"".join(f"{a.perms}:{a.scheme}:{a.id};".encode() for a in acl) for acl in found.values()
         }
         self.summary.acls = len(found) - 1
+
+    def _acl_text(self, end: int) -> str:
+        length = max(0, self._int())
+        if self.position + length > end:
+            raise Damaged(f"its ACLs take more than {MAX_ACL_TABLE_BYTES:,} bytes")
+        return self._take(length).decode()
 
     def _whole_node(self) -> Node | None:
         """The next znode if all of it is in the buffer: nearly always, and several times as quick."""
@@ -347,6 +357,8 @@ class SnapshotReader:
             return True
         self._checksum()
         self.summary.bytes += self._at
+        if self.summary.bytes > MAX_SNAPSHOT_BYTES:
+            raise Damaged(f"it is larger than {MAX_SNAPSHOT_BYTES:,} bytes")
         parts = [self._buffer[self._at :]]
         have = len(parts[0])
         while have < wanted:
@@ -361,16 +373,16 @@ class SnapshotReader:
     def _more_bytes(self) -> bytes:
         """The next bytes, unzipped where `snapshot.compression.method=gz` was set."""
         while True:
-            part = self.stream.read(CHUNK_BYTES)
+            part = (self._unzip and self._unzip.unconsumed_tail) or self.stream.read(CHUNK_BYTES)
             if self._unzip is None and self.position == 0 and not self._buffer and part.startswith(GZIP):
                 self._unzip = zlib.decompressobj(16 + zlib.MAX_WBITS)
-            if self._unzip is None or not part:
+            if self._unzip is None:
                 return part
             try:
-                plain = self._unzip.decompress(part)
+                plain = self._unzip.decompress(part, CHUNK_BYTES)
             except zlib.error as e:
                 raise Damaged(f"it cannot be unzipped: {e}") from None
-            if plain:
+            if plain or not part or self._unzip.eof:
                 return plain
 
     def _more(self) -> bool:

@@ -22,6 +22,7 @@ from bdops.components.zk.snapshots.format import Acl, Node
 from bdops.core.actor import ActContext
 from bdops.core.model import Deployment
 from bdops.core.result import Report
+from bdops.core.timeouts import request_timeout
 from bdops.errors import ConfigError, NotAuthorised, OperationFailed, Unreachable, UsageError
 from bdops.files import creating
 
@@ -226,7 +227,10 @@ def put_in(deployment: Deployment, file: Path, under: str, *, overwrite: bool, c
     """
     total = Imported()
     base = "/" + under.strip("/")
-    with session(deployment.instances, timeout_s=ANSWER_S) as client, file.open(encoding="utf-8") as lines:
+    with (
+        session(deployment.instances, timeout_s=request_timeout(ANSWER_S)) as client,
+        file.open(encoding="utf-8") as lines,
+    ):
         _create_parents(client, base, _header(lines.readline()).parents)
         lines.seek(0)
         entries = read_export(lines, str(file))
@@ -261,7 +265,10 @@ def count_overwritten(deployment: Deployment, file: Path, under: str) -> int:
     from kazoo.exceptions import NoNodeError
 
     count = 0
-    with session(deployment.instances, timeout_s=ANSWER_S) as client, file.open(encoding="utf-8") as lines:
+    with (
+        session(deployment.instances, timeout_s=request_timeout(ANSWER_S)) as client,
+        file.open(encoding="utf-8") as lines,
+    ):
         entries = read_export(lines, str(file))
         while batch := [(_joined(under, entry.path), entry) for entry in islice(entries, BATCH)]:
             requests = [(path, entry, client.get_async(path), client.get_acls_async(path)) for path, entry in batch]
@@ -361,7 +368,7 @@ def _result(answer: Any, path: str, *expected: type[Exception]) -> Any:
     from kazoo.handlers.threading import KazooTimeoutError
 
     try:
-        return answer.get(timeout=ANSWER_S)
+        return answer.get(timeout=request_timeout(ANSWER_S))
     except expected:
         raise
     except UnimplementedError:

@@ -32,6 +32,7 @@ from bdops.core.gate import Permission, Reason
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import GATE, Target
 from bdops.core.shell import command
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration, format_size, listed, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Refused, StateUnknown
 from bdops.hosts.acts import read_act
@@ -159,7 +160,7 @@ def refusal(reasons: Sequence[Reason]) -> BdopsError:
 
 def obstacles(deployment: Deployment, pool: SshPool, args: Rebuilding) -> tuple[Reason, ...]:
     """Why the ensemble must not be made again now: each server must be down or empty, or be done already."""
-    state = read_state(deployment, timeout_s=READ_S)
+    state = read_state(deployment, timeout_s=request_timeout(READ_S))
     looks = look(deployment, pool, args, state)
     found: dict[str, list[str]] = {}
     for name, one in looks.items():
@@ -222,12 +223,12 @@ def look(deployment: Deployment, pool: SshPool, args: Rebuilding, state: ZkState
             return Look(process=process, serving=server.serving, error=e.message)
         return Look(process=process, serving=server.serving, names=names, folders=found)
 
-    read = read_all({i.name: lambda i=i: one(i) for i in deployment.instances}, timeout_s=3 * READ_S)
+    read = read_all({i.name: lambda i=i: one(i) for i in deployment.instances}, timeout_s=3 * request_timeout(READ_S))
     return {i.name: read.values.get(i.name) or Look(error=read.unread[i.name]) for i in deployment.instances}
 
 
 def _names(instance: Instance) -> list[str]:
-    with session([instance], timeout_s=READ_S / 2) as client:
+    with session([instance], timeout_s=request_timeout(READ_S) / 2) as client:
         return sorted(client.get_children("/"))
 
 
@@ -283,7 +284,7 @@ class Rebuild:
         self._on_all(lambda i: self._service(i, "start", context))
         self._await(context, "start", lambda p: p.process is not None)
         deadline = time.monotonic() + self.rules.verify_timeout_s
-        while (why := not_whole(state := read_state(self.deployment, timeout_s=READ_S))) is not None:
+        while (why := not_whole(state := read_state(self.deployment, timeout_s=request_timeout(READ_S)))) is not None:
             if time.monotonic() > deadline:
                 raise self._not_back(state, why)
             context.waiting(why)
@@ -296,7 +297,7 @@ class Rebuild:
     def _service(self, instance: Instance, act: str, context: ActContext) -> None:
         """Stop or start one, unless it is so already; what a former run has left on its host is adopted."""
         act_id, timeout_s = f"zk-{self.args.stamp}.{act}", self.rules.act_timeout_s
-        if read_act(self.pool, instance.host, act_id, timeout_s=READ_S).state != "absent":
+        if read_act(self.pool, instance.host, act_id, timeout_s=request_timeout(READ_S)).state != "absent":
             settle_act(self.pool, instance, act_id, timeout_s=timeout_s)
         if (read_process(self.pool, instance).process is not None) == (act == "stop"):
             act_on_service(self.pool, instance, act, act_id, timeout_s=timeout_s, say=context.waiting)
@@ -398,7 +399,9 @@ class Rebuild:
 
         Raises OperationFailed when some servers have run with the snapshot while others do not have it.
         """
-        looks = look(self.deployment, self.pool, self.args, read_state(self.deployment, timeout_s=READ_S))
+        looks = look(
+            self.deployment, self.pool, self.args, read_state(self.deployment, timeout_s=request_timeout(READ_S))
+        )
         unread = {n: one.error for n, one in looks.items() if not one.folders}
         if unread:
             name, why = next(iter(unread.items()))

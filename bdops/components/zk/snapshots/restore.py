@@ -29,6 +29,7 @@ from bdops.core.actor import ActContext
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Deployment, Instance
 from bdops.core.shell import command
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable
 from bdops.readings.reading import read_all
@@ -72,7 +73,7 @@ class Before(Creation):
 
 def obstacles(deployment: Deployment, zxid: str) -> tuple[Reason, ...]:
     """Why a restore of a snapshot up to this zxid must not begin now, by fresh readings."""
-    state = read_state(deployment, timeout_s=READ_S)
+    state = read_state(deployment, timeout_s=request_timeout(READ_S))
     down = [s.name for s in ensemble.servers(state) if not s.serving]
     strangers = ensemble.strangers(state)
     found = []
@@ -96,14 +97,14 @@ def _reason(rule: str, verdict: Permission, objects: Sequence[str], deployment: 
 
 def connected(deployment: Deployment) -> tuple[list[str], dict[str, str]]:
     """The clients' addresses, each with its server; and the servers that do not tell, with why."""
-    read = read_all({i.name: partial(_clients_of, i) for i in deployment.instances}, timeout_s=READ_S)
+    read = read_all({i.name: partial(_clients_of, i) for i in deployment.instances}, timeout_s=request_timeout(READ_S))
     clients = [f"{c} at {ensemble.short(name)}" for name, found in read.values.items() for c in found]
     return sorted(clients), dict(read.unread)
 
 
 def _clients_of(instance: Instance) -> list[str]:
     endpoint = endpoint_of(instance)
-    with AdminServer(endpoint.address, endpoint.path, timeout_s=READ_S / 2, tls=endpoint.tls) as admin:
+    with AdminServer(endpoint.address, endpoint.path, timeout_s=request_timeout(READ_S) / 2, tls=endpoint.tls) as admin:
         return clients_in(admin.ask("connections"))
 
 
@@ -125,7 +126,7 @@ def restore(deployment: Deployment, file: Path, context: ActContext) -> None:
         )
     wrong: dict[str, str] = {}
     for attempt in range(ATTEMPTS):
-        state = read_state(deployment, timeout_s=READ_S)
+        state = read_state(deployment, timeout_s=request_timeout(READ_S))
         servers = _whole(state)
         for instance in _leader_last(deployment, state):
             if servers[instance.name] == wanted.last_zxid and not attempt:
@@ -248,10 +249,12 @@ def _post(instance: Instance, file: Path, context: ActContext) -> None:
 
 def _new_transaction(deployment: Deployment, zxid: int, context: ActContext) -> None:
     """A transaction on all servers: what they write to their disks from now on is newer than what they had."""
-    with session(deployment.instances, timeout_s=READ_S):
+    with session(deployment.instances, timeout_s=request_timeout(READ_S)):
         pass
-    deadline = time.monotonic() + READ_S
-    while behind := [n for n, z in _whole(read_state(deployment, timeout_s=READ_S)).items() if z <= zxid]:
+    deadline = time.monotonic() + request_timeout(READ_S)
+    while behind := [
+        n for n, z in _whole(read_state(deployment, timeout_s=request_timeout(READ_S))).items() if z <= zxid
+    ]:
         if time.monotonic() > deadline:
             raise OperationFailed("a transaction does not reach it", where=", ".join(behind), code="RESTORE_DIFFERS")
         context.wait(0.2)
