@@ -83,10 +83,11 @@ def component_app(component: str) -> App:
     def log(
         ctx: typer.Context,
         file: Annotated[
-            typer.FileText,
-            typer.Argument(metavar="[FILE]", errors="replace", help="The log of one server; `-` is standard input."),
+            typer.FileBinaryRead,
+            typer.Argument(metavar="[FILE]", help="The log of one server, plain or gzip; `-` is standard input."),
         ] = "-",  # type: ignore[assignment]
     ) -> None:
+        from bdops.readings.log_file import read_log_lines
         from bdops.registry import component as component_of
         from bdops.render.logs import log_report
 
@@ -94,8 +95,9 @@ def component_app(component: str) -> App:
         if file.isatty():
             session.doing(None)
             session.say("paste the log here, then press Ctrl-D; or name its file")
+        lines = read_log_lines(file, getattr(file, "name", "standard input"))
         session.show(
-            log_report(file, component_of(component).messages, component, lambda other: component_of(other).messages)
+            log_report(lines, component_of(component).messages, component, lambda other: component_of(other).messages)
         )
 
     app.add_typer(state_app, name="state")

@@ -5,21 +5,25 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from bdops.cli.session import Session
 from bdops.cli.why_logs import BY_HAND, by_hand, from_hosts, is_called
+from bdops.core.changes import Series
 from bdops.core.checks import STEP, CheckResult, Severity
 from bdops.core.component import Observation
 from bdops.core.conclusion import Survey
 from bdops.core.log_evidence import Logged
+from bdops.core.shell import command
 from bdops.core.uses import unread_notes, used_by
-from bdops.core.why import Causes, Explained, Problem, Work, host_of, matching, unseen_notes, with_logs
-from bdops.errors import UsageError
+from bdops.core.why import Causes, Explained, Problem, Work, host_of, matching, problems_of, unseen_notes, with_logs
+from bdops.errors import BdopsError, UsageError
 from bdops.registry import causation
 from bdops.render.summary import cause_words
 from bdops.render.why import LOOK, unknown_notes, worth_a_look
+
+HISTORY = timedelta(days=1)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -48,7 +52,7 @@ def answer(
     seen, only_used = (_saved(session, states), []) if states else _live(session, target)
     survey, results = seen.survey, seen.survey.results
     links = causation({r.subject for r in results})
-    causes = Causes.in_survey(survey, links)
+    causes = Causes.in_survey(survey, links, history=() if states else _history(results))
     meant = _meant(causes, target, but=only_used)
     work = _work(seen, target) if target and not meant else []
     meant = meant or [p for p in causes.problems if any(_is_about(p, subject, one) for subject, one in work)]
@@ -66,7 +70,7 @@ def answer(
     notes = [_without_told_step(note, explained) for note in notes]
     troubled = [] if meant else sorted({subject for subject, _ in work} & {p.subject for p in causes.problems})
     notes += [] if meant else _of_work(work, results)
-    notes += [f"{subject} has findings that do not name it: `bdops why {subject}`" for subject in troubled]
+    notes += [f"{name} has findings that do not name it: `{command('bdops why', name)}`" for name in troubled]
     notes += _without_answer(session, results, None if is_whole or work else target)
     unanswered = [] if explained else _unanswered([r for r in results if r.subject in subjects])
     notes += [f"{r.subject}: no check has an answer: {r.summary}{f'. {r.hint}' if r.hint else ''}" for r in unanswered]
@@ -98,6 +102,17 @@ def answer(
         unanswered=tuple(r.subject for r in unanswered),
         troubled=tuple(troubled),
     )
+
+
+def _history(results: Sequence[CheckResult]) -> Sequence[Series]:
+    """Return what `check --record` has recorded about the subjects with findings. It shows when each finding began."""
+    from bdops.cli.check_history import opened_history
+
+    subjects = {problem.subject for problem in problems_of(results)}
+    try:
+        return opened_history().series(subjects, datetime.now(UTC) - HISTORY) if subjects else ()
+    except BdopsError:  # A diagnosis is most needed when a disk is full or a file is damaged.
+        return ()
 
 
 def _meant(causes: Causes, target: str | None, *, but: Sequence[str]) -> Sequence[Problem]:
@@ -242,5 +257,6 @@ def _require_known(session: Session, target: str, seen: Observation, *, live: bo
     likely = [target.upper()] if target.upper() in known else get_close_matches(target, [*known, *objects], n=1)
     hint = f"did you mean {likely[0]}?" if likely else "`bdops why` without it explains everything"
     if re.fullmatch(r"\w+\.\w+", target) and any(r.subject.endswith("/hive") for r in results):
-        hint += f"\nIs it a table of Hive? `bdops hive tables {target} --problems --files` looks at how it is stored"
+        tables = command("bdops hive tables", target, "--problems", "--files")
+        hint += f"\nIs it a table of Hive? `{tables}` looks at how it is stored"
     raise UsageError(f"no check, cluster, host or instance, and nothing that is wrong, is called {target!r}", hint=hint)

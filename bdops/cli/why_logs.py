@@ -25,9 +25,11 @@ from bdops.core.log_evidence import (
 from bdops.core.log_messages import LogMessages, as_written
 from bdops.core.model import Instance
 from bdops.core.native_stacks import native_threads_in, without_a_standstill
+from bdops.core.shell import command
 from bdops.core.units import format_duration, listed, plural
 from bdops.core.why import Explained, Problem, blamed_in, host_of
 from bdops.errors import UsageError
+from bdops.readings.log_file import read_log_lines
 from bdops.registry import component
 
 BLAMED_FIRST = 16
@@ -175,14 +177,15 @@ def _owner(whose: str, file: str, seen: Observation) -> tuple[str, str]:
         return (whose, servers[whose]) if whose in servers else (found[0], servers[found[0]])
     said = f"{whose} names {plural(len(found), 'server')}" if whose else f"whose log is {label}?"
     names = listed(sorted({one.name for one in systems.values()}))
-    hint = f"name a server or its system ({names}): --log {found[0] if found else 'NAME'}={file}"
+    option = command("--log", f"{found[0] if found else 'NAME'}={file}")
+    hint = f"name a server or its system ({names}): {option}"
     raise UsageError(said, hint=hint)
 
 
 def _lines_of(file: str) -> Iterable[str]:
     try:
-        with open(sys.stdin.fileno() if file == "-" else file, errors="replace", closefd=file != "-") as stream:
-            return [line.rstrip("\n") for line in deque(stream, maxlen=BROUGHT_LINES)]
+        with open(sys.stdin.fileno() if file == "-" else file, "rb", closefd=file != "-") as stream:
+            return deque(read_log_lines(stream, file), maxlen=BROUGHT_LINES)
     except OSError as e:
         raise UsageError(f"cannot read {file}: {e.strerror}", hint="--log takes FILE, or INSTANCE=FILE") from e
 

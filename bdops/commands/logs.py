@@ -12,6 +12,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.session import Session, session_of
+from bdops.core.shell import command
 from bdops.errors import BdopsError, UsageError
 
 if TYPE_CHECKING:
@@ -52,7 +53,7 @@ def logs(
     if len(instances) > MAX_SERVERS:
         raise UsageError(
             f"{selector} names {len(instances)} servers, and this reads the logs of {MAX_SERVERS} at the most",
-            hint=f"name fewer: bdops logs {instances[0].name}",
+            hint=f"name fewer: {command('bdops logs', instances[0].name)}",
         )
     if follow and session.output != "table":
         raise UsageError(f"--follow prints lines, and not -o {session.output}", hint="leave out one of them")

@@ -76,13 +76,14 @@ class Finding:
 
     `object` is its name in the component's own words (`orders-3`, `/data/x`, `logs-2026[2]`), `detail` the
     evidence with numbers. `blames` are the instances (`prod/kafka/node3`) or hosts (`prod/node3`) whose state
-    explains it: what the common cause is computed from.
+    explains it: what the common cause is computed from. `since` is when it began, if a server reports that.
     """
 
     object: str
     severity: Severity
     detail: str
     blames: tuple[str, ...] = ()
+    since: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -167,6 +167,12 @@ def longest_pause(entries: Sequence[Entry]) -> tuple[float, Entry] | None:
     return max(pauses, key=lambda pause: pause[0], default=None)
 
 
+def time_of(line: str) -> str | None:
+    """Return the time of an entry's first line, as the log has it."""
+    found = _STAMP.search(line[:_STAMP_WITHIN])
+    return found[0].lstrip("FEWI") if found and _stamp(line) else None
+
+
 def _stamp(line: str) -> datetime | None:
     found = _STAMP.search(line[:_STAMP_WITHIN])
     # A date in a query, or in what was thrown, is not the time of an entry.

@@ -477,12 +477,12 @@ def failures_in(entries: Sequence[Entry], known: LogMessages) -> list[Entry]:
 
 
 def gravest(entries: Sequence[Entry]) -> tuple[Entry, int] | None:
-    """The last FATAL entry, else the last ERROR, and how many entries follow it.
+    """A FATAL entry among the last ones, else the last error of either level, and how many entries follow it.
 
     An error that only says that the server gives up yields to one with an exception right before it.
     """
-    for levels in (FATAL, ERROR):
-        for later, entry in enumerate(reversed(entries)):
+    for levels, within in ((FATAL, LAST_WORDS + 1), ((*FATAL, *ERROR), None)):
+        for later, entry in enumerate(islice(reversed(entries), within)):
             if entry.level in levels:
                 before = reversed(entries[: len(entries) - later][-_FEW:])
                 return next((one for one in before if one.is_error and one.trace), entry), later

@@ -14,6 +14,7 @@ from bdops.core.java_families import THAT_METHOD, is_foreign_call, meaning_of, r
 from bdops.core.java_traces import Thrown, calls_of, thrown_in, without_frames
 from bdops.core.log_entries import EXIT_CODE
 from bdops.core.log_text import shortened
+from bdops.core.shell import command
 
 DO_AS_TOLD = "The message says what to do: begin with its own words"
 A_BUG = "Such an exception in its own code is often a bug: search its tracker for its first method in the stack"
@@ -366,10 +367,8 @@ def _port(text: str, table: Parts) -> Iterator[str]:
                 ", and read its log at that time. The caller was connected, and its answer came too late. "
                 "Is the server well, and the answer large? Then raise the caller's timeout"
             )
-        yield (
-            f"{at[1]}:{at[2]} is by default {table.ports[int(at[2])]}: see that server in `bdops {table.system} status "
-            f"-v`{step}"
-        )
+        status = command("bdops", table.system, "status", "-v")
+        yield f"{at[1]}:{at[2]} is by default {table.ports[int(at[2])]}: see that server in `{status}`{step}"
 
 
 def _notes(lists: Sequence[Sequence[Part]], error: _Error, *, is_explained: bool = True) -> Iterator[str]:

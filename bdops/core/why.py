@@ -2,7 +2,8 @@
 
 A link is made of what two findings have in common: an instance or the host that it runs on, an object that both name,
 or a rule that one trouble of a whole cluster brings the other about. The table of `Causation` says what can explain
-what; nothing is guessed from the order of events. A link is evidence, and no proof.
+what. The order of events makes no link, but a finding that began after a symptom is not its cause. A link is evidence,
+and no proof.
 """
 
 from __future__ import annotations
@@ -15,9 +16,11 @@ from enum import IntEnum, auto
 from functools import cached_property
 from typing import TYPE_CHECKING, Literal
 
+from bdops.core.changes import Sample, Series
 from bdops.core.checks import CheckResult, Finding, Severity
 from bdops.core.conclusion import Survey
 from bdops.core.log_check import hint_about
+from bdops.core.onset import Onset, recorded_onset
 
 if TYPE_CHECKING:
     from bdops.core.log_evidence import Logged
@@ -27,6 +30,12 @@ By = Literal["place", "object", "cluster", "named", "uses"]
 _TOKEN = re.compile(r"[\w./-]+[\w/]")
 _PART = re.compile(r"-\d+$|\[.*")
 """What makes a partition of a topic's name, and a shard of an index's."""
+_RESOURCE_ERROR = re.compile(
+    r"space|disk|quota|read-only|input/output|I/O|volume|director|folder|damaged|corrupt|cut off|EOF|memory|heap"
+    r"|open files|time[d ]*out|pause|slow|session",
+    re.IGNORECASE,
+)
+"""Words in a server's last error that a full, failed or overloaded resource can produce."""
 
 
 class Tier(IntEnum):
@@ -104,6 +113,8 @@ class Causation:
     Those in `together` are about one of many like nodes: nodes whose own causes say the same are told as one fault.
     `repeats` maps a code to the end of a detail that only says again what it explains: it takes the hint of that,
     and counts only where no other cause is found.
+    A warning of Tier.SETTINGS explains a missing server only if it is in `keeps_servers_out`.
+    `shown_by` maps a code to a regular expression: it explains only a symptom whose detail matches, in any case.
     `unseen` has, by a component's name, what none of its checks looks at and how to look: said where nothing is found.
     """
 
@@ -117,6 +128,8 @@ class Causation:
     any_severity: frozenset[str] = frozenset()
     together: frozenset[str] = frozenset()
     repeats: Mapping[str, str] = field(default_factory=dict)
+    keeps_servers_out: frozenset[str] = frozenset()
+    shown_by: Mapping[str, str] = field(default_factory=dict)
     unseen: Mapping[str, str] = field(default_factory=dict)
 
     @cached_property
@@ -139,6 +152,8 @@ def all_causation(parts: Iterable[Causation]) -> Causation:
         any_severity=frozenset().union(*(part.any_severity for part in found)),
         together=frozenset().union(*(part.together for part in found)),
         repeats={code: words for part in found for code, words in part.repeats.items()},
+        keeps_servers_out=frozenset().union(*(part.keeps_servers_out for part in found)),
+        shown_by={code: sign for part in found for code, sign in part.shown_by.items()},
         unseen={name: words for part in found for name, words in part.unseen.items()},
     )
 
@@ -154,6 +169,7 @@ class Problem:
     detail: str
     blames: tuple[str, ...] = ()
     hint: str | None = None
+    onset: Onset = field(default_factory=Onset)
 
     @property
     def cluster(self) -> str:
@@ -219,8 +235,9 @@ class Explained:
         return 1 + max((one.depth for one in self.because), default=0)
 
 
-def problems_of(results: Iterable[CheckResult]) -> tuple[Problem, ...]:
+def problems_of(results: Iterable[CheckResult], history: Iterable[Series] = ()) -> tuple[Problem, ...]:
     """What is wrong in the results of checks. What could not be read is not wrong: see `CheckResult.severity`."""
+    samples = {(series.subject, series.code): series.samples for series in history}
     found = []
     for result in results:
         if result.severity in (Severity.OK, Severity.UNKNOWN) and not any(_is_wrong(f) for f in result.objects):
@@ -228,10 +245,19 @@ def problems_of(results: Iterable[CheckResult]) -> tuple[Problem, ...]:
         wrong = [f for f in result.objects if _is_wrong(f)]
         if not wrong:
             wrong = [Finding(result.subject, result.severity, result.summary)]
-        found += [
-            Problem(result.subject, result.code, f.object, f.severity, f.detail, f.blames, result.hint) for f in wrong
-        ]
+        past = samples.get((result.subject, result.code), ())
+        for f in wrong:
+            onset = _onset(f, result.subject, past)
+            found.append(
+                Problem(result.subject, result.code, f.object, f.severity, f.detail, f.blames, result.hint, onset)
+            )
     return tuple(found)
+
+
+def _onset(finding: Finding, subject: str, samples: Sequence[Sample]) -> Onset:
+    if finding.since:
+        return Onset(finding.since, finding.since)
+    return recorded_onset(samples, None if finding.object == subject else finding.object) if samples else Onset()
 
 
 def host_of(name: str) -> str:
@@ -281,9 +307,9 @@ class Causes:
         self._links: dict[Problem, tuple[Link, ...]] = {}
 
     @classmethod
-    def in_survey(cls, survey: Survey, causation: Causation) -> Causes:
-        """Of all that a run of checks has found."""
-        return cls(problems_of(survey.results), causation, survey.uses, {r.subject for r in survey.results})
+    def in_survey(cls, survey: Survey, causation: Causation, *, history: Iterable[Series] = ()) -> Causes:
+        """Of all that a run of checks has found. `history` has earlier runs, which show when each finding began."""
+        return cls(problems_of(survey.results, history), causation, survey.uses, {r.subject for r in survey.results})
 
     def of(self, problem: Problem) -> tuple[Link, ...]:
         """The nearest causes: what it names itself of a system that it uses, else the same object's, else one for each
@@ -415,6 +441,7 @@ class Causes:
         cause, via = nearest
         shape = self._shape(cause)
         alike = [p for p, name in candidates if p != cause and name == via and self._shape(p) == shape]
+        alike = [p for p in alike if self._can_cause(p, problem)]
         return Link(cause, "object", via, tuple(dict.fromkeys(alike)))
 
     def _of_cluster(self, problem: Problem, tier: int) -> tuple[Link, ...]:
@@ -428,7 +455,7 @@ class Causes:
             return ()
         cause, cluster = nearest
         others = (p for p, _ in candidates if p != cause and p.code == cause.code and p.code in self._rules.together)
-        alike = tuple(p for p in others if self._shape(p) == self._shape(cause))
+        alike = tuple(p for p in others if self._shape(p) == self._shape(cause) and self._can_cause(p, problem))
         if cluster == problem.cluster:
             return (Link(cause, "cluster", cluster, alike),)
         return (Link(cause, "uses", cause.subject, alike),)
@@ -442,6 +469,8 @@ class Causes:
             for code in rule.codes:
                 candidates = self._within_reach(problem, code, evident=evident)
                 found = _named(problem.detail, candidates) if rule.named else [(p, sign[0]) for p in candidates]
+                # A symptom that names its cause is better evidence than the order of events.
+                found = [(p, via) for p, via in found if evident or not p.onset.is_after(problem.onset)]
                 found = [(p, via) for p, via in found if not self._leads_back(p)]
                 if found:
                     cause, via = max(found, key=lambda pair: pair[0].severity.rank)
@@ -475,12 +504,36 @@ class Causes:
     ) -> tuple[Problem, str] | None:
         tiers = self._rules.tier_of
         below = [c for c in candidates if c[0].code in tiers and tiers[c[0].code] < tier and c[0] != problem]
+        below = [c for c in below if self._can_cause(c[0], problem)]
         # Of two as near, the system's own finding says more than its host's.
         return max(
             below,
             key=lambda c: (tiers[c[0].code], c[0].severity.rank, c[0].subject == problem.subject, c[0].object),
             default=None,
         )
+
+    def _can_cause(self, cause: Problem, effect: Problem) -> bool:
+        """Whether a finding of a lower tier can produce the effect, and did not begin after it."""
+        sign = self._rules.shown_by.get(cause.code, "")
+        if cause.onset.is_after(effect.onset) or not re.search(sign, effect.detail, re.IGNORECASE):
+            return False
+        cause_tier, effect_tier = self._rules.tier_of[cause.code], self._rules.tier_of[effect.code]
+        if cause_tier > Tier.SETTINGS or not Tier.LOG <= effect_tier <= Tier.QUORUM:
+            return True
+        if cause.code in self._rules.same_object.get(effect.code, ()):
+            return True
+        if cause_tier is Tier.SETTINGS:
+            # A throttle, an exclusion or a decommission moves data. It stops no server.
+            return cause.severity is Severity.CRITICAL or cause.code in self._rules.keeps_servers_out
+        if effect_tier is Tier.LOG:
+            return bool(_RESOURCE_ERROR.search(effect.detail))
+        return cause.severity is Severity.CRITICAL or cause_tier is Tier.STORAGE or not self._has_ended(effect)
+
+    def _has_ended(self, problem: Problem) -> bool:
+        """Whether the process is gone. A busy host makes a server slow, but does not end it."""
+        if problem.code in self._rules.repeats:
+            return not self._repeats(problem)
+        return "connection refused" in problem.detail.lower()
 
     def _explains(self, problem: Problem) -> bool:
         return problem.severity is Severity.CRITICAL or problem.code not in self._rules.only_critical

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from itertools import islice, pairwise, takewhile
 
 from bdops.core.java_traces import thrown_in
-from bdops.core.log_entries import FATAL, Entry, bare_error, longest_pause
+from bdops.core.log_entries import FATAL, Entry, bare_error, longest_pause, time_of
 from bdops.core.log_messages import (
     LAST_WORDS,
     NOT_THE_CAUSE,
@@ -32,6 +32,7 @@ from bdops.core.log_messages import (
 from bdops.core.log_text import plain, searchable, shortened
 from bdops.core.native_stacks import AGAIN, FIRST_FRAME, native_threads_in, without_a_standstill
 from bdops.core.result import Column, Report, Table
+from bdops.core.shell import command
 from bdops.core.thread_dumps import STATE, Thread, most_frequent, threads_in, troubles_in, without_margin
 from bdops.core.units import format_duration, plural
 from bdops.errors import UsageError
@@ -44,11 +45,14 @@ DUMP_LINES = 200_000
 """Enough for a thread dump of some thousand threads."""
 OTHER_WARNINGS = 4
 LONG_PAUSE_S = 60
-NO_ERROR = (
-    "Did the server end without an error? Then something killed it: exit code "
-    "137 is most often the memory limit of its container, 143 a stop, as by a liveness probe. Does it run, and "
-    "its log stands still? Then `jstack PID` shows where it hangs, as on a stale NFS mount (`pstack`, if not Java)"
+NO_ERROR = "The log has no error. To check the server itself, run `bdops why`"
+NEVER_STARTED = (
+    "The log ends during the start. If the process is gone, read its exit code: 137 is most often the memory limit of "
+    "its container, and 143 is a stop, as by a liveness probe. If it runs, `jstack PID` shows where it hangs"
 )
+START_ENTRIES = 3
+"""A server that has started has logged more than this."""
+_STARTING = re.compile(r"\b(?:initializing|starting|Using config)\b")
 WARNED = (
     "If the server runs, begin there: look at the servers and settings that it names, and run `bdops why`. "
     "The project's issue tracker may know its words"
@@ -75,9 +79,14 @@ _FAILED = re.compile(
 """What a server in C++ has for an exception: the code of a status, or a stack."""
 _OF_A_START = re.compile(r"(?<![a-z])(?:re)?(?:start|launch)(?!(?:ing at)? offset)", re.IGNORECASE)
 """A guess that an error is of a start. It errs towards yes: NO_START is only a question."""
-_COLUMNS = (Column("means", "it says that"), Column("times"), Column("advice", "what to do"), Column("line", wide=True))
+_COLUMNS = (
+    Column("means", "it says that"),
+    Column("times"),
+    Column("evidence", "last line"),
+    Column("advice", "what to do"),
+)
 
-Row = dict[str, str | int]
+Row = dict[str, str | int | None]
 MessagesOf = Callable[[str], LogMessages | None]
 
 
@@ -196,15 +205,24 @@ def _rows(log: _Log) -> list[Row]:
         advice = ". ".join((read.advice_in_both_cases, *_of_last_error(log, trouble))).replace("\n", " ")
         # Its own advice stays: it may warn that a write has gone through.
         shown = f"{SAME_ERROR}. {advice}" if log.has_the_cause(trouble, times, error) else advice
-        rows.setdefault((read.means, advice), {"means": read.means, "times": times, "line": line, "advice": shown})
+        rows.setdefault((read.means, advice), _row(read.means, times, line, shown, error))
     if not log.last or not log.is_vague or any(one.lines_in(log.last[0].text) for one, _, _ in log.told):
         return [*rows.values()]
     # A message that fits many causes must not hide the last error, which may name the real one.
     advice = ". ".join(_read_on(log, log.last[0]))
     return [
         *rows.values(),
-        {"means": "this was its last error", "times": 1, "line": log.last[0].shown, "advice": advice},
+        _row("this was its last error", 1, log.last[0].shown, advice, log.last[0].text),
     ]
+
+
+def _row(means: str, times: int, line: str, advice: str, error: str) -> Row:
+    """Return a row whose evidence is the time of the entry, the matched line, and the deepest cause below that."""
+    first, *below = error.split("\n")
+    causes = [shortened(thrown.text) for thrown in thrown_in(below)[-1:]]
+    cause = [f"Caused by: {text}" for text in causes if text not in line]
+    evidence = " ".join(filter(None, (time_of(first), line, *cause)))
+    return {"means": means, "times": times, "line": line, "evidence": evidence, "advice": advice}
 
 
 def _of_last_error(log: _Log, trouble: Trouble) -> tuple[str, ...]:
@@ -314,16 +332,31 @@ def _of_neighbours(log: _Log, messages_of: MessagesOf) -> Iterator[str]:
         theirs = messages_of(system)
         for trouble, _, _ in explain(lines, theirs) if theirs else ():
             if trouble.marks and not trouble.wraps and trouble.key != UNKNOWN:
-                yield f"`bdops {system} log` knows these words, and has steps. There they mean that {trouble.means}"
+                their_log = command("bdops", system, "log")
+                yield f"`{their_log}` knows these words, and has steps. There they mean that {trouble.means}"
 
 
 def _of_error(log: _Log, entry: Entry, later: int) -> str:
     read = log.reading(entry)
+    others = _other_errors(log.entries, entry, later)
     if later <= LAST_WORDS:
-        return "\n".join((f"The log has this error at its end. {READ_AROUND}:", entry.shown, *read))
-    # Whoever brings an exception asks about that, and not about a kill.
-    rest = read or (READ_AROUND,) if entry.trace else (NO_ERROR,)
-    return "\n".join((f"{later} entries follow this error, so it may be over:", entry.shown, *rest))
+        return "\n".join((f"The log has this error at its end. {READ_AROUND}:", entry.shown, *read, *others))
+    rest = read or (READ_AROUND,)
+    return "\n".join((f"{later} entries follow this error, so it may be over:", entry.shown, *rest, *others))
+
+
+def _other_errors(entries: Sequence[Entry], shown: Entry, later: int) -> Iterator[str]:
+    """Name an earlier FATAL entry and the last later error, so that neither level hides the other."""
+    end = len(entries) - later
+    fatal = next((entry for entry in reversed(entries[:end]) if entry.level in FATAL), None)
+    if fatal and fatal.gist != shown.gist:
+        yield f"The log also has this fatal error: {fatal.shown}"
+    if errors := [entry for entry in entries[end:] if entry.is_error]:
+        yield f"It is followed by {plural(len(errors), 'error')}. The last is: {errors[-1].shown}"
+
+
+def _ends_during_start(log: _Log) -> bool:
+    return len(log.entries) <= START_ENTRIES and (log.has_start or any(map(_STARTING.search, log.end)))
 
 
 def _without_error(log: _Log) -> str:
@@ -332,15 +365,16 @@ def _without_error(log: _Log) -> str:
     thrown = [one for one in warnings if one.trace or _FAILED.search(one.text)]
     thrown = thrown or [one for one in log.entries if one.trace] or failures_in(log.entries, log.known)
     chief = chief_of(thrown or warnings)
+    ending = [NEVER_STARTED] if _ends_during_start(log) else []
     if chief is None:
         seconds, before = longest_pause(log.entries) or (0, None)
         if before and seconds >= LONG_PAUSE_S:
             pause = f"It has a pause of {format_duration(seconds)}. If it was slow, look at what follows this line:"
-            return "\n".join((f"The log has no error. {pause}", before.shown, NO_ERROR))
-        return NO_ERROR
+            return "\n".join((f"The log has no error. {pause}", before.shown, *ending))
+        return ending[0] if ending else NO_ERROR
     entry, times = chief
     what = "warning" if entry.is_warning else "exception" if entry.trace else "failure"
-    rest = log.reading(entry) or (WARNED,) if thrown else (*log.reading(entry), f"{WARNED}. {NO_ERROR}")
+    rest = log.reading(entry) or (WARNED,) if thrown else (*log.reading(entry), WARNED, *ending)
     # Without a stack, the reason is often in a warning of its own.
     before = next((one for one, after in pairwise(log.entries) if after is entry and one.is_warning), None)
     if before and thrown and before not in thrown and not entry.trace:

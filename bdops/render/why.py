@@ -9,6 +9,7 @@ from typing import Any, TextIO
 from bdops.core.checks import WORTH_A_LOOK, CheckResult, Severity, worst
 from bdops.core.log_evidence import Logged
 from bdops.core.result import Report
+from bdops.core.shell import command
 from bdops.core.shown import all_shown, shown
 from bdops.core.units import format_duration, listed, plural
 from bdops.core.why import Explained
@@ -35,7 +36,7 @@ def write_why(
     for line in (line for note in notes for line in re.split(r"\n(?=- )", note)):
         page.line(shown(line))
     if explained:
-        page.line(f"More causes and steps: bdops docs {_roots(explained[0])[0].code}")
+        page.line(f"More causes and steps: {command('bdops docs', _roots(explained[0])[0].code)}")
 
 
 def why_report(

@@ -34,10 +34,10 @@ def test_an_error_at_the_end_is_shown(system: str, lines: list[str]) -> None:
     assert "killed" not in words
 
 
-def test_a_server_that_went_on_after_an_error_may_have_been_killed() -> None:
+def test_an_error_after_which_the_server_went_on_is_still_shown() -> None:
     words = said("trino", "ERROR an odd thing", *[INFO] * 50)
     assert "an odd thing" in words
-    assert "137" in words
+    assert "may be over" in words
     assert said("trino", "ERROR an odd thing", *[INFO] * 5000) == said("trino", INFO)
 
 
@@ -50,7 +50,7 @@ def test_what_a_client_was_told_is_no_sign_of_a_kill(system: str) -> None:
     words = said(system, "", '{"reason": "an odd thing", "status": 400}')
     assert "what a client" in words
     assert "killed" not in words
-    assert "killed" in said(system, INFO)
+    assert "killed" not in said(system, INFO)
 
 
 def test_a_server_that_wrote_nothing_or_its_start_alone_may_have_been_killed() -> None:
@@ -62,7 +62,7 @@ def test_a_server_that_wrote_nothing_or_its_start_alone_may_have_been_killed() -
 def test_a_log_with_warnings_alone_shows_the_most_frequent_one_first(system: str) -> None:
     words = said(system, *(f"WARN an odd thing on thread {n}" for n in range(3)), "WARN something else", INFO)
     assert "(3 times):\nWARN an odd thing on thread 2\n" in words
-    assert words.index("odd") < words.index("killed")
+    assert "odd" in words.splitlines()[1]
 
 
 def test_an_error_with_some_words_of_a_known_one_is_still_unknown() -> None:
@@ -78,3 +78,16 @@ def test_to_know_a_wrapper_is_not_to_know_the_cause() -> None:
     summary = log_report(iter([line]), component("hive").messages).summary or ""
     assert "only the kind of this error" in summary
     assert summary.endswith("an odd thing")
+
+
+@pytest.mark.parametrize("between", [3, 50])
+def test_a_fatal_entry_hides_no_later_error(between: int) -> None:
+    words = said("kafka", "FATAL an odd thing", *[INFO] * between, "ERROR another matter", INFO)
+    assert ("an odd thing" in words, "another matter" in words, "may be over" in words) == (True, True, False)
+
+
+@pytest.mark.parametrize("last", [INFO, "WARN a passing matter"])
+def test_a_healthy_log_is_not_asked_about_a_kill(last: str) -> None:
+    words = said("kafka", f"INFO {component('kafka').messages.start}", *[INFO] * 20, last)
+    assert "no error" in words
+    assert not any(word in words for word in ("kill", "137", "?"))

@@ -19,6 +19,7 @@ CAUSATION = Causation(
         Tier.CLIENTS: ("TRINO_QUEUED", "TRINO_FAILURES"),
     },
     together=frozenset({"TRINO_WORKERS"}),
+    keeps_servers_out=frozenset({"TRINO_VERSION_SKEW"}),
     same_object={
         "TRINO_QUERY_RUNAWAY": ("TRINO_CATALOG",),
         "TRINO_NODE_DRAINING": ("TRINO_QUERY_RUNAWAY",),
