@@ -25,6 +25,7 @@ from bdops.jobs.launch import Site, StalePlan, require_same_clusters, who
 from bdops.jobs.planning import READ_TIMEOUT_S, stale_differences
 from bdops.jobs.stopping import start_answer
 from bdops.jobs.store import JobStore
+from bdops.user_files.reading import parse_json, read_file
 
 UNCHECKED = "PLAN_UNCHECKED"
 """The risk of starting steps of which nothing tells whether they still fit the cluster."""
@@ -66,7 +67,7 @@ def saved_plan(path: Path, digest: str | None = None) -> Plan:
     """
     where = str(path)
     try:
-        content = json.loads(path.read_bytes())
+        content = parse_json(read_file(path, "the plan", code="PLAN_INVALID"), where, code="PLAN_INVALID")
         if not isinstance(content, dict) or not {"job", "digest"} <= content.keys():
             raise ValueError("it has no job in it; a plan that was made from a saved state cannot be started")
         plan = load_plan(json.dumps(content["job"]))

@@ -80,7 +80,7 @@ def test_a_changed_plan_and_another_one_are_refused(plan: Plan, tmp_path: Path) 
 def test_what_is_no_plan_is_told(text: str | None, tmp_path: Path) -> None:
     if text is not None:
         (tmp_path / "plan.json").write_bytes(text.encode("latin-1"))
-    with pytest.raises(BdopsError, match="no plan to start"):
+    with pytest.raises(BdopsError, match="no plan to start" if text is not None else "cannot read the plan"):
         saved_plan(tmp_path / "plan.json")
 
 
