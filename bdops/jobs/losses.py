@@ -9,14 +9,16 @@ from typing import Any
 from bdops.core.actor import Actor
 from bdops.core.gate import Answer, Permission, Reason, answer
 from bdops.core.loss import LOSS_GREW, Destroys, Loss, LossQuery, PlannedLoss, describe_amount, describe_loss
-from bdops.core.plan import Plan, Step
+from bdops.core.plan import GATE, SERVICE_ACTS, Plan, Step
 
 
 def measure(actor: Actor[Any], action: str, query: LossQuery) -> tuple[Loss, ...]:
     """Return what the action would destroy now. An action without a declaration is a bug, and never runs."""
     effects = actor.effects()
     if action not in effects:
-        return ()
+        if action == GATE or action in SERVICE_ACTS:
+            return ()
+        raise AssertionError(f"the action {action} of {actor.component} does not declare what it destroys")
     effect = effects[action]
     return tuple(effect.measure(query)) if isinstance(effect, Destroys) else ()
 

@@ -94,7 +94,6 @@ def carry_out_step(run: Run, step: Step) -> None:
                 _require_patient_manager(run, step)
             if act in TAKES_DOWN:
                 _repeat_what_is_undone(run, step, step.acts[:index])
-            _require_confirmed_losses(run, step, act)
             _perform(run, step, act, anew=act in run.state.step(step.id).attempts and _is_undone(run, step, act))
         # A new process says that the act was done, not that the server is whole again.
         if not already or act in SERVICE_ACTS:
@@ -247,6 +246,7 @@ def _act_id(run: Run, step: Step, act: str) -> str:
 def _perform(run: Run, step: Step, act: str, *, anew: bool) -> None:
     """Announce, then act. A service act that a former run left on the host is adopted there: it has the same id."""
     actor = run.actors[step.component]
+    _require_confirmed_losses(run, step, act)
     run.lease.check()
     run.control.check()
     attempt = run.state.step(step.id).attempts.get(act, 0) + 1

@@ -13,6 +13,7 @@ from bdops.cli.session import Session
 from bdops.cli.site import opened_site
 from bdops.core.actor import Act, ActContext
 from bdops.core.gate import Permission, Reason
+from bdops.core.loss import NoLoss
 from bdops.core.plan import GATE, INDEPENDENT, Step, Target
 from bdops.errors import BdopsError, ExitCode, OperationFailed, StillGoing, Unreachable
 from bdops.jobs.control import Paused
@@ -36,6 +37,9 @@ class Tables(SimActor):
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         reason = Reason(rule="STRAYS", verdict=Permission.REFUSE, objects=(step.name,), harm="rows are lost")
         return (reason,) if step.name in self.refused else ()
+
+    def effects(self):
+        return {"mend": NoLoss("It changes only the simulation.")}
 
     def act(self, step: Step, name: str) -> Act:
         return Act(self._mend)

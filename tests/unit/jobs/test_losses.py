@@ -74,6 +74,15 @@ def test_a_permanent_loss_that_the_command_does_not_announce_needs_its_risk_acce
     assert tables.rows == {}
 
 
+def test_an_action_without_a_declaration_is_neither_planned_nor_run(tmp_path):
+    tables = Tables({"a": 5})
+    confirmed = plan(tables)
+    tables.effects = dict
+    with pytest.raises(AssertionError):
+        plan(tables)
+    assert (run(tables, confirmed, tmp_path).error.code, tables.rows) == ("BUG", {"a": 5})
+
+
 def test_a_recoverable_loss_is_listed_and_not_refused():
     assert plan(Tables({"a": 5}, recovery="restore S"), "sim apply").losses[0].loss.recovery == "restore S"
 

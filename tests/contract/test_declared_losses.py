@@ -1,0 +1,47 @@
+"""Every action of every system declares what it destroys."""
+
+from __future__ import annotations
+
+import pytest
+
+from bdops.core.loss import Destroys, NoLoss
+from bdops.core.plan import SERVICE_ACTS, Step
+from bdops.hosts.ssh import SshPool
+from bdops.inventory.load import load_inventory
+from bdops.jobs.playbook import PlaybookActor
+from bdops.registry import COMPONENTS, READ_ONLY, component, settings
+
+SYSTEMS = [name for name in COMPONENTS if name not in READ_ONLY]
+INVENTORY = """\
+version: 1
+clusters:
+  prod:
+    hosts:
+      node1: {address: 127.0.0.1}
+    components:
+"""
+
+
+@pytest.fixture(params=[*SYSTEMS, "host", "playbook"])
+def actor(request, tmp_path):
+    name = request.param
+    if name == "playbook":
+        return PlaybookActor("prod", None)
+    path = tmp_path / "inventory.yaml"
+    path.write_text(f"{INVENTORY}      {'zk' if name == 'host' else name}: {{hosts: node1}}\n")
+    (cluster,) = load_inventory(path, {name: settings(name) for name in COMPONENTS}).clusters
+    return component(name).actor(cluster if name == "host" else cluster.deployments[0], SshPool())
+
+
+def test_each_action_has_exactly_one_declaration(actor):
+    actions = actor.actions(Step(id="1", component=actor.component, name="x", acts=()))
+    effects = actor.effects()
+    assert actions
+    assert effects.keys() - SERVICE_ACTS == actions.keys()
+    for name, effect in effects.items():
+        assert isinstance(effect, NoLoss | Destroys), name
+
+
+def test_no_actor_runs_an_action_that_is_not_in_its_table(actor):
+    with pytest.raises(KeyError):
+        actor.act(Step(id="1", component=actor.component, name="x", acts=()), "undeclared")
