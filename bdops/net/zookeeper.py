@@ -27,6 +27,8 @@ def zookeeper_client(
     from kazoo.client import KazooClient
     from kazoo.handlers.threading import SequentialThreadingHandler
 
+    from bdops.net.zookeeper_connection import limit_connection
+
     # Its callers say what is missing.
     warnings.filterwarnings("ignore", "No chroot path exists")
 
@@ -52,4 +54,5 @@ def zookeeper_client(
         logger=logging.Logger(__name__, logging.CRITICAL + 1),
         handler=Handler(),
     )
+    limit_connection(client, timeout_s=timeout_s)
     return client
