@@ -1006,9 +1006,9 @@ shards:
     Go on with the upgrade: yellow is right until two nodes have the new version. Does an operator of Kubernetes wait
     for green? Take a snapshot, set `number_of_replicas: 0` for the index that is yellow, and put it back when the next
     node is upgraded
-- means: an index needs a file of synonyms, stop words or a dictionary that a node cannot read
+- means: an index needs a file of synonyms or a dictionary (such as stop words) that a node cannot read
   marks: ['_path: file not readable', '_path: files must be UTF-8', 'Could not load hunspell dictionary',
-    '_path: /']
+    IOException while reading]
   pattern: '_path: file not readable|_path: files must be UTF-8|Could not load hunspell|IOException while reading \w+_path: /'
   advice: >-
     The line names it. Put the same file into the `config` folder of each node, in UTF-8. Then

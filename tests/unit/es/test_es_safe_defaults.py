@@ -84,6 +84,24 @@ def test_a_global_state_threatens_indices_whose_policy_it_changes(
 
 
 @pytest.mark.parametrize(
+    ("live", "restored", "replaced"),
+    [
+        ({"daily": "1"}, {"daily": "1"}, False),
+        ({"daily": "1"}, {"daily": "0"}, True),
+        ({}, {"daily": "0"}, True),
+        ({"daily": "1"}, {}, False),
+        ({"daily": "1"}, None, True),
+        ({}, None, False),
+    ],
+)
+def test_a_global_state_threatens_snapshots_whose_policy_it_changes(
+    live: dict[str, str], restored: dict[str, str] | None, replaced: bool
+) -> None:
+    now, then = (GlobalState({"snapshot_policies": part}) for part in (live, restored))
+    assert policies.replaces_snapshot_policies(now, then) is replaced
+
+
+@pytest.mark.parametrize(
     ("operations", "created_s", "unchanged"),
     [(0, 10, True), (3, 10, False), (0, 150, None), (0, 300, False)],
     ids=["flushed before", "unflushed writes", "flushed during", "flushed after"],

@@ -70,11 +70,18 @@ PARTS: Mapping[str, tuple[str, Callable[[Any], dict[str, Any]]]] = {
 }
 """What a restore of the global state replaces: where it is read, and how the answer is one by name."""
 
+SNAPSHOT_POLICIES = "snapshot_policies"
+_RECORDED = {
+    **PARTS,
+    SNAPSHOT_POLICIES: ("_slm/policy", lambda answer: {name: body["policy"] for name, body in answer.items()}),
+}
+"""SLM policies are recorded for the safety check of a restore. `diff` omits them, as older snapshots lack them."""
+
 
 def read_global_state(node: Node) -> GlobalState:
     """What lives now. A part that we may not read is None. Raises Unreachable, StateUnknown."""
     parts: dict[str, Part | None] = {}
-    for part, (path, by_name) in PARTS.items():
+    for part, (path, by_name) in _RECORDED.items():
         try:
             answer = node.request("GET", path, timeout_s=CALL_S)
         except NotAuthorised:

@@ -102,13 +102,24 @@ def _global_state(vault: EsVault, wanted: GlobalState, saved: NewSnapshot | None
         saved_first=is_saved,
         rule=NOT_SAVED,
     )
+    yield from _expired_by_restored_policies(vault, wanted)
+
+
+def _expired_by_restored_policies(vault: EsVault, wanted: GlobalState) -> Iterator[Loss]:
     node = vault.entry()
-    if not (managed := policies.read_managed(node)):
-        return
+    managed, live = policies.read_managed(node), read_global_state(node)
     record = next((record for record in vault.records() if record.id == wanted.id), None)
     noted = vault.side(record).state if record else None
     restored = noted.state if noted and not noted.changed else None
-    for policy in policies.replaced_policies(managed, read_global_state(node), restored):
+    if policies.replaces_snapshot_policies(live, restored):
+        yield Loss(
+            object="snapshots that the restored SLM policies may expire",
+            kind="deleted",
+            amount=None,
+            unit="snapshots",
+            rule=POLICY,
+        )
+    for policy in policies.replaced_policies(managed, live, restored):
         yield Loss(
             object=f"live indices that the snapshot's version of lifecycle policy {policy} may expire",
             kind="deleted",

@@ -24,7 +24,7 @@ POLICY = "ES_RESTORE_POLICY"
 PARTIAL = "ES_RESTORE_PARTIAL"
 RULES = {
     UNAVAILABLE_SHARDS: "a restore overwrites shards that cannot be saved, and an absent node may still have them",
-    POLICY: "after a restore, a lifecycle policy may delete restored or live indices",
+    POLICY: "after a restore, a lifecycle policy may delete restored indices, live indices or snapshots",
     PARTIAL: "the snapshot lacks shards of an index, which would be restored empty",
     NO_NODE: "no node may take the shards of an index that is restored into place, so it would be left red",
     SHARD_LIMIT: "`cluster.max_shards_per_node` would refuse a restore after live indices are closed or deleted",

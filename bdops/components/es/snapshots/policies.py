@@ -12,7 +12,7 @@ from typing import Any
 
 from bdops.components.es.client import Node
 from bdops.components.es.refusals import reason_of
-from bdops.components.es.snapshots.global_state import ALL, BUILT_IN, GlobalState, global_differences
+from bdops.components.es.snapshots.global_state import ALL, BUILT_IN, SNAPSHOT_POLICIES, GlobalState, global_differences
 from bdops.components.es.snapshots.indices import CALL_S
 from bdops.errors import NotAuthorised, StateUnknown
 
@@ -70,3 +70,12 @@ def replaced_policies(in_use: Iterable[str], live: GlobalState, restored: Global
         return sorted(in_use)
     recorded = live.parts.get("policies") or {}
     return sorted(name for name in in_use if name in changed or (name not in recorded and BUILT_IN in changed))
+
+
+def replaces_snapshot_policies(live: GlobalState, restored: GlobalState | None) -> bool:
+    """Return whether a restore brings back another version of an SLM policy, or may do so."""
+    now = live.parts.get(SNAPSHOT_POLICIES, {})
+    then = restored.parts.get(SNAPSHOT_POLICIES) if restored else None
+    if then is None or now is None:
+        return now != {}
+    return any(now.get(name) != digest for name, digest in then.items())
