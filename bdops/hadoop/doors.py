@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Protocol
 from bdops.core.actor import Ticket
 from bdops.core.door import WEB_QUESTION, Sign
 from bdops.core.model import Instance, Kerberos, Tls
+from bdops.core.timeouts import request_timeout
 from bdops.hadoop.http import HttpServer
 from bdops.hosts.lookups import addresses_by_dns
 from bdops.net.http import Negotiate
@@ -56,6 +57,7 @@ def rpc(instance: Instance, port: int, *, timeout_s: float, until: float | None 
     from bdops.hadoop.rpc import Connection  # A check of YARN needs no protobuf.
 
     s: Settings = instance.settings
+    timeout_s = request_timeout(timeout_s)
     login = None if s.security == "simple" else _login(instance, timeout_s)
     return Connection(instance.host.address, port, user=s.user, timeout_s=timeout_s, until=until, login=login)
 
@@ -63,6 +65,7 @@ def rpc(instance: Instance, port: int, *, timeout_s: float, until: float | None 
 def web(instance: Instance, *, timeout_s: float, until: float | None = None) -> HttpServer:
     """An instance's web server."""
     s: Settings = instance.settings
+    timeout_s = request_timeout(timeout_s)
     return HttpServer(
         instance.host.address,
         instance.settings.http_port,

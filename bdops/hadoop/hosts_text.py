@@ -4,17 +4,21 @@ The ResourceManagers' exclude file is a plain one too, with names without a port
 
 `dfs.hosts.exclude` has names, any number on a line (HostsFileReader). With CombinedHostFileManager there is that of
 `dfs.hosts` alone, a JSON list with the state of each DataNode (CombinedHostsFileReader). A name is a host, with a port
-or without. bdops adds entries, and changes none: a DataNode that several entries name leaves where one says so.
+or without. A DataNode that several entries name leaves where one says so. Its `upgradeDomain` comes from any one of
+them (CombinedHostFileManager), so every entry that bdops adds repeats the other fields of those that are there.
 """
 
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
 Entry = dict[str, Any]
 NORMAL, DECOMMISSIONED, IN_MAINTENANCE = "NORMAL", "DECOMMISSIONED", "IN_MAINTENANCE"
+EXPIRED: Entry = {"adminState": IN_MAINTENANCE, "maintenanceExpireTimeInMS": 1}
+"""A state that has no effect. Unlike NORMAL, it does not turn the file into a list of the only DataNodes allowed."""
+_KNOWN_FIELDS = ("hostName", "port", *EXPIRED)
 CLOUDERA = "/cloudera-scm-agent/process/"
 """Cloudera Manager writes the files of a server anew with each of its starts, here."""
 
@@ -36,10 +40,17 @@ def ends_of_rest(text: str) -> dict[str, float]:
     return {name: float(ms) / 1000 for name, ms in ends_ms.items() if ms}
 
 
-def with_out(text: str, datanodes: Collection[str], *, combined: bool, until: float | None = None) -> str:
+def with_out(
+    text: str,
+    datanodes: Collection[str],
+    *,
+    combined: bool,
+    until: float | None = None,
+    aliases: Mapping[str, Collection[str]] | None = None,
+) -> str:
     """The text by which these DataNodes (host:port) are to leave too, or to rest `until` a moment (s since 1970).
 
-    `combined`: it is the JSON one, also while it is empty.
+    `combined`: it is the JSON one, also while it is empty. `aliases`: the other names of each DataNode.
     """
     if not combined:
         end = "" if not text or text.endswith("\n") else "\n"
@@ -47,8 +58,17 @@ def with_out(text: str, datanodes: Collection[str], *, combined: bool, until: fl
     state: Entry = {"adminState": DECOMMISSIONED}
     if until is not None:
         state = {"adminState": IN_MAINTENANCE, "maintenanceExpireTimeInMS": int(until * 1000)}
-    others = _entries(without_out(text, datanodes))
-    return _dumped([*others, *({**_place(name), **state} for name in datanodes)])
+    entries = _entries(text)
+    for datanode in datanodes:
+        names = {datanode.lower(), datanode.rpartition(":")[0].lower(), *(aliases or {}).get(datanode, ())}
+        own = [e for e in entries if _name(e) in names]
+        entry = _place(datanode) | _other_fields(own)
+        replaced = [e for e in own if _state(e) != NORMAL and (_name(e) == datanode.lower() or e | EXPIRED == e)]
+        entries = [e for e in entries if e not in replaced]
+        if replaced and _has_normal(entries) and not _has_normal(own):
+            entries.append(entry)  # It stays allowed to register if the job is aborted.
+        entries.append(entry | state)
+    return _dumped(entries)
 
 
 def without_out(text: str, names: Collection[str]) -> str:
@@ -56,24 +76,38 @@ def without_out(text: str, names: Collection[str]) -> str:
     if not _is_json(text):
         return "".join(_lines_without(text, names))
     entries = _entries(text)
-    left = [e for e in entries if _state(e) == NORMAL or _name(e) not in names]
+    left, has_normal = [], _has_normal(entries)
+    for entry in entries:
+        if _state(entry) == NORMAL or _name(entry) not in names:
+            left.append(entry)
+        elif _other_fields([entry]) and not has_normal:
+            left.append(entry | EXPIRED)
     return text if left == entries else _dumped(left)
 
 
 def readmitted(text: str, names: Collection[str]) -> str:
-    """The text by which a DataNode with these names serves again, whoever has taken it out.
+    """The text by which one DataNode, which has all these names, serves again, whoever has taken it out.
 
     Where the JSON list has others that are in service, a DataNode that is not in it at all may not register.
     """
     after = without_out(text, names)
-    if after == text or not _is_json(text):
+    if after == text or not _is_json(text) or not _has_normal(entries := _entries(after)):
         return after
-    entries = _entries(after)
-    listed = any(_state(e) == NORMAL for e in entries) and not any(_name(e) in names for e in entries)
-    if not listed:
-        return after
-    gone = next(e for e in _entries(text) if _state(e) != NORMAL and _name(e) in names)
-    return _dumped([*entries, {key: gone[key] for key in ("hostName", "port", "upgradeDomain") if key in gone}])
+    for gone in (e for e in _entries(text) if e not in entries):
+        if stays := next((e for e in entries if _name(e) in names), None):
+            stays.update(_other_fields([gone, stays]))
+        else:
+            entries.append({key: value for key, value in gone.items() if key not in EXPIRED})
+    return _dumped(entries)
+
+
+def _has_normal(entries: Iterable[Entry]) -> bool:
+    return any(_state(entry) == NORMAL for entry in entries)
+
+
+def _other_fields(entries: Iterable[Entry]) -> Entry:
+    """Return `upgradeDomain` and whatever else the entries have. The last entry wins."""
+    return {key: value for entry in entries for key, value in entry.items() if key not in _KNOWN_FIELDS}
 
 
 def _is_json(text: str) -> bool:

@@ -61,7 +61,7 @@ class HttpServer(Http):
         answer = self.ask("/conf?format=json", headers={"Accept": "application/json"}).expect()
         try:
             return {p["key"]: str(p["value"]) for p in json.loads(answer.body)["properties"]}
-        except (ValueError, TypeError, KeyError) as e:
+        except (ValueError, TypeError, KeyError, RecursionError) as e:
             raise StateUnknown(
                 f"the answer of /conf is not what Hadoop's servers say: {e!r}", where=self.where
             ) from None
@@ -83,6 +83,6 @@ def parse_beans(body: bytes, *, where: str) -> list[Mapping[str, Any]]:
         beans = json.loads(body)["beans"]
         if not all(isinstance(bean, dict) for bean in beans):
             raise TypeError("a bean that is no object")
-    except (ValueError, TypeError, KeyError) as e:
+    except (ValueError, TypeError, KeyError, RecursionError) as e:
         raise Unreachable(f"the answer of /jmx is not what Hadoop's servers say: {e!r}", where=where) from None
     return list(beans)

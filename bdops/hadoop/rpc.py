@@ -19,6 +19,7 @@ from typing import TypeVar
 
 from google.protobuf.message import DecodeError, Message
 
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, NotAuthorised, Unreachable
 from bdops.hadoop.proto import ipc_pb2 as ipc
@@ -145,7 +146,7 @@ class Connection:
         when its host answers for it);
         NotAuthorised when it wants Kerberos or denies the user; RemoteError for what it throws otherwise.
         """
-        limit_s = self._timeout_s if timeout_s is None else timeout_s
+        limit_s = self._timeout_s if timeout_s is None else request_timeout(timeout_s)
         if self._until is not None:
             limit_s = max(0.0, min(limit_s, self._until - time.monotonic()))
         deadline = time.monotonic() + limit_s

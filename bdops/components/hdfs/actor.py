@@ -17,14 +17,16 @@ from bdops.components.hdfs import progress as verify
 from bdops.components.hdfs.balancing import balancer, bandwidth
 from bdops.components.hdfs.board import directories
 from bdops.components.hdfs.decommission import leaving, replication, stop, streams
+from bdops.components.hdfs.decommission.agreement import restart_warnings
 from bdops.components.hdfs.decommission.proof import staying
+from bdops.components.hdfs.decommission.resting import with_hosts_files
 from bdops.components.hdfs.disks import changing, evening
 from bdops.components.hdfs.gates import READINGS, gate_facts
 from bdops.components.hdfs.namenode import Nameservice
 from bdops.components.hdfs.read import read_exactly, unread_state
 from bdops.components.hdfs.servers import DataNodeServer, FailoverController
 from bdops.components.hdfs.settings import HdfsRules, Settings
-from bdops.components.hdfs.snapshots import copying
+from bdops.components.hdfs.snapshots import copying, trash_root
 from bdops.components.hdfs.snapshots.calls import allow_snapshots, disallow_snapshots, snapshot_roots
 from bdops.components.hdfs.snapshots.image import SCHEME, ImageVault
 from bdops.components.hdfs.snapshots.planning import (
@@ -63,6 +65,7 @@ from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Effect
 from bdops.core.model import Deployment
 from bdops.core.plan import GATE, Step, Target
+from bdops.core.timeouts import request_timeout
 from bdops.errors import (
     BdopsError,
     ConfigError,
@@ -82,7 +85,7 @@ from bdops.snapshots.planning import Occasion
 from bdops.snapshots.record import RESTORE, SNAPSHOT_ACTS, SnapshotRecord, Vault
 
 READ_LIMIT_S = 6.0
-"""A reading waits no longer for a server that hangs: it is asked for once a second while something is waited for."""
+"""How long a poll waits for a server that hangs, unless `--timeout` is larger. A job polls once a second."""
 CALL_TIMEOUT_S = 5.0
 FAILOVER_TIMEOUT_S = 60.0
 """A failover controller bounds the parts of a failover itself (ha.failover-controller.*); this bounds the whole."""
@@ -95,6 +98,7 @@ WATCH_S = 10.0
 HEARTBEAT_WAIT_S = 7.0
 """Two heartbeats of a DataNode by default (dfs.heartbeat.interval)."""
 FAILOVER_READINGS = frozenset({"namenodes", "zkfcs", "datanodes"})
+HOSTS_FILES_S = 20.0
 SNAPSHOT_CALL_S = 20.0
 UNHEALTHY = "is not currently healthy"
 """A controller that has just started says so of its NameNode (ZKFailoverController.checkEligibleForFailover)."""
@@ -142,12 +146,14 @@ class HdfsActor(BaseActor):
     def read(self, *, timeout_s: float) -> HdfsState:
         """All that gates and verifications look at, of each nameservice that has the same DataNodes too."""
         if self._namenodes_alone:
-            return read_exactly(self._deployment, frozenset({"namenodes"}), timeout_s=min(timeout_s, READ_LIMIT_S))
+            return read_exactly(
+                self._deployment, frozenset({"namenodes"}), timeout_s=min(timeout_s, request_timeout(READ_LIMIT_S))
+            )
         if not self._beside:
             return self._read(timeout_s=timeout_s)
         actors = {a._deployment.name: a for a in (self, *self._beside)}
         # Each may walk through all of its files besides.
-        limit_s = timeout_s + self._numbers.survey_timeout_s
+        limit_s = timeout_s + request_timeout(self._numbers.survey_timeout_s)
         found = read_all({n: partial(a._read, timeout_s=timeout_s) for n, a in actors.items()}, timeout_s=limit_s)
         own, *beside = (found.values.get(n) or unread_state(a._deployment, found.unread[n]) for n, a in actors.items())
         return replace(own, beside=tuple(beside))
@@ -162,7 +168,9 @@ class HdfsActor(BaseActor):
         with self._lock:
             watched = frozenset(name for name, until in self._watched_until.items() if until > now)
         wanted = READINGS - ({"survey"} if self._pools is None else {"survey", "block_pools"})
-        state = read_exactly(self._deployment, wanted, timeout_s=min(timeout_s, READ_LIMIT_S), watched=watched)
+        state = read_exactly(
+            self._deployment, wanted, timeout_s=min(timeout_s, request_timeout(READ_LIMIT_S)), watched=watched
+        )
         if self._pools is None:
             self._pools = state.block_pools
         state = replace(state, block_pools=self._pools)
@@ -182,7 +190,8 @@ class HdfsActor(BaseActor):
         changed = counts != self._survey_counts
         if self._survey is not None and began < (self._survey_due_changed if changed else self._survey_due):
             return replace(self._survey, outdated=changed)
-        found = read_survey(self._deployment, call_timeout_s=CALL_TIMEOUT_S, timeout_s=self._numbers.survey_timeout_s)
+        limit_s = request_timeout(self._numbers.survey_timeout_s)
+        found = read_survey(self._deployment, call_timeout_s=CALL_TIMEOUT_S, timeout_s=limit_s)
         ended = time.monotonic()
         self._survey, self._survey_counts = found, counts
         self._survey_due = ended + SURVEY_PAUSE * (ended - began)
@@ -221,7 +230,9 @@ class HdfsActor(BaseActor):
         return restart.targets(self.view(state), instances, verb)
 
     def consequences(self, state: HdfsState, instances: Collection[str], verb: str) -> tuple[str, ...]:
-        return restart.consequences(self.view(state), instances, verb)
+        if verb != "start" and any(n.out_of_service and n.instance in instances for n in state.namenodes or ()):
+            state = with_hosts_files(state, self._deployment, timeout_s=request_timeout(HOSTS_FILES_S))
+        return (*restart_warnings(state, instances), *restart.consequences(self.view(state), instances, verb))
 
     def back(self, state: HdfsState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         """From the state alone. A DataNode in question is asked itself with the next reading."""
@@ -305,7 +316,7 @@ class HdfsActor(BaseActor):
         return gate() if gate else ()
 
     def _against_emptying(self, step: Step) -> tuple[Reason, ...]:
-        namenodes = read_exactly(self._deployment, frozenset({"namenodes"}), timeout_s=READ_LIMIT_S)
+        namenodes = read_exactly(self._deployment, frozenset({"namenodes"}), timeout_s=request_timeout(READ_LIMIT_S))
         return trash_rules.obstacles(namenodes) or emptying.obstacles(self._deployment, step)
 
     def outdated(self, state: HdfsState, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
@@ -347,14 +358,16 @@ class HdfsActor(BaseActor):
 
     def changer(self) -> changing.Changer:
         """What adds volumes to DataNodes, and removes them."""
-        whole = partial(self.read, timeout_s=READ_LIMIT_S)
+        whole = partial(self.read, timeout_s=request_timeout(READ_LIMIT_S))
         return changing.Changer(self._pool, self._deployment, self._datanodes, whole)
 
     def _datanodes(self) -> HdfsState:
-        return read_exactly(self._deployment, balancer.READINGS, timeout_s=READ_LIMIT_S)
+        return read_exactly(self._deployment, balancer.READINGS, timeout_s=request_timeout(READ_LIMIT_S))
 
     def _leaver(self) -> leaving.Leaver:
-        return leaving.Leaver.of(self._deployment, self._pool, partial(self.read, timeout_s=READ_LIMIT_S))
+        return leaving.Leaver.of(
+            self._deployment, self._pool, partial(self.read, timeout_s=request_timeout(READ_LIMIT_S))
+        )
 
     # -- snapshots -------------------------------------------------------------------------------------------
 
@@ -405,8 +418,10 @@ class HdfsActor(BaseActor):
 
     def _allow(self, directory: str, step: Step) -> None:
         self.service().on_active(lambda n: allow_snapshots(n, directory))
+        self.service().on_active(lambda n: trash_root.provision(n, directory))
 
     def _disallow(self, directory: str, step: Step) -> None:
+        self.service().on_active(lambda n: trash_root.require_empty(n, directory))
         self.service().on_active(lambda n: disallow_snapshots(n, directory))
 
     def _rename(self, directory: str, step: Step) -> None:
@@ -416,7 +431,7 @@ class HdfsActor(BaseActor):
     def _fail_over(self, step: Step, context: ActContext) -> None:
         """Have the failover controller of a standby make it the active one. Waits for one that is ready."""
         while True:
-            state = read_exactly(self._deployment, FAILOVER_READINGS, timeout_s=READ_LIMIT_S)
+            state = read_exactly(self._deployment, FAILOVER_READINGS, timeout_s=request_timeout(READ_LIMIT_S))
             view = self.view(state)
             if verify.failed_over(view, step).done:
                 return

@@ -8,6 +8,7 @@ from datetime import timedelta
 from bdops.components.hdfs.ageing import slows_with_age
 from bdops.components.hdfs.state import HdfsState, JournalNodeState, NameNodeState
 from bdops.core.quorum import Quorum
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 
 CHECKPOINT_NOW = "`hdfs dfsadmin -safemode enter`, `-saveNamespace`, `-safemode leave`"
@@ -22,8 +23,8 @@ REPORTS = timedelta(minutes=30)
 FULL_HEAP = 0.9
 SLOW_JOURNAL_S = 1.0
 RESTORE = (
-    "`hdfs dfsadmin -restoreFailedStorage true`, then `hdfs dfsadmin -rollEdits`: the active NameNode uses it again at "
-    "once, a standby with its next checkpoint"
+    "Create `current` in the directory if it is missing, owned by the NameNode's user. Run `hdfs dfsadmin "
+    f"-restoreFailedStorage true`, then {CHECKPOINT_NOW}"
 )
 """FSEditLog.startLogSegment and FSImage.saveNamespace bring back what works again (NNStorage.restoreFailedStorage)."""
 
@@ -106,9 +107,8 @@ def _controllers(state: HdfsState, nodes: Sequence[NameNodeState]) -> str | None
     if not state.zkfcs:
         ids = {e.name: e.nn_id for e in state.expected_of("namenode")}
         who = ids.get(nodes[0].instance) or "ID"
-        return (
-            f"there are no failover controllers in the inventory; without any: `hdfs haadmin -transitionToActive {who}`"
-        )
+        activate = command("hdfs haadmin -transitionToActive", who)
+        return f"there are no failover controllers in the inventory; without any: `{activate}`"
     if down := [z.instance for z in state.zkfcs if z.error]:
         return (
             f"start the failover controllers: {listed(down)}; then `bdops zk check`, for they need ZooKeeper. If they "

@@ -170,7 +170,7 @@ def slow_servers(status: Bean) -> tuple[SlowServer, ...] | None:
     """The DataNodes and disks that are slow; None where nobody measures it.
 
     Since Hadoop 2.9 DataNodes measure each other with dfs.datanode.peer.stats.enabled, and their disks with
-    dfs.datanode.fileio.profiling.sampling.fraction. Before 3.4 peers tell no times (HDFS-16582).
+    dfs.datanode.fileio.profiling.sampling.percentage. Before 3.4 peers tell no times (HDFS-16582).
     """
     peers, disks = _inner(status, "SlowPeersReport", None), _inner(status, "SlowDisksReport", None)
     if peers is None and disks is None:

@@ -11,6 +11,8 @@ from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import PRIVATE
 from bdops.components.hdfs.source import nameservice
 from bdops.core.model import Deployment
+from bdops.core.shell import command
+from bdops.hadoop.globs import literal
 
 ATTRIBUTE = "bdops.lease"
 CALL_S = 8.0
@@ -47,7 +49,7 @@ class Directories:
         calls.delete_path(self.namenode, f"{self.folder}/{number}")
 
     def removal(self, number: int) -> str:
-        return f"hdfs dfs -rm -r -skipTrash {self.folder}/{number}"
+        return command("hdfs dfs -rm -r -skipTrash", literal(f"{self.folder}/{number}"))
 
 
 @contextmanager

@@ -11,21 +11,21 @@ from bdops.hadoop.http import HttpServer
 
 
 def fsck(namenode: HttpServer, path: str, *options: str) -> Iterator[str]:
-    """The lines of `hdfs fsck PATH -OPTION ...`, as they come. Raises OperationFailed when fsck refuses.
+    """The lines of `hdfs fsck PATH -OPTION ...`. Raises OperationFailed when fsck refuses.
 
     A standby answers 200 and says in the text that it cannot: that is a failure too.
     """
     flags = "".join(f"&{quote(option)}=1" for option in options)
-    with namenode.stream(f"/fsck?ugi={quote(namenode.user)}&path={quote(path)}{flags}") as answer:
-        for line in answer.expect().lines():
-            if problem := fsck_problem(line):
-                raise OperationFailed(
-                    f"fsck of {path} failed: {problem}",
-                    where=namenode.where,
-                    hint="ask the active NameNode: `bdops hdfs status` says which one that is",
-                    code="HDFS_FSCK_FAILED",
-                )
-            yield line
+    answer = namenode.ask(f"/fsck?ugi={quote(namenode.user)}&path={quote(path)}{flags}").expect()
+    for line in answer.body.decode(errors="replace").split("\n"):
+        if problem := fsck_problem(line):
+            raise OperationFailed(
+                f"fsck of {path} failed: {problem}",
+                where=namenode.where,
+                hint="ask the active NameNode: `bdops hdfs status` says which one that is",
+                code="HDFS_FSCK_FAILED",
+            )
+        yield line
 
 
 def fsck_problem(line: str) -> str | None:

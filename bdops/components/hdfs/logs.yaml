@@ -198,10 +198,23 @@ ends:
   advice: >-
     Raise its heap, and start it: -Xmx in HDFS_NAMENODE_OPTS, HDFS_DATANODE_OPTS or HDFS_JOURNALNODE_OPTS of
     hadoop-env.sh (HADOOP_... in Hadoop 2). A NameNode, and a DataNode too, wants about 1 GB for each million of blocks
-- means: 'it cannot apply an edit: it is damaged, or there is a bug'
+- means: an edit is larger than its `dfs.namenode.max.op.size`
+  marks: but maxOpSize =
+  advice: >-
+    Set `dfs.namenode.max.op.size` to at least the size in the message, on all NameNodes and JournalNodes, and start it.
+    If the setting was never lowered and the size is absurd, the edit log is damaged: {FROM_ACTIVE}
+- means: an edit exceeds a limit that is lower here than where the edit was written
+  marks: [while tailing edits. Shutting down, Failed to apply edit log operation, Encountered exception on operation,
+    Error replaying edit log]
+  pattern: (?:while tailing edits. Shutting down|Failed to apply edit log operation|Encountered exception on operation|Error replaying edit log){THROWN}(?:Cannot add additional XAttr|snapshot limit is|snapshot quota is|exceeds maximum of|XAttr is too big)
+  advice: >-
+    The edits are intact. Give this NameNode the limit that the active one has or had, and start it:
+    `dfs.namenode.fs-limits.*`, `dfs.namenode.snapshot.max.limit` or `dfs.namenode.snapshot.filesystem.limit`
+- means: it cannot apply an edit; the exception after that line has the reason
   marks: [while tailing edits. Shutting down, Failed to apply edit log operation, Encountered exception on operation,
     Error replaying edit log, saveLeases found path]
   advice: >-
+    If the exception names a limit or a setting, restore its former value first. Otherwise:
     {FROM_ACTIVE}. Is none active? {COPY_FIRST}, and search Hadoop's JIRA for the exception in its log. `-recover`
     deletes edits: on a copy alone
 - means: the image that it wrote is damaged, and it ended for that
@@ -542,8 +555,8 @@ not_serving:
 - means: the NameNode gave up one of its directories for image and edits
   marks: Error reported on storage directory
   advice: >-
-    Mend the disk, then `hdfs dfsadmin -restoreFailedStorage true`, then `hdfs dfsadmin -rollEdits`: the active NameNode
-    uses it again at once, a standby with its next checkpoint
+    Repair or replace the disk. Create `current` in the directory if it is missing, owned by the NameNode's user. Run
+    `hdfs dfsadmin -restoreFailedStorage true`, then `hdfs dfsadmin -safemode enter`, `-saveNamespace`, `-safemode leave`
 - means: 'a JournalNode has no edits: its directory is new, or its disk is not mounted'
   marks: [not formatted, JournalNotFormattedException]
   pattern: Journal [^\n]*not formatted|JournalNotFormattedException

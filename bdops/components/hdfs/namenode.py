@@ -8,7 +8,9 @@ from dataclasses import dataclass, field
 from typing import Literal, TypeVar
 
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
+from bdops.core.shell import command
 from bdops.errors import BdopsError, NotAuthorised, StateUnknown, Unreachable
+from bdops.hadoop.globs import literal
 from bdops.hadoop.rpc import Connection, Protocol, RemoteError
 from bdops.net.failover import Failover
 
@@ -216,16 +218,26 @@ class NameNode:
         """A directory's entries (or the file itself), a page (`dfs.ls.limit`, 1000) a call; none if it is not there."""
         start = ROOT_START
         while True:
-            request = pb.GetListingRequestProto(src=path, startAfter=start, needLocation=with_blocks)
-            answer = self.connection.call(CLIENT, "getListing", request, pb.GetListingResponseProto)
-            if not answer.HasField("dirList"):
+            page = self.listing_page(path, start, with_blocks=with_blocks)
+            if page is None:
                 return
-            page = answer.dirList
             for entry in page.partialListing:
                 yield _entry(entry)
             if page.remainingEntries == 0 or not page.partialListing:
                 return
             start = page.partialListing[-1].path
+
+    def listing_page(self, path: str, after: bytes, *, with_blocks: bool = False) -> pb.DirectoryListingProto | None:
+        """Return the entries after a name. Return None if the path is gone, also if a file has replaced its parent."""
+        request = pb.GetListingRequestProto(src=path, startAfter=after, needLocation=with_blocks)
+        try:
+            answer = self.connection.call(CLIENT, "getListing", request, pb.GetListingResponseProto)
+        except NotAuthorised as e:
+            # FSDirectory.resolvePath reports a ParentNotDirectoryException as an AccessControlException.
+            if "(is not a directory)" in e.message:
+                return None
+            raise
+        return answer.dirList if answer.HasField("dirList") else None
 
     def quota_use(self, path: str) -> pb.QuotaUsageProto:
         """What a directory has of its quotas. Of one without any the NameNode counts all that is below (HDFS-8898).
@@ -238,7 +250,8 @@ class NameNode:
         except RemoteError as e:
             if not e.is_unknown_method:
                 raise
-        raise StateUnknown(f"this Hadoop tells quotas only by counting all files: `hdfs dfs -count -q -h {path}`")
+        count = command("hdfs dfs -count -q -h", literal(path))
+        raise StateUnknown(f"this Hadoop tells quotas only by counting all files: `{count}`")
 
     def block_bytes(self) -> int:
         """What a whole block takes with all its copies, by the NameNode's defaults. A client may choose others."""

@@ -12,6 +12,7 @@ from typing import Any
 
 from bdops.components.hdfs import beans
 from bdops.components.hdfs.active import ActiveSource
+from bdops.components.hdfs.decommission.agreement import is_excluded
 from bdops.components.hdfs.log_lines import MESSAGES
 from bdops.components.hdfs.namenode import NameNode
 from bdops.components.hdfs.servers import DataNodeServer, FailoverController, JournalServer
@@ -36,6 +37,7 @@ from bdops.components.hdfs.state import (
 from bdops.components.hdfs.web_files import is_open
 from bdops.core.log_messages import ServerLog
 from bdops.core.model import Deployment, Instance, is_ip
+from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, StateUnknown
 from bdops.hadoop import doors
 from bdops.hadoop.http import HttpServer
@@ -207,10 +209,10 @@ def read_exactly(
     if state.datanodes is not None:
         left_s = started + timeout_s - time.monotonic()
         asked = watched | _to_ask(state) if "datanode_probes" in wanted else _unheard(state)
-        state = _with_probes(state, _probes(state, deployment, asked, min(left_s, PROBE_S)))
+        state = _with_probes(state, _probes(state, deployment, asked, min(left_s, request_timeout(PROBE_S))))
     if "logs" in wanted:
+        state = _with_hosts_files(state, deployment, (started + timeout_s - time.monotonic()) / 2)
         state = replace(state, logs=_logs(state, deployment, started + timeout_s - time.monotonic()))
-        state = _with_maintenance(state, deployment, started + timeout_s - time.monotonic())
     return replace(state, unread={**state.unread, **_server_errors(state)})
 
 
@@ -309,7 +311,8 @@ def read_namenode(server: Server, wanted: Iterable[str], scan_until: float) -> N
         if (datanodes := readings.get("datanodes")) is not None:
             live = [d for d in datanodes if d.live]
             reported = sum(1 for d in live if d.block_report_age_s is not None)
-            state = replace(state, live_datanodes=len(live), reported_datanodes=reported)
+            out = tuple(f"{d.address}:{d.port}" for d in datanodes if d.admin_state != "normal")
+            state = replace(state, live_datanodes=len(live), reported_datanodes=reported, out_of_service=out)
         return NameNodeAnswer(state, readings, unread)
 
 
@@ -440,8 +443,9 @@ def _with_active(state: HdfsState, answers: list[NameNodeAnswer], wanted: Iterab
 
 
 def _unheard(state: HdfsState) -> frozenset[str]:
-    """The inventory's DataNodes that the NameNode does not hear from, or does not know."""
-    heard = (d for d in state.datanodes or () if d.live and (d.contact_age_s or 0) < STALE_S)
+    """The inventory's DataNodes that the NameNode does not hear from, does not know, or has decommissioned."""
+    serving = (d for d in state.datanodes or () if d.live and d.admin_state != "decommissioned")
+    heard = (d for d in serving if (d.contact_age_s or 0) < STALE_S)
     names = {e.name for d in heard if (e := instance_of(state, d))}
     return frozenset(e.name for e in state.expected_of("datanode")) - names
 
@@ -455,7 +459,10 @@ def _to_ask(state: HdfsState) -> frozenset[str]:
     fresh = {
         name
         for name, d in view.datanodes.items()
-        if d.live and d.contact_age_s is not None and d.contact_age_s <= DOUBTFUL_S
+        if d.live
+        and d.admin_state != "decommissioned"
+        and d.contact_age_s is not None
+        and d.contact_age_s <= DOUBTFUL_S
     }
     return names - fresh
 
@@ -482,7 +489,8 @@ def _probes(
 
 def _logs(state: HdfsState, deployment: Deployment, left_s: float) -> tuple[ServerLog, ...] | None:
     """Of the servers that do not serve. None where there is no time for it: other readings come first."""
-    missed = HdfsView(state).missed
+    removed = {e.name for e in state.expected_of("datanode") if is_excluded(state, f"{e.address}:{e.port}")}
+    missed = HdfsView(state).missed - removed
     if not missed:
         return ()
     if left_s < LEAST_S:
@@ -492,13 +500,14 @@ def _logs(state: HdfsState, deployment: Deployment, left_s: float) -> tuple[Serv
     return read_logs(deployment, missed, MESSAGES, timeout_s=left_s * MARGIN)
 
 
-def _with_maintenance(state: HdfsState, deployment: Deployment, left_s: float) -> HdfsState:
-    """Read with the logs, as it needs SSH too."""
-    if left_s < LEAST_S or not any(d.admin_state.endswith("maintenance") for d in state.datanodes or ()):
+def _with_hosts_files(state: HdfsState, deployment: Deployment, left_s: float) -> HdfsState:
+    """The files need SSH, so they are read only if a DataNode is out of service or unknown to the NameNode."""
+    unknown = state.datanodes is not None and len(HdfsView(state).datanodes) < len(state.expected_of("datanode"))
+    if left_s < LEAST_S or not (unknown or any(n.out_of_service for n in state.namenodes or ())):
         return state
-    from bdops.components.hdfs.decommission.resting import with_time_left
+    from bdops.components.hdfs.decommission.resting import with_hosts_files
 
-    return with_time_left(state, deployment, timeout_s=left_s * MARGIN)
+    return with_hosts_files(state, deployment, timeout_s=left_s * MARGIN)
 
 
 def _with_probes(state: HdfsState, probes: tuple[DataNodeProbe, ...]) -> HdfsState:

@@ -13,6 +13,7 @@ from bdops.components.hdfs.decommission.proof import PENDING_RULE
 from bdops.components.hdfs.servers import Reconfiguration, Reconfigured
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Instance
+from bdops.core.shell import command
 from bdops.core.units import format_duration, listed
 from bdops.errors import OperationFailed, Refused
 from bdops.hadoop import doors
@@ -90,7 +91,7 @@ class SiteFile:
             raise Refused(
                 f"this Hadoop cannot change {listed(fixed)} while it runs",
                 where=self.server.name,
-                hint=f"change it in {self.path}, then `bdops hdfs restart {self.server.name}`",
+                hint=f"change it in {self.path}, then `{command('bdops hdfs restart', self.server.name)}`",
                 code="HDFS_TOO_OLD",
             )
         running = self.running()

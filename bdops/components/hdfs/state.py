@@ -53,7 +53,9 @@ class NameNodeState:
     for their turn of late, on average; `rpc_waiting` wait now. `state_since`: its last failover. `long_pauses`: how
     often it has stood still for ten seconds or more since its start. `upgrade_finalized`: false while it keeps the
     state before an upgrade (`-upgrade`). `open_web`: with Kerberos, whether its WebHDFS lets in who has no ticket.
-    `edits_age_s`: of a standby, since when it has read no edits.
+    `edits_age_s`: of a standby, since when it has read no edits. `out_of_service`: the DataNodes (`host:port`)
+    that *this* NameNode has as decommissioned, in maintenance, or on the way there. `hosts_file`: the names that its
+    hosts file takes out of service, each with its `adminState`; None if the file was not read.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
@@ -86,6 +88,8 @@ class NameNodeState:
     upgrade_finalized: bool | None = None
     edits_age_s: float | None = None
     open_web: bool | None = None
+    out_of_service: tuple[str, ...] | None = None
+    hosts_file: Mapping[str, str] | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

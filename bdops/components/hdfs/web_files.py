@@ -66,8 +66,13 @@ class WebFiles:
         Raises OperationFailed, Unreachable.
         """
         try:
-            with self._by_datanode("GET", path, {"op": "GETFILECHECKSUM"}) as answer:
-                found = json.loads(answer.read(LONGEST_ANSWER))["FileChecksum"]
+            namenode, location = self.on_active("GET", path, {"op": "GETFILECHECKSUM"}, expected=307)
+            server, target = namenode.sent_to(location.headers["Location"], self.addresses)
+            with server:
+                answer = server.ask(target)
+            if answer.status != 200:
+                raise _failure("GET", path, server.where, answer.status, answer.body)
+            found = json.loads(answer.body)["FileChecksum"]
         except OperationFailed as e:
             if "is under construction" in e.message:
                 return None

@@ -12,6 +12,7 @@ from bdops.arguments import arguments_of
 from bdops.components.yarn import containers, gates, killing, losses, restart, standing
 from bdops.components.yarn.draining import Drainer
 from bdops.components.yarn.exclude import files_of, of_others, with_excluded
+from bdops.components.yarn.gates import WORK_LOST
 from bdops.components.yarn.read import read_state
 from bdops.components.yarn.restart import COUNT, DRAIN, RECOUNT, UNDRAIN, Nodes
 from bdops.components.yarn.settings import MANAGER, NODE, YarnRules
@@ -32,6 +33,8 @@ from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Effect
 from bdops.core.model import Deployment
 from bdops.core.plan import Step, Target, left_out
+from bdops.core.shell import command
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed
 from bdops.errors import Refused
 from bdops.hadoop import doors
@@ -39,7 +42,7 @@ from bdops.hadoop.start_files import next_starts
 from bdops.hosts.ssh import SshPool
 
 READ_LIMIT_S = 10.0
-"""A reading waits no longer for a server that hangs."""
+"""How long a poll waits for a server that hangs, unless `--timeout` is larger."""
 RECENT_S = 2.0
 READINGS = gates.READINGS - {"excluded"}
 WAY_BACK: Mapping[str, str] = {
@@ -71,7 +74,7 @@ class YarnActor(BaseActor):
         self._kept_files = cache(kept_files)
 
     def read(self, *, timeout_s: float) -> YarnState:
-        limit_s = min(timeout_s, READ_LIMIT_S)
+        limit_s = min(timeout_s, request_timeout(READ_LIMIT_S))
         state = read_state(self._deployment, timeout_s=limit_s, readings=READINGS, known=self._known)
         self._known = state.nodemanagers or ()
         state = self._with_others(with_excluded(self._pool, self._deployment, state, timeout_s=limit_s))
@@ -83,12 +86,14 @@ class YarnActor(BaseActor):
         found = {}
         for manager, path in files_of(self._deployment, state):
             if (key := (manager.name, path)) not in self._of_others:
-                self._of_others[key] = of_others(self._pool, manager, path, self._kept_files(READ_LIMIT_S))
+                self._of_others[key] = of_others(
+                    self._pool, manager, path, self._kept_files(request_timeout(READ_LIMIT_S))
+                )
             found[manager.name] = self._of_others[key]
         return replace(state, excluded=tuple(replace(file, **found[file.instance]) for file in state.excluded or ()))
 
     def _fresh(self) -> YarnState:
-        return self.read(timeout_s=READ_LIMIT_S)
+        return self.read(timeout_s=request_timeout(READ_LIMIT_S))
 
     def _recent(self) -> YarnState:
         """Return a state that is at most RECENT_S old, so that the steps of a plan are measured by one reading."""
@@ -129,7 +134,7 @@ class YarnActor(BaseActor):
         if busy and (why := standing.why_no_drain(state)):
             raise Refused(
                 f"a restart would kill the containers of {listed(w.name for w in busy)}, and {why}",
-                hint=f"{killed[busy[0].blames[0]]}; or `bdops yarn stop --accept-risk {gates.WORK_LOST}`, then `start`",
+                hint=f"{killed[busy[0].blames[0]]}; or `bdops yarn stop --accept-risk {WORK_LOST}`, then `start`",
                 code="YARN_KILL_MODE",
             )
         return restart.targets(state, instances, verb, killed)
@@ -174,7 +179,7 @@ class YarnActor(BaseActor):
                 object=file.instance,
                 key="exclude entry",
                 value=w.name,
-                harm=f"the next failover kills its containers; `bdops yarn undrain {w.name}` removes it",
+                harm=f"the next failover kills its containers; `{command('bdops yarn undrain', w.name)}` removes it",
                 fixable=False,
             )
             for file in state.excluded or ()
@@ -186,4 +191,4 @@ class YarnActor(BaseActor):
         return self._drainer.restore(borrowed)
 
     def ticket(self) -> Ticket | None:
-        return doors.ticket_of(self._deployment.settings, timeout_s=READ_LIMIT_S)
+        return doors.ticket_of(self._deployment.settings, timeout_s=request_timeout(READ_LIMIT_S))

@@ -40,7 +40,7 @@ def answer(web: HttpServer, path: str, *, method: str = "GET", body: object = No
         said.expect()
     try:
         found = json.loads(said.body or b"{}")
-    except ValueError:
+    except (ValueError, RecursionError):
         found = None
     if not isinstance(found, Mapping):
         raise Unreachable(f"the answer to {path} is not what YARN says", where=web.where, hint="is http_port right?")

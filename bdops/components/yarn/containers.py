@@ -9,6 +9,7 @@ from bdops.components.yarn import client, parse
 from bdops.components.yarn.read import AT_ONCE, ODD, counters
 from bdops.core.actor import ActContext
 from bdops.core.model import Instance
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed, plural
 from bdops.errors import OperationFailed
 from bdops.hadoop import doors
@@ -32,13 +33,18 @@ def killed_along(pool: SshPool, nodes: Sequence[Instance]) -> dict[str, str]:
         for i in nodes
         if i.service and i.service.manager == "systemd" and i.service.unit
     }
-    told = read_all(asked, timeout_s=CALL_S * (1 + len(asked) / AT_ONCE), at_once=AT_ONCE).values
-    return {
-        name: f"its systemd unit has {mode}, and needs KillMode=process"
-        for name, done in told.items()
-        for mode in _KILL_ALL
-        if mode in done.stdout
-    }
+    limit_s = request_timeout(CALL_S) * (1 + len(asked) / AT_ONCE)
+    answers = read_all(asked, timeout_s=limit_s, at_once=AT_ONCE).values
+    reasons = {name: why_killed(answers[name].stdout if name in answers else "") for name in asked}
+    return {name: why for name, why in reasons.items() if why}
+
+
+def why_killed(shown: str) -> str | None:
+    """Return why systemd may kill the containers, given the output of `systemctl show`. Unknown counts as killed."""
+    mode = next((word for word in shown.split() if word.startswith("KillMode=")), None)
+    if mode is None:
+        return "the KillMode of its systemd unit is unknown, and must be KillMode=process"
+    return f"its systemd unit has {mode}, and needs KillMode=process" if mode in _KILL_ALL else None
 
 
 class Count:

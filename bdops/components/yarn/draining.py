@@ -18,6 +18,7 @@ from bdops.components.yarn.state import ExcludeFile, YarnState
 from bdops.core.actor import ActContext, Borrowed
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 from bdops.drain import Left, await_drained
 from bdops.errors import BdopsError, OperationFailed, StateUnknown
@@ -294,7 +295,7 @@ def _spare_bystanders(state: YarnState, instances: Collection[str]) -> None:
     if others := [w.name for w in _excluded(state, _others_at_work(state, instances))]:
         raise OperationFailed(
             f"the exclude file also has {listed(others)}, which would leave when it is read. Nothing was changed",
-            hint=f"remove that entry, or `bdops yarn undrain {' '.join(others[:3])}`",
+            hint=f"remove that entry, or `{command('bdops yarn undrain', *others[:3])}`",
             code="YARN_EXCLUDE_FILE",
         )
 

@@ -11,6 +11,7 @@ from bdops.components.yarn.log_lines import MESSAGES
 from bdops.components.yarn.running import NOBODY, STRANGER
 from bdops.components.yarn.state import App
 from bdops.core.log_messages import Trouble, reading, trouble_of
+from bdops.core.shell import quote
 
 LOGS = "`yarn logs -applicationId ID`"
 QUOTE_CHARS = 300
@@ -87,7 +88,7 @@ def advice_for(app: App) -> str:
         advice = f"{STRANGER}\nIf it is yours: {advice}"
     if "yarn logs" in advice and (lack := _NO_LOGS.get(app.logs or "")):
         advice += f"\n{lack}: look in yarn.nodemanager.log-dirs on {app.node or 'its nodes'}, before they are deleted"
-    return advice.replace(" ID`", f" {app.id}`")
+    return advice.replace(" ID`", f" {quote(app.id)}`")
 
 
 def _by_evidence(app: App, wrapper: Trouble | None) -> str:

@@ -24,6 +24,7 @@ from bdops.core.gate import (
     Reason,
     judge,
 )
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 
 UNREAD, NO_STANDBY, DRAIN_RUNS = "YARN_UNREAD", "YARN_NO_STANDBY", "YARN_DRAIN_RUNS"
@@ -249,7 +250,8 @@ def _differing(
         return
     names = set(file.names)
     if out := [w.name for w in working if w.spellings & names]:
-        harm = f"it has {listed(out)}, which would be thrown out: `bdops yarn undrain {' '.join(out[:3])}` removes that"
+        undrain = command("bdops yarn undrain", *out[:3])
+        harm = f"it has {listed(out)}, which would be thrown out: `{undrain}` removes that"
         yield Obstacle(EXCLUDE_DIFFERS, name, harm, REFUSE, held, acceptable=True)
     draining = [w for w in workers if w.state == DRAINING and not w.is_lacking_in(included)]
     if back := [w.name for w in draining if not w.spellings & names]:

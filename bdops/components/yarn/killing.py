@@ -60,7 +60,7 @@ def kill(managers: Sequence[Instance], state: YarnState, step: Step, context: Ac
     manager = next((i for i in managers if i.name in active), None)
     if manager is None:
         raise StateUnknown(YarnState.NO_LEADER, hint="bdops yarn status")
-    path = f"{client.CLUSTER}/apps/{quote(wish.application)}/state"
+    path = f"{client.CLUSTER}/apps/{quote(wish.application, safe='')}/state"
     body = {"state": "KILLED", **({"diagnostics": wish.reason} if wish.reason else {})}
     with doors.web(manager, timeout_s=CALL_S) as web:
         while True:

@@ -13,6 +13,7 @@ from bdops.components.yarn.state import App, Manager, Queue, YarnState
 from bdops.components.yarn.waiting import Reasons, memory, queue_of, waited_s, waiting
 from bdops.core.checks import ABSENT
 from bdops.core.result import Column, Report, Status, Table
+from bdops.core.shell import command
 from bdops.core.units import format_duration, plural
 from bdops.errors import StateUnknown, UsageError
 
@@ -24,7 +25,7 @@ def _require(state: YarnState, reading: str) -> None:
         raise StateUnknown(
             f"the {reading} are not known: {state.unread.get(reading, ABSENT)}",
             where=f"{state.cluster}/yarn",
-            hint=f"bdops why {state.cluster}/yarn",
+            hint=command("bdops why", f"{state.cluster}/yarn"),
         )
 
 

@@ -17,6 +17,7 @@ from bdops.components.yarn.running import LOGS_LOST
 from bdops.components.yarn.settings import MANAGER, NODE
 from bdops.components.yarn.state import App, Ended, ErrorKind, Expected, Manager, NodeManager, Server, Totals, YarnState
 from bdops.core.model import Deployment, Instance, is_ip
+from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, NotAuthorised
 from bdops.hadoop import doors
 from bdops.hadoop.http import HttpServer
@@ -103,7 +104,7 @@ def read_state(
         from bdops.hosts.ssh import SshPool
 
         with SshPool([i.host for i in deployment.instances]) as pool:
-            left_s = _left_s(until) if "excluded" in wanted else min(INCLUDE_S, _left_s(until) / 2)
+            left_s = _left_s(until) if "excluded" in wanted else min(request_timeout(INCLUDE_S), _left_s(until) / 2)
             state = with_excluded(pool, deployment, state, timeout_s=left_s)
     down = [s.instance for s in standing.servers(state) if s.error_kind == "not_running"]
     if "logs" in wanted and (idle := down + standing.left_out(state)):

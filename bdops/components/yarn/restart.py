@@ -14,6 +14,7 @@ from bdops.components.yarn.state import Manager, YarnState
 from bdops.components.yarn.waiting import RECOVERED, Reasons, memory, waiting
 from bdops.core.actor import DONE, Progress, pending
 from bdops.core.plan import GATE, Step, Target
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 from bdops.errors import Refused, UsageError
 
@@ -170,7 +171,7 @@ def _restart(state: YarnState, worker: Worker, killed_along: Mapping[str, str]) 
     if worker.state == DRAINING:
         raise Refused(
             f"{worker.name} is draining, and a restart would end its containers: {why}",
-            hint=f"leave it out, wait for the end of the drain, or `bdops yarn undrain {worker.name}`",
+            hint=f"leave it out, wait for the end of the drain, or `{command('bdops yarn undrain', worker.name)}`",
             code="YARN_DRAIN_RUNS",
         )
     if standing.why_no_drain(state):

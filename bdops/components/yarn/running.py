@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from bdops.components.yarn.standing import LONG_RUN_S, YOUNG_S
 from bdops.components.yarn.state import App
+from bdops.core.shell import command
 from bdops.core.units import format_duration, plural
 
 Seen = tuple[str, str]
@@ -54,7 +55,8 @@ def noticed(app: App) -> Iterator[Seen]:
             "that takes a moment. If it lasts, the state store is slow (`bdops zk check`), and a kill hangs too",
         )
     if app.left_s is not None and app.left_s <= ENDS_SOON_S:
-        step = f"`yarn application -appId {app.id} -updateLifetime SECONDS`, up to maximum-application-lifetime"
+        extend = command("yarn application -appId", app.id, "-updateLifetime", "SECONDS")
+        step = f"`{extend}`, up to maximum-application-lifetime"
         yield f"YARN kills {name} in {format_duration(app.left_s)}, at the end of its lifetime", step
     # Of other kinds YARN does not tell whether they are meant to end.
     if app.kind.upper() == "MAPREDUCE" and (app.age_s or 0) >= LONG_RUN_S:

@@ -13,6 +13,7 @@ from bdops.components.yarn.running import Seen, how_far
 from bdops.components.yarn.state import App, Queue, YarnState
 from bdops.components.yarn.waiting import Reasons, waiting
 from bdops.core.listing import Listing, Values
+from bdops.core.shell import command
 from bdops.core.traces import PROCESS, SETTING, Dated, Traces, Traits
 from bdops.core.units import format_duration, plural
 from bdops.core.why import Work
@@ -76,7 +77,7 @@ def work(state: YarnState, word: str) -> list[Work]:
         return [_ended(app) if has_ended else _unfinished(state, app) for app, has_ended in found[-SHOWN_ALIKE:]]
     is_told = state.apps is not None and state.ended is not None
     said = "it does not run or wait, and has not just failed" if is_told else "the applications are not known"
-    step = f"`yarn application -status {app_id}` has its end\n{_FORGOTTEN}"
+    step = f"`{command('yarn application -status', app_id)}` has its end\n{_FORGOTTEN}"
     return [Work(names=(), said=look(app_id, said, step), is_well=False)]
 
 
@@ -135,6 +136,6 @@ def _beside(app: App) -> Iterator[str]:
     if app.containers == 1 and not app.wants:
         yield "It has only its master: an idle session, a driver that works alone or hangs, or containers that fail"
     yield (
-        f"If it is slow or hangs, YARN does not see why: its page shows its tasks, and `yarn logs -applicationId "
-        f"{app.id}` what they write"
+        "If it is slow or hangs, YARN does not see why: its page shows its tasks, and "
+        f"`{command('yarn logs -applicationId', app.id)}` what they write"
     )

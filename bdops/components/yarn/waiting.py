@@ -14,6 +14,7 @@ from dataclasses import dataclass, replace
 from bdops.components.yarn.running import is_launcher
 from bdops.components.yarn.standing import DRAINING
 from bdops.components.yarn.state import App, Node, Queue, Want, YarnState
+from bdops.core.shell import quote
 from bdops.core.units import format_duration, format_size, listed, plural
 
 _KEY = "yarn.scheduler.capacity.{queue}"
@@ -370,7 +371,7 @@ class Reasons:
             words += f"\n{_REDUCERS}"
         want = want or _master_of(app) or Want(count=1, mb=_SMALLEST_MASTER_MB, label=label)
         more = (*self._elsewhere(why, want), *self._evidence(why, app, queue), *self._of_nodes(why, want))
-        return "\n".join((words.replace(" ID`", f" {app.id}`"), *more))
+        return "\n".join((words.replace(" ID`", f" {quote(app.id)}`"), *more))
 
     def remedy_of_queue(self, queue: Queue, why: Why) -> str:
         step = why.remedy.format(queue=queue.path, above=queue.full_above)

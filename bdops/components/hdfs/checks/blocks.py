@@ -8,6 +8,7 @@ from bdops.components.hdfs.places import at_other_ports, emptied, half_reported,
 from bdops.components.hdfs.safe_mode import uncounted
 from bdops.components.hdfs.state import BlockState, HdfsState, datanode_at, instance_of, name_of, unreported
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, worst
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 
 
@@ -62,7 +63,8 @@ def _asked_for(state: HdfsState, *, striped: bool) -> tuple[str, str | None]:
     if striped:
         return text, "add DataNodes, or copy the files to a directory whose policy has fewer units"
     return text, (
-        f"add DataNodes, or lower what the files ask for: `hdfs dfs -setrep {there} PATH`; new files ask for "
+        f"add DataNodes, or lower what the files ask for: `{command('hdfs dfs -setrep', there, 'PATH')}`; "
+        "new files ask for "
         "dfs.replication, those of jobs for mapreduce.client.submit.file.replication"
     )
 

@@ -5,6 +5,8 @@ from __future__ import annotations
 from math import ceil
 
 from bdops.components.hdfs.checks.logs import by_logs, of_stopped
+from bdops.components.hdfs.decommission.agreement import conflicts
+from bdops.components.hdfs.decommission.proof import address
 from bdops.components.hdfs.decommission.stalls import held_up_by_writers, how_to_go_on
 from bdops.components.hdfs.places import finds_no_place
 from bdops.components.hdfs.standing import STALE_S
@@ -33,6 +35,10 @@ ENDS_SOON = (
     "start the DataNode, or give it more time: `bdops hdfs maintenance DATANODE --for 2h`. If it is still down at the "
     "end, HDFS copies all its blocks anew"
 )
+DISPUTED = (
+    "Do not switch the DataNode off. Repeat `bdops hdfs decommission` or `maintenance` for it, or end that with "
+    "`bdops hdfs recommission`."
+)
 LONG_DELETED = 100_000
 """Blocks that a DataNode is to delete: minutes of work, as it is told of 1000 with a heartbeat."""
 MANY_BLOCKS = 500_000
@@ -45,6 +51,16 @@ def _all(state: HdfsState) -> tuple[DataNodeState, ...]:
 
 def live_datanodes(state: HdfsState) -> list[DataNodeState]:
     return [d for d in _all(state) if d.live]
+
+
+def _expected_to_run(state: HdfsState) -> list[DataNodeState]:
+    """Leave out the decommissioned DataNodes that were stopped. The NameNode lists them as live for ten minutes."""
+    stopped = {p.instance for p in state.datanode_probes or () if p.error_kind == "not_running"}
+
+    def is_removed(d: DataNodeState) -> bool:
+        return d.admin_state == "decommissioned" and (name_of(state, d) in stopped or (d.contact_age_s or 0) >= STALE_S)
+
+    return [d for d in live_datanodes(state) if not is_removed(d)]
 
 
 def finding_of(state: HdfsState, datanode: DataNodeState, severity: Severity, detail: str) -> Finding:
@@ -113,7 +129,7 @@ def _of_rack(state: HdfsState, dead: list[DataNodeState]) -> str | None:
 
 def _stale(state: HdfsState, limits: Limits) -> Verdict:
     findings, ages, silent = [], [], []
-    for d in live_datanodes(state):
+    for d in _expected_to_run(state):
         if d.contact_age_s is None:
             findings.append(finding_of(state, d, Severity.UNKNOWN, "when it was last heard of is not known"))
             continue
@@ -212,7 +228,9 @@ def _of_many_blocks(silent: list[DataNodeState]) -> str | None:
 
 def _leaving(state: HdfsState, limits: Limits) -> Verdict:
     away = [d for d in _all(state) if not d.live and d.admin_state.endswith("maintenance")]  # stopped, to come back
-    leaving = [d for d in live_datanodes(state) if d.admin_state != "normal"] + away
+    running, conflicting = _expected_to_run(state), conflicts(state)
+    disputed = [d for d in running if address(d) in conflicting]
+    leaving = [d for d in running if d.admin_state != "normal" and d not in disputed] + away
     leaving += [d for d in _all(state) if not d.live and d.admin_state == "decommissioning"]
     left = limits["maintenance_left"]
     late = [
@@ -221,11 +239,11 @@ def _leaving(state: HdfsState, limits: Limits) -> Verdict:
     findings = tuple(
         finding_of(state, d, Severity.CRITICAL if d in late else Severity.WARNING, _how_far(state, d) + _its_end(d))
         for d in leaving
-    )
+    ) + tuple(finding_of(state, d, Severity.WARNING, conflicting[address(d)]) for d in disputed)
     return Verdict(
         f"{plural(len(findings), 'DataNode')} decommissioned, in maintenance, or on the way",
         findings,
-        hint=ENDS_SOON if late else how_to_go_on(state, leaving),
+        hint=ENDS_SOON if late else DISPUTED if disputed else how_to_go_on(state, leaving),
     )
 
 
@@ -269,7 +287,7 @@ def _how_far(state: HdfsState, datanode: DataNodeState) -> str:
 
 def _block_reports(state: HdfsState, limits: Limits) -> Verdict:
     findings, ages = [], []
-    for d in live_datanodes(state):
+    for d in _expected_to_run(state):
         if d.block_report_age_s is None:
             findings.append(finding_of(state, d, Severity.WARNING, "has not sent a block report yet"))
             continue

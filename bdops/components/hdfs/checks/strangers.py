@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bdops.components.hdfs.checks.datanodes import live_datanodes
 from bdops.components.hdfs.checks.logs import by_logs
+from bdops.components.hdfs.decommission.agreement import is_excluded
 from bdops.components.hdfs.federation import strange_pools
 from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import DataNodeProbe, HdfsState, instance_of
@@ -19,6 +20,8 @@ def _missing(state: HdfsState, limits: Limits) -> Verdict:
     seen = {e.name for d in state.datanodes or () if (e := instance_of(state, d))}
     view = HdfsView(state)
     missing = [e for e in state.expected_of("datanode") if e.name not in seen and e.name not in view.elsewhere]
+    # A NameNode forgets a decommissioned and stopped DataNode when it restarts.
+    missing = [e for e in missing if not is_excluded(state, f"{e.address}:{e.port}")]
     findings = tuple(Finding(e.name, Severity.CRITICAL, view.why_unknown(e.name), (e.name,)) for e in missing)
     if view.elsewhere and not missing:
         return _at_other_ports(view)

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from functools import partial
+from functools import partial, reduce
 
 from bdops.components.hdfs.namenode import NameNode
 from bdops.core.actor import Borrowed, KeptFile
@@ -99,10 +99,10 @@ class HostsFiles:
         with _told(file):
             change_text(self.pool, file.namenode, file.path, change, timeout_s=CALL_S)
 
-    def readmit(self, names: Collection[str]) -> None:
-        """Take all entries out by which a DataNode of these names is to leave."""
+    def readmit(self, datanodes: Sequence[Collection[str]]) -> None:
+        """Remove the entries that take these DataNodes out of service. Each is given by all of its names."""
         for file in self.found():
-            self.change(file, lambda text: readmitted(text, names))
+            self.change(file, lambda text: reduce(readmitted, datanodes, text))
 
     def restore(self, borrowed: Borrowed) -> str | None:
         """Take out what a job has put into the files: that, and nothing else.

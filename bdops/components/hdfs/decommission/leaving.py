@@ -11,7 +11,7 @@ from functools import partial
 
 from bdops.arguments import arguments_of, as_json
 from bdops.components.hdfs.decommission import replication
-from bdops.components.hdfs.decommission.hosts_files import KEY, OBJECT, HostsFiles
+from bdops.components.hdfs.decommission.hosts_files import KEY, OBJECT, HostsFile, HostsFiles
 from bdops.components.hdfs.decommission.proof import address, known, obstacles, spellings, written_there_alone
 from bdops.components.hdfs.decommission.replication import Fewer
 from bdops.components.hdfs.decommission.stalls import how_to_go_on
@@ -25,6 +25,7 @@ from bdops.core.gate import Permission, Reason, describe
 from bdops.core.model import Deployment
 from bdops.core.pace import Pace
 from bdops.core.plan import EMPTY, GATE, Step, Target, left_out
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration, format_size, listed, plural
 from bdops.errors import BdopsError, OperationFailed, Refused, StateUnknown, Unreachable, UsageError
 from bdops.hadoop.hosts_text import with_out
@@ -177,7 +178,7 @@ class Leaver:
         return cls(
             files=HostsFiles(pool, [i for d in services for i in d.instances if "namenode" in i.roles]),
             whole=whole,
-            each=lambda: [read_exactly(d, WATCHED, timeout_s=READ_S) for d in services],
+            each=lambda: [read_exactly(d, WATCHED, timeout_s=request_timeout(READ_S)) for d in services],
             written=lambda: [written_in(d, timeout_s=READ_S) for d in services],
             set_copies=partial(replication.set_copies, deployment),
         )
@@ -215,7 +216,7 @@ class Leaver:
         for file, names in absent:
             # Who rests already gets a new end.
             if new := names if until is None else wish.datanodes:
-                self.files.change(file, partial(with_out, datanodes=new, combined=file.combined, until=until))
+                self._write(file, new, until)
         self.files.refresh(wish.datanodes, out=True)
         until = self._await_gone(wish, context, until)
         context.keep(OBJECT, KEY)
@@ -228,6 +229,12 @@ class Leaver:
                 f"in maintenance until {datetime.fromtimestamp(until, UTC).astimezone():%d %b %H:%M}. If they are down "
                 "then, HDFS copies all their blocks anew: ask for it again before that, with a new --for"
             )
+
+    def _write(self, file: HostsFile, datanodes: Collection[str], until: float | None) -> None:
+        state = self.whole() if file.combined else None
+        aliases = {datanode: spellings(state, [datanode]) for datanode in datanodes} if state else {}
+        change = partial(with_out, datanodes=datanodes, combined=file.combined, until=until, aliases=aliases)
+        self.files.change(file, change)
 
     def _await_empty(self, step: Step, context: ActContext) -> None:
         """Wait until no block is being written on the DataNodes: HDFS calls them decommissioned before that.
@@ -264,7 +271,7 @@ class Leaver:
         if wish.fewer:
             self.set_copies(wish.fewer.files)
         try:
-            self.files.readmit(frozenset[str]().union(*(spellings(state, datanodes) for state in states)))
+            self.files.readmit([frozenset[str]().union(*(spellings(s, [d]) for s in states)) for d in datanodes])
         except Refused:  # there is no hosts file that bdops may change
             if not all(in_service(state, datanodes) for state in states):
                 raise
@@ -306,7 +313,7 @@ class Leaver:
             return until
         until = time.time() + wish.for_s
         for file in self.files.found(for_a_while=True):
-            self.files.change(file, partial(with_out, datanodes=wish.datanodes, combined=True, until=until))
+            self._write(file, wish.datanodes, until)
         self.files.refresh(wish.datanodes, out=True)
         return until
 

@@ -16,6 +16,7 @@ from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, datanode_at, instance_at
 from bdops.components.hdfs.volumes import KINDS, on_one_disk, with_volume
 from bdops.core.gate import Permission, Reason, unread
+from bdops.core.shell import command
 from bdops.core.units import format_size, listed, plural
 
 NEEDED = ("datanodes", "survey", "replicated_blocks", "ec_groups")
@@ -128,7 +129,7 @@ def _copies(state: HdfsState, datanodes: Collection[str], usual: int) -> Iterato
         harm += "they would lack copies from then on; " if ends else "it would never end; "
         # Nobody is told to lower files to one copy: they are lost with the next disk.
         fewer = (
-            f", or lower them: --set-replication {stay}, or `hdfs dfs -setrep {stay} PATH`"
+            f", or lower them: --set-replication {stay}, or `{command('hdfs dfs -setrep', stay, 'PATH')}`"
             if stay > 1 and not wanted.striped
             else ""
         )

@@ -12,6 +12,7 @@ from bdops.components.hdfs.source import nameservice
 from bdops.components.hdfs.state import BlockState, HdfsState
 from bdops.components.hdfs.web_files import WebFiles
 from bdops.core.model import Deployment
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 from bdops.errors import Refused
 
@@ -59,7 +60,8 @@ def fewer_of(blocks: Iterable[BlockState], snapshot_roots: Collection[str], stay
             raise Refused(
                 f"refused, nothing was changed: over {MOST_FILES} files want more than {stay} copies, too many to "
                 f"take back: {listed(list(files)[:3])}, ...",
-                hint=f"add a DataNode first; or lower dfs.replication, and `hdfs dfs -setrep {copies} FOLDER`",
+                hint=f"add a DataNode first; or lower dfs.replication, and "
+                f"`{command('hdfs dfs -setrep', copies, 'FOLDER')}`",
                 code=_RULE,
             )
     roots = tuple(f"{root.rstrip('/')}/" for root in snapshot_roots)

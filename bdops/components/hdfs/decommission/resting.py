@@ -1,32 +1,34 @@
-"""How long the maintenance of DataNodes still lasts. No interface of HDFS tells it: only the hosts file has it."""
+"""What only the NameNodes' hosts files show: who stays out of service after a restart, and when a maintenance ends."""
 
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from bdops.components.hdfs.decommission.hosts_files import configuration, hosts_file
 from bdops.components.hdfs.decommission.proof import address, spellings
 from bdops.components.hdfs.state import DataNodeState, HdfsState
-from bdops.core.model import Deployment
-from bdops.hadoop.hosts_text import ends_of_rest
+from bdops.core.model import Deployment, Instance
+from bdops.hadoop.hosts_text import ends_of_rest, out_of_service
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.texts import read_text
 from bdops.readings.reading import read_all
 
 
-def with_time_left(state: HdfsState, deployment: Deployment, *, timeout_s: float) -> HdfsState:
-    """With `maintenance_left_s`, by the active NameNode's file, as far as that is read by `timeout_s`. Never raises."""
-    active = {n.instance for n in state.namenodes or () if n.state == "active"}
-    namenode = next((i for i in deployment.instances if i.name in active and not i.host.ssh.none), None)
-    if namenode is None:
-        return state
+def with_hosts_files(state: HdfsState, deployment: Deployment, *, timeout_s: float) -> HdfsState:
+    """Add `hosts_file` and `maintenance_left_s`, as far as the files are read by `timeout_s`. Never raises."""
+    running = {n.instance for n in state.namenodes or () if n.state}
+    namenodes = [i for i in deployment.instances if i.name in running and not i.host.ssh.none]
     with SshPool([i.host for i in deployment.instances]) as pool:
 
-        def read() -> dict[str, float]:
+        def read(namenode: Instance) -> tuple[dict[str, str], dict[str, float]]:
             path = hosts_file(namenode, configuration(namenode)).path
-            return ends_of_rest(read_text(pool, namenode, path, timeout_s=timeout_s))
+            text = read_text(pool, namenode, path, timeout_s=timeout_s)
+            return out_of_service(text, state.taken_at.timestamp()), ends_of_rest(text)
 
-        ends = read_all({"ends": read}, timeout_s=timeout_s).values.get("ends", {})
+        files = read_all({n.name: partial(read, n) for n in namenodes}, timeout_s=timeout_s).values
+    active = (n.instance for n in state.namenodes or () if n.state == "active")
+    ends = next((files[name][1] for name in active if name in files), {})
 
     def told(datanode: DataNodeState) -> DataNodeState:
         if not datanode.admin_state.endswith("maintenance"):
@@ -34,4 +36,5 @@ def with_time_left(state: HdfsState, deployment: Deployment, *, timeout_s: float
         end = min((ends[name] for name in spellings(state, [address(datanode)]) if name in ends), default=None)
         return replace(datanode, maintenance_left_s=end and max(0.0, end - state.taken_at.timestamp()))
 
-    return replace(state, datanodes=tuple(map(told, state.datanodes or ())))
+    listing = (replace(n, hosts_file=files[n.instance][0]) if n.instance in files else n for n in state.namenodes or ())
+    return replace(state, namenodes=tuple(listing), datanodes=state.datanodes and tuple(map(told, state.datanodes)))

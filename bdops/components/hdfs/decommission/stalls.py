@@ -14,6 +14,7 @@ from bdops.components.hdfs.decommission.proof import address, no_room, staying
 from bdops.components.hdfs.places import COPIES, finds_no_place, kept_corrupt, late_reports
 from bdops.components.hdfs.standing import STALE_S
 from bdops.components.hdfs.state import DataNodeState, HdfsState, unreported
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 
 UNITS_REST = (
@@ -176,7 +177,7 @@ def _too_few(state: HdfsState, those: Collection[DataNodeState], *, sure: bool =
     wanted = max((b.wanted for b in named if not b.striped), default=0 if sure else COPIES)
     if stay < (min(wanted, COPIES) if sure else wanted):
         # Files with one copy are lost with the next disk: nobody is told to lower them to that.
-        fewer = f", or lower what they want: `hdfs dfs -setrep {stay} PATH`" if stay > 1 else ""
+        fewer = f", or lower what they want: `{command('hdfs dfs -setrep', stay, 'PATH')}`" if stay > 1 else ""
         first = f"add a DataNode first{fewer}"
         yield f"{would}, and files want {wanted} copies: {first}. {give_up}. Do not stop it as it is"
 

@@ -784,12 +784,14 @@ class GetQuotaUsageResponseProto(_message.Message):
     def __init__(self, usage: _Optional[_Union[QuotaUsageProto, _Mapping]] = ...) -> None: ...
 
 class FsServerDefaultsProto(_message.Message):
-    __slots__ = ("blockSize", "replication")
+    __slots__ = ("blockSize", "replication", "snapshotTrashRootEnabled")
     BLOCKSIZE_FIELD_NUMBER: _ClassVar[int]
     REPLICATION_FIELD_NUMBER: _ClassVar[int]
+    SNAPSHOTTRASHROOTENABLED_FIELD_NUMBER: _ClassVar[int]
     blockSize: int
     replication: int
-    def __init__(self, blockSize: _Optional[int] = ..., replication: _Optional[int] = ...) -> None: ...
+    snapshotTrashRootEnabled: bool
+    def __init__(self, blockSize: _Optional[int] = ..., replication: _Optional[int] = ..., snapshotTrashRootEnabled: bool = ...) -> None: ...
 
 class GetServerDefaultsRequestProto(_message.Message):
     __slots__ = ()

@@ -7,7 +7,6 @@ its conditions are looked at here first. The plan is pure.
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from urllib.parse import urlsplit
@@ -15,12 +14,16 @@ from urllib.parse import urlsplit
 from bdops.components.hdfs.namenode import NameNode, Nameservice
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.calls import Snapshot
+from bdops.components.hdfs.snapshots.metadata import supports_acls
 from bdops.core.model import Cluster, Deployment
 from bdops.core.result import Column, Report, Table
+from bdops.core.shell import command
 from bdops.errors import UsageError
+from bdops.hadoop.globs import literal
 
 PRESERVED = "-pugpxb"
 """Owner, group, permissions, extended attributes, and block sizes: without these checksums of equal files differ."""
+ON_TARGET = "   # on the target's cluster"
 LOOKED_AT = 5
 """Of the target's newest snapshots so many are compared with what is there now."""
 
@@ -28,12 +31,14 @@ LOOKED_AT = 5
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Side:
     """One of both directories. `changed_since`: whether it is another than its snapshot of that name says; of the
-    target alone, and its newest ones."""
+    target alone, and its newest ones. `acls`: the NameNode supports ACLs. `empty`: it is known to have no entries."""
 
     uri: str
     snapshots_allowed: bool = True
     snapshots: tuple[Snapshot, ...] = ()
     changed_since: Mapping[str, bool] = field(default_factory=dict)
+    acls: bool = False
+    empty: bool = False
 
     def names(self) -> set[str]:
         return {s.name for s in self.snapshots}
@@ -92,33 +97,35 @@ def plan(
     if older is None and target is not None:
         older = next((s.name for s in reversed(before) if s.name in target.names()), None)
     old = next((s for s in by_age if s.name == older), None)
-    path = urlsplit(target_uri).path
+    preserved = f"{PRESERVED}a" if source.acls else PRESERVED
     if older is None:
-        command = (
-            "hadoop",
-            "distcp",
-            "-update",
-            PRESERVED,
-            *options,
-            calls.snapshot_path(source.uri, new.name),
-            target_uri,
-        )
+        snapshot = literal(calls.snapshot_path(source.uri, new.name))
+        argv = ("hadoop", "distcp", "-update", preserved, *options, snapshot, target_uri)
     else:
-        command = (
-            "hadoop", "distcp", "-update", "-diff", older, new.name, PRESERVED, *options, source.uri, target_uri,
-        )  # fmt: skip
-    directory = urlsplit(source.uri).path
-    by = shlex.quote(f"the next copy to {target_uri}")
+        argv = ("hadoop", "distcp", "-update", "-diff", older, new.name, preserved, *options, source.uri, target_uri)
+    here, there = ("--destination", urlsplit(source.uri).path), ("--destination", urlsplit(target_uri).path)
     steps = [
-        f"bdops hdfs snapshot need {new.name} --by {by} --destination {directory}",
-        shlex.join(command),
-        f"bdops hdfs snapshot create --name {new.name} --destination {path}   # on the target's cluster",
+        command("bdops hdfs snapshot need", new.name, "--by", f"the next copy to {target_uri}", *here),
+        *(_saving(f"before-{new.name}", there) if older is None and not (target and target.empty) else ()),
+        command("", *argv),
+        command("bdops hdfs snapshot create --name", new.name, *there) + ON_TARGET,
     ]
     if older is not None:
-        steps.append(f"bdops hdfs snapshot need {older} --none --destination {directory}")
+        steps.append(command("bdops hdfs snapshot need", older, "--none", *here))
     conditions = _incremental(source, target, target_uri, older, old, new) if older is not None else _whole(target)
     return CopyPlan(
-        older=older, newer=new.name, command=command, steps=tuple(steps), conditions=(*conditions, *_after(target, new))
+        older=older, newer=new.name, command=argv, steps=tuple(steps), conditions=(*conditions, *_after(target, new))
+    )
+
+
+def _saving(name: str, destination: Sequence[str]) -> tuple[str, ...]:
+    """A full copy overwrites the target's files, and deletes some with `-delete`.
+
+    An incremental copy needs no such snapshot: it requires the target to equal the older one.
+    """
+    return (
+        command("bdops hdfs snapshot create --name", name, *destination) + ON_TARGET,
+        command("bdops hdfs snapshot hold", name, "--reason", "before the first copy", *destination) + ON_TARGET,
     )
 
 
@@ -183,7 +190,7 @@ def report(found: CopyPlan) -> Report:
     status = {True: "ok", False: "refused", None: "unknown"}[found.holds]
     return Report(
         status=status,  # type: ignore[arg-type]
-        facts={"from": found.older, "to": found.newer, "command": shlex.join(found.command)},
+        facts={"from": found.older, "to": found.newer, "command": command("", *found.command)},
         tables=(
             Table(name="conditions", columns=columns, rows=rows),
             Table(
@@ -208,13 +215,14 @@ def side(service: Nameservice, uri: str, *, looked_at: int = 0) -> Side:
     path = urlsplit(uri).path.rstrip("/") or "/"
 
     def read(namenode: NameNode) -> Side:
+        acls, empty = supports_acls(namenode), next(namenode.listing(path), None) is None
         if path not in {r.path for r in calls.snapshot_roots(namenode)}:
-            return Side(uri=uri, snapshots_allowed=False)
+            return Side(uri=uri, snapshots_allowed=False, acls=acls, empty=empty)
         snapshots = calls.snapshots_of(namenode, path)
         changed = {}
         for one in sorted(snapshots, key=lambda s: (s.taken_at, s.id), reverse=True)[:looked_at]:
             page = next(calls.diff_pages(namenode, path, one.name, ""))
             changed[one.name] = bool(page.modifiedEntries or page.createdEntries or page.deletedEntries)
-        return Side(uri=uri, snapshots=snapshots, changed_since=changed)
+        return Side(uri=uri, snapshots=snapshots, changed_since=changed, acls=acls, empty=empty)
 
     return service.on_active(read)

@@ -12,7 +12,7 @@ from functools import partial
 
 from bdops.arguments import as_json
 from bdops.components.hdfs.namenode import NameNode, Nameservice
-from bdops.components.hdfs.snapshots import calls
+from bdops.components.hdfs.snapshots import calls, trash_root
 from bdops.components.hdfs.snapshots.calls import Entry, snapshot_path
 from bdops.components.hdfs.snapshots.copying import Item, batches, copy_targets
 from bdops.components.hdfs.snapshots.diff import Change, snapshot_changes
@@ -84,6 +84,8 @@ def change_directory(vault: Vault, act: str) -> Proposal:
     entry = found.service.on_active(lambda n: calls.entry_of(n, found.destination))
     if entry is None or entry.kind != "dir":
         raise Refused(f"there is no directory {found.destination} in HDFS", code="HDFS_NO_SUCH_PATH")
+    if act == DISALLOW:
+        found.service.on_active(lambda n: trash_root.require_empty(n, found.destination))
     note = "snapshots may be made" if act == ALLOW else "no snapshots may be made any more"
     args = as_json(OfDirectory(destination=found.destination))
     return Proposal((Target(name=found.destination, acts=(act,), role="backup", note=note, args=args),))

@@ -27,6 +27,7 @@ from bdops.components.yarn.waiting import (
 )
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.core.log_messages import trouble_of
+from bdops.core.shell import command
 from bdops.core.units import format_duration, listed, plural
 
 HELD_S = 30.0
@@ -166,7 +167,11 @@ def apps_restarting(state: YarnState, limits: Limits) -> Verdict:
     if findings:
         return Verdict(summary, findings, (limit.metric(most),))
     looks = (
-        look(a.id, f"the master of {a.name} was started anew", f"`yarn logs -applicationId {a.id} -am ALL` says why")
+        look(
+            a.id,
+            f"the master of {a.name} was started anew",
+            f"`{command('yarn logs -applicationId', a.id, '-am', 'ALL')}` says why",
+        )
         for a in again
     )
     return Verdict("no application starts again and again" + worth_a_look(looks), metrics=(limit.metric(most),))

@@ -28,6 +28,7 @@ from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Metric, Severity
 from bdops.core.log_check import advice_by_logs, hint_by_logs
 from bdops.core.log_messages import with_advice
 from bdops.core.model import is_ip
+from bdops.core.shell import command
 from bdops.core.units import format_duration, listed, plural
 
 SHARE = Threshold("share", "%", 0, 30)
@@ -270,8 +271,9 @@ def node_draining(state: YarnState, limits: Limits) -> Verdict:
     findings = tuple(
         Finding(w.name, Severity.WARNING, _how_far(state, w) + _took_along(state, w), w.blames) for w in out
     )
+    undrain = command("bdops yarn undrain", *(w.name for w in out[:3]))
     hint = (
-        f"if they are to work again: `bdops yarn undrain {' '.join(w.name for w in out[:3])}`. Take those that are "
+        f"if they are to work again: `{undrain}`. Take those that are "
         "gone for good out of the inventory. Restart no ResourceManager while a node drains"
     )
     if any(w.state == DRAINING for w in out):
