@@ -45,7 +45,7 @@ DUMP_LINES = 200_000
 """Enough for a thread dump of some thousand threads."""
 OTHER_WARNINGS = 4
 LONG_PAUSE_S = 60
-NO_ERROR = "The log has no error. To check the server itself, run `bdops why`"
+NO_ERROR = "The end of the log has no error. To check the server itself, run `bdops why`"
 NEVER_STARTED = (
     "The log ends during the start. If the process is gone, read its exit code: 137 is most often the memory limit of "
     "its container, and 143 is a stop, as by a liveness probe. If it runs, `jstack PID` shows where it hangs"
@@ -245,13 +245,16 @@ def _read_on(log: _Log, entry: Entry) -> tuple[str, ...]:
 def _new_error(log: _Log) -> tuple[Entry, int] | None:
     """An unknown error at the end, beside known messages.
 
-    Errors that follow a known end are about the same. A fatal one that comes before it may be its cause.
+    Errors right after a known end are about the same. A fatal one that comes before it may be its cause.
     """
     if not log.last or not log.told or log.last[1] > LAST_WORDS:
         return None
     if log.told[0][0] not in log.known.ends and not is_known(log.last[0], log.known):
         return log.last
     ending = log.entries[-LAST_WORDS:]
+    went_on = any(log.told[0][0].lines_in(entry.text) for entry in log.entries[:-LAST_WORDS])
+    if went_on and not any(is_known(entry, log.known) for entry in ending):
+        return log.last
     for n, entry in enumerate(takewhile(lambda one: not is_known(one, log.known), ending)):
         if entry.level in FATAL and not log.is_vague:
             return entry, len(ending) - n - 1

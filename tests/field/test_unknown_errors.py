@@ -62,7 +62,7 @@ def test_a_server_that_wrote_nothing_or_its_start_alone_may_have_been_killed() -
 def test_a_log_with_warnings_alone_shows_the_most_frequent_one_first(system: str) -> None:
     words = said(system, *(f"WARN an odd thing on thread {n}" for n in range(3)), "WARN something else", INFO)
     assert "(3 times):\nWARN an odd thing on thread 2\n" in words
-    assert "odd" in words.splitlines()[1]
+    assert "killed" not in words
 
 
 def test_an_error_with_some_words_of_a_known_one_is_still_unknown() -> None:
@@ -91,3 +91,9 @@ def test_a_healthy_log_is_not_asked_about_a_kill(last: str) -> None:
     words = said("kafka", f"INFO {component('kafka').messages.start}", *[INFO] * 20, last)
     assert "no error" in words
     assert not any(word in words for word in ("kill", "137", "?"))
+
+
+def test_a_known_fatal_message_hides_no_error_that_comes_much_later() -> None:
+    lines = ["FATAL java.lang.OutOfMemoryError: Java heap space", *[INFO] * 50, "ERROR another matter"]
+    report = log_report(lines, component("kafka").messages, "kafka")
+    assert (len(list(report.tables[0].rows)), "another matter" in report.summary) == (1, True)

@@ -49,3 +49,9 @@ def test_an_unknown_kind_is_not_imported_as_persistent() -> None:
     text, _ = exported([node(""), node("/a", owner=CONTAINER)])
     with pytest.raises(ConfigError, match="kind"):
         list(read_export(text.replace("container", "ephemeral").splitlines(), "x"))
+
+
+def test_an_export_of_a_newer_version_is_refused_as_such() -> None:
+    text, _ = exported([node("")])
+    with pytest.raises(ConfigError, match="format version 2"):
+        list(read_export(text.replace('"bdops_zk_export": 1', '"bdops_zk_export": 2').splitlines(), "x"))

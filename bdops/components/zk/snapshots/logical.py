@@ -12,9 +12,10 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 from itertools import chain, islice
 from pathlib import Path, PurePosixPath
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TextIO
 
 from bdops.components.zk.client.session import session
 from bdops.components.zk.snapshots.diff import below
@@ -25,6 +26,7 @@ from bdops.core.result import Report
 from bdops.core.timeouts import request_timeout
 from bdops.errors import ConfigError, NotAuthorised, OperationFailed, Unreachable, UsageError
 from bdops.files import creating
+from bdops.user_files.reading import refuse_newer
 
 if TYPE_CHECKING:
     from kazoo.client import KazooClient
@@ -36,6 +38,7 @@ BATCH = 200
 """Znodes that are on their way at once."""
 ANSWER_S = 30.0
 SAID = 10
+MAX_LINE_CHARS = 64 << 20
 TTL_KIND = re.compile(r"ttl ([1-9]\d{0,12}) ms")
 """`Node.kind` of a TTL znode."""
 
@@ -124,6 +127,11 @@ def _to_json(node: Node, top: str) -> dict[str, Any]:
     return body
 
 
+def _bounded(file: TextIO) -> Iterator[str]:
+    """Yield the lines of a file. A line that is too long comes in pieces, which are not valid JSON."""
+    return iter(partial(file.readline, MAX_LINE_CHARS), "")
+
+
 def read_export(lines: Iterable[str], where: str) -> Iterator[Entry]:
     """The znodes of a document of `export_lines`, parents first, one line at a time. Raises ConfigError. Pure."""
     ended = False
@@ -132,7 +140,7 @@ def read_export(lines: Iterable[str], where: str) -> Iterator[Entry]:
         text = line.strip().rstrip(",")
         try:
             if number == 1:
-                _header(text)
+                _header(text, where)
             elif text.startswith("]"):
                 json.loads("{" + text[1:].lstrip(",") if text != "]}" else "{}")
                 ended = True
@@ -153,8 +161,9 @@ class _Header:
     parents: Mapping[str, tuple[Acl, ...]]
 
 
-def _header(line: str) -> _Header:
+def _header(line: str, where: str) -> _Header:
     head = json.loads(line.strip().removesuffix("[") + "[]}")
+    refuse_newer(head.get(FORMAT), 1, "the export", where, code="EXPORT_INVALID")
     if head.get(FORMAT) != 1:
         raise ValueError("it is no export of version 1")
     return _Header(str(head["root"]), {path: _acl_from_json(acl) for path, acl in head.get("parents", {}).items()})
@@ -179,10 +188,10 @@ def check_export(file: Path) -> tuple[str, int]:
     """Read an export to its end: its root, and how many znodes it has. Raises ConfigError."""
     try:
         with file.open(encoding="utf-8") as lines:
-            head = lines.readline()
+            head = lines.readline(MAX_LINE_CHARS)
             lines.seek(0)
-            count = sum(1 for _ in read_export(lines, str(file)))
-        return _header(head).root, count
+            count = sum(1 for _ in read_export(_bounded(lines), str(file)))
+        return _header(head, str(file)).root, count
     except OSError as e:
         raise ConfigError(f"it cannot be read: {e.strerror or e}", where=str(file)) from None
     except UnicodeDecodeError as e:
@@ -231,9 +240,9 @@ def put_in(deployment: Deployment, file: Path, under: str, *, overwrite: bool, c
         session(deployment.instances, timeout_s=request_timeout(ANSWER_S)) as client,
         file.open(encoding="utf-8") as lines,
     ):
-        _create_parents(client, base, _header(lines.readline()).parents)
+        _create_parents(client, base, _header(lines.readline(MAX_LINE_CHARS), str(file)).parents)
         lines.seek(0)
-        entries = read_export(lines, str(file))
+        entries = read_export(_bounded(lines), str(file))
         while batch := list(islice(entries, BATCH)):
             _batch(client, [(_joined(base, e.path), e) for e in batch], overwrite, total)
             context.waiting(f"znodes: {total}")
@@ -269,7 +278,7 @@ def count_overwritten(deployment: Deployment, file: Path, under: str) -> int:
         session(deployment.instances, timeout_s=request_timeout(ANSWER_S)) as client,
         file.open(encoding="utf-8") as lines,
     ):
-        entries = read_export(lines, str(file))
+        entries = read_export(_bounded(lines), str(file))
         while batch := [(_joined(under, entry.path), entry) for entry in islice(entries, BATCH)]:
             requests = [(path, entry, client.get_async(path), client.get_acls_async(path)) for path, entry in batch]
             for path, entry, data, acl in requests:
