@@ -57,6 +57,10 @@ CAUSATION = Causation(
         "ES_STATUS": ("ES_MASTER", "ES_MASTER_QUORUM"),
         "ES_PENDING_TASKS": ("ES_MASTER", "ES_MASTER_QUORUM"),
     },
+    shown_by={
+        "ES_ALLOCATION_SETTINGS": "enable|not explained one by one",
+        "ES_ALLOCATION_EXCLUDES": "filter|shutdown|replacement|not explained one by one",
+    },
     unseen={
         "es": "not looked at in Elasticsearch: single requests that fail or are slow (the client's answer, the slow"
         " log, `GET _nodes/hot_threads`), what is in the documents, Kibana and what sends data"

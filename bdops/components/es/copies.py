@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 from typing import Any
 
 from bdops.components.es.allocation import Allocation, No, given_up
@@ -253,3 +254,8 @@ def _drains(state: EsState, nodes: Nodes) -> Iterator[Budget]:
                 verdict=Permission.WAIT,
                 acceptable=True,
             )
+
+
+def unassigned_since(shards: Iterable[Shard]) -> datetime | None:
+    """Return when the first of these copies lost its node, or None if that is not reported."""
+    return min((s.unassigned.since for s in shards if s.unassigned and s.unassigned.since), default=None)

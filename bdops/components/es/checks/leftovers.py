@@ -89,7 +89,9 @@ def _excludes(state: EsState, limits: Limits) -> Verdict:
             text += f", {plural(counts[record.node], 'shard')} still there"
             text += _stuck(state, (record.node,), _REPLACED if record.type == "REPLACE" else "")
             text += _unseen(state, (record.node,))
-        findings.append(Finding(record.node, Severity.WARNING, text, instances(state, (record.node,))))
+        findings.append(
+            Finding(record.node, Severity.WARNING, text, instances(state, (record.node,)), since=record.since)
+        )
     for record in void_shutdowns(state):
         text = f"its mark for {record.type} does nothing, as {record.id} is no node's id"
         findings.append(Finding(record.node, Severity.WARNING, text))

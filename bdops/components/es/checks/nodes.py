@@ -18,6 +18,7 @@ from bdops.components.es.checks.elections import (
     wrong_minimum,
 )
 from bdops.components.es.checks.joining import JOINS_WITHIN, deposed, kept_out, waited_for
+from bdops.components.es.copies import unassigned_since
 from bdops.components.es.log_lines import MESSAGES
 from bdops.components.es.standing import ages, elsewhere, may_lead, not_joined, roles
 from bdops.components.es.state import NO_SECURITY, NOT_INITIALIZED, EsState
@@ -43,7 +44,10 @@ def _nodes(state: EsState, limits: Limits) -> Verdict:
             if node.name in apart:
                 where = "in a cluster of its own" if server and server.master else "of a cluster that has no master"
                 text = f"{where} (another `cluster_uuid`): it can never join this one as it is"
-            findings.append(Finding(node.instance, Severity.CRITICAL, text, (node.instance,)))
+            since = unassigned_since(
+                s for s in state.shards or () if s.unassigned and s.unassigned.last_node == node.name
+            )
+            findings.append(Finding(node.instance, Severity.CRITICAL, text, (node.instance,), since=since))
         elif error and server:
             still = " (the cluster still counts it as a member)" if state.members is not None else ""
             severity = Severity.CRITICAL if server.error_kind == "unreachable" else Severity.UNKNOWN

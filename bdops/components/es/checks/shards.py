@@ -14,7 +14,7 @@ from bdops.components.es.checks.common import LOST, before_7, bring_back, instan
 from bdops.components.es.checks.failures import known_from_logs, mended_by
 from bdops.components.es.checks.room import small_shards
 from bdops.components.es.checks.zones import against_zones
-from bdops.components.es.copies import by_shard, wanted_by_writes
+from bdops.components.es.copies import by_shard, unassigned_since, wanted_by_writes
 from bdops.components.es.movement import Movement, balancer_stands, kept
 from bdops.components.es.standing import MOUNTING, data_roles, holds_data, not_loaded, roles
 from bdops.components.es.state import Decision, EsState, Explanation, Index, Member, Shard
@@ -217,6 +217,7 @@ def _unassigned(state: EsState, limits: Limits) -> Verdict:
                 _severity(shard.primary),
                 f"{times}{_reason(shard)}: {why_not_allocated(explanation)}{asked_for(too_many.get(shard.index))}",
                 blames(state, shard),
+                since=unassigned_since([shard]),
             )
         )
     for (reason, primary), shards in rest.items():
@@ -225,7 +226,9 @@ def _unassigned(state: EsState, limits: Limits) -> Verdict:
         if state.explanations is None:
             names += f" (no explanations: {state.unread.get('explanations', 'absent from the state')})"
         blamed = tuple(dict.fromkeys(name for s in shards for name in blames(state, s)))
-        findings.append(Finding(plural(len(shards), *kind), _severity(primary), names, blamed))
+        findings.append(
+            Finding(plural(len(shards), *kind), _severity(primary), names, blamed, since=unassigned_since(shards))
+        )
     findings.sort(key=lambda f: -f.severity.rank)
     by_reason = Counter(s.unassigned.reason if s.unassigned else "reason not known" for s in lost)
     reasons = ", ".join(f"{n} {reason}" for reason, n in by_reason.most_common())
