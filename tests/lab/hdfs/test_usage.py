@@ -20,6 +20,7 @@ from bdops.components.hdfs.web_files import WebFiles
 from bdops.lab.lab import Lab
 from tests import hdfs_trees
 from tests.conftest import Bdops
+from tests.faults import jobs
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(600)]
 TOP, USER = "/usage", "usage"
@@ -124,6 +125,20 @@ def test_a_saved_plan_does_not_delete_what_came_into_current_since(lab: Lab, bdo
     data(bdops, *planning)
     done = bdops("jobs", "start", file, "--yes")
     assert (done.returncode, inside(lab, TRASH)) == (0, []), done.stderr
+
+
+def test_what_came_into_current_during_a_pause_is_not_deleted(lab: Lab, home: Path, bdops: Bdops) -> None:
+    argv = ("trash", "empty", USER, "--older-than", "7d", "--current")
+    web.make_directory(lab, f"{TRASH}/Current/old")
+    assert [loss["amount"] for loss in data(bdops, *argv, "--dry-run")["losses"]] == [2]
+    assert jobs.killed(lab, home, "after", 2, "hdfs", *argv, "--yes") == -9
+    web.make_directory(lab, f"{TRASH}/Current/new")
+    try:
+        paused = bdops("jobs", "resume")
+        assert (paused.returncode, "LOSS_GREW" in paused.stderr) == (7, True), paused.stderr
+        assert inside(lab, f"{TRASH}/Current") == ["new", "old"]
+    finally:
+        bdops("jobs", "abort")
 
 
 @pytest.mark.thorough

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from datetime import timedelta
 from math import ceil
 
 from bdops.components.hdfs.checks.logs import by_logs, of_stopped
@@ -68,6 +70,13 @@ def finding_of(state: HdfsState, datanode: DataNodeState, severity: Severity, de
     return Finding(name, severity, detail, (name,))
 
 
+def _silence(state: HdfsState, datanode: DataNodeState, severity: Severity, detail: str) -> Finding:
+    """Return a finding that began with the DataNode's last heartbeat."""
+    age_s = datanode.contact_age_s
+    since = None if age_s is None else state.taken_at - timedelta(seconds=age_s)
+    return replace(finding_of(state, datanode, severity, detail), since=since)
+
+
 def _dead(state: HdfsState, limits: Limits) -> Verdict:
     # A decommissioned one that is stopped was meant to go. Who has lost its disks has come back under another
     # identity, and the old one stays listed until the NameNode is restarted.
@@ -86,7 +95,7 @@ def _dead(state: HdfsState, limits: Limits) -> Verdict:
         age = (
             f"last heard of {format_duration(d.contact_age_s)} ago" if d.contact_age_s is not None else "never heard of"
         )
-        findings.append(finding_of(state, d, severity, f"dead, {age}" + (f"; {d.probe}" if d.probe else "")))
+        findings.append(_silence(state, d, severity, f"dead, {age}" + (f"; {d.probe}" if d.probe else "")))
     former = len(gone) - len(dead)
     running = [name_of(state, d) for d in dead if (d.probe or "").startswith(RUNS)]
     return Verdict(
@@ -137,7 +146,7 @@ def _stale(state: HdfsState, limits: Limits) -> Verdict:
         severity = limits["contact_age"].severity(d.contact_age_s)
         if severity is not Severity.OK:
             detail = f"last heard of {format_duration(d.contact_age_s)} ago"
-            findings.append(finding_of(state, d, severity, detail))
+            findings.append(_silence(state, d, severity, detail))
             silent.append(d)
     oldest = max(ages, default=0.0)
     return Verdict(

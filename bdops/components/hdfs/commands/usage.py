@@ -13,7 +13,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import parse_time, value_of
-from bdops.cli.rolling import DetailedExitcode, carry_out
+from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks, carry_out
 from bdops.cli.session import session_of
 from bdops.core.units import parse_age, parse_size
 from bdops.errors import ConfigError, ExitCode, UsageError
@@ -140,6 +140,7 @@ def empty_trash(
     ] = False,
     for_s: For = FOR_S,
     detailed_exitcode: DetailedExitcode = False,
+    accept_risk: AcceptRisk = None,
 ) -> None:
     """Delete old checkpoints of the trash for good, large ones piece by piece.
 
@@ -168,7 +169,7 @@ def empty_trash(
             None,
             lambda *_: targets,
             command=session.command,
-            options={"mode": "serial"},
+            options={"mode": "serial", "accepted": accepted_risks(["hdfs"], accept_risk)},
             site=site,
             detailed_exitcode=detailed_exitcode,
             ask=partial(confirm, session, "This cannot be undone. Carry it out?"),

@@ -208,12 +208,11 @@ def entry(status: pb.HdfsFileStatusProto) -> Entry:
 
 def page_after(namenode: NameNode, folder: str, after: bytes) -> tuple[dict[bytes, Entry], bool]:
     """A page of a directory's entries by name, those behind `after` in byte order, and whether there are more."""
-    request = pb.GetListingRequestProto(src=folder, startAfter=after, needLocation=False)
-    answer = namenode.connection.call(CLIENT, "getListing", request, pb.GetListingResponseProto)
-    if not answer.HasField("dirList"):
+    page = namenode.listing_page(folder, after)
+    if page is None:
         return {}, False
-    found = {e.path: entry(e) for e in answer.dirList.partialListing}
-    return found, bool(answer.dirList.remainingEntries and found)
+    found = {e.path: entry(e) for e in page.partialListing}
+    return found, bool(page.remainingEntries and found)
 
 
 def make_directory(namenode: NameNode, path: str, *, mode: int) -> None:

@@ -37,7 +37,7 @@ EMPTY_TRASH = "empty-trash"
 PIECE = 20_000
 """So many names are deleted by one call at the most: all clients wait while the NameNode does it (HDFS-13671)."""
 LATE_AFTER = timedelta(hours=1)
-"""For so long `Current` goes with all that has come into it since the plan: a busy trash never stands still."""
+"""After this time any change of `Current` stops the step. The job engine stops it for growth at any time."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
