@@ -77,7 +77,7 @@ def _jaas_values(text: str) -> Iterator[Span]:
             at, name = option.end(), option["name"].strip('"')
             if name.startswith("user_") or may_name_secret(name):
                 yield option.span("value")
-        at = re.compile(_GAP).match(text, at).end()  # type: ignore[union-attr]
+        at = next(re.compile(_GAP).finditer(text, at)).end()  # A comment without an end is read only once.
 
 
 def redact_xml(text: str) -> str:
@@ -118,32 +118,36 @@ def redact_yaml(text: str) -> str:
 
 
 def _yaml_values(text: str) -> Iterator[Span]:
+    lines = [(line.start(), content) for line in re.finditer(r"[^\r\n]+", text) if (content := line[0].rstrip())]
     parents: list[tuple[int, str]] = []
-    secret: tuple[int, int, int] | None = None  # The column of the key, and the span of its value so far.
-    named = ""  # In a list of `name` and `value` pairs.
-    keys = re.compile(_YAML_KEY)
-    for line in re.finditer(r"[^\r\n]*[^\s]", re.sub(r"(?m)^[ \t]++$", lambda blank: "\n" * len(blank[0]), text)):
-        key = keys.match(line[0])
-        if secret:
-            column, start, end = secret
-            indent = len(line[0]) - len(line[0].lstrip())
-            is_empty = start == end
-            is_item = is_empty and indent == column and line[0].lstrip().startswith("- ")
-            if (indent > column or is_item) and not (is_empty and key):
-                secret = (column, line.start() + indent if is_empty else start, line.end())
-                continue
-            yield start, end
-            secret = None
-        if not key:
+    named, at = "", 0  # `named` is the last name in a list of `name` and `value` pairs.
+    while at < len(lines):
+        start, line = lines[at]
+        at += 1
+        if not (key := re.match(_YAML_KEY, line)):
             continue
-        column, name, value = key.start("name"), key["name"].strip("\"'"), line[0][key.end() :]
+        column, name, value = key.start("name"), key["name"].strip("\"'"), line[key.end() :]
         while parents and parents[-1][0] >= column:
             parents.pop()
-        path = ".".join((*(parent for _, parent in parents[-2:]), name))
-        if may_name_secret(named if name == "value" and named else path) and not name.endswith("InvalidToken"):
-            secret = (column, line.start() + key.end(), line.end())
+        path = named if name == "value" and named else ".".join((*(parent for _, parent in parents[-2:]), name))
         named = value if name in ("name", "key") else ""
-        if not value:
+        if not value and (at == len(lines) or re.match(_YAML_KEY, lines[at][1])):
             parents.append((column, name))
-    if secret:
-        yield secret[1:]
+        elif may_name_secret(path) and not name.endswith("InvalidToken"):
+            first, at = at, _end_of_value(lines, at, column, may_be_list=not value)
+            end = lines[at - 1][0] + len(lines[at - 1][1])
+            yield (start + key.end() if value or at == first else lines[first][0] + _indent(lines[first][1])), end
+
+
+def _end_of_value(lines: list[tuple[int, str]], at: int, column: int, *, may_be_list: bool) -> int:
+    """Return the first line that is no part of the value of a key in this column."""
+    while at < len(lines):
+        line = lines[at][1]
+        if _indent(line) <= column and not (may_be_list and line.startswith("- ", column)):
+            break
+        at += 1
+    return at
+
+
+def _indent(line: str) -> int:
+    return len(line) - len(line.lstrip())

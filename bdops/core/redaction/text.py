@@ -116,23 +116,33 @@ def _is_secret_property(name: str, sign: str) -> bool:
 
 
 def _assigned_values(text: str) -> Iterator[Span]:
-    done = 0
+    done, values = 0, re.compile(_VALUE)
     for key in re.finditer(_ASSIGNMENT, text):
-        if key.start() < done or not may_name_secret(key["name"]) or key["name"].lower() == "authorization":
-            continue
-        if value := re.compile(_VALUE).match(text, key.end()):
-            done = value.end() if _is_secret_assignment(key, value) else done
-            if done == value.end():
-                yield value.span()
+        value = values.match(text, key.end()) if key.start() >= done and _may_assign_secret(key) else None
+        if value and _is_secret_value(key, value):
+            done = value.end()
+            yield value.span()
 
 
-def _is_secret_assignment(key: re.Match[str], value: re.Match[str]) -> bool:
+def _may_assign_secret(key: re.Match[str]) -> bool:
+    name = key["name"]
+    if name.lower() == "authorization" or (name == "PWD" and key.string.startswith("/", key.end())):
+        return False
+    if _is_prose(key):
+        return is_secret_name(name) and key[0].endswith(" ")  # Without the space it is a host and its port.
+    return may_name_secret(name)
+
+
+def _is_prose(key: re.Match[str]) -> bool:
+    """After an unquoted name and a colon there may be a sentence, such as one about the topic `reset-password`."""
+    return key["sign"] == ":" and not key["quote"]
+
+
+def _is_secret_value(key: re.Match[str], value: re.Match[str]) -> bool:
     name, word = key["name"], value[0]
-    if key["sign"] != ":" or key["quote"]:
-        is_directory = name == "PWD" and word.startswith("/")
-        return not is_directory and (is_secret_name(name) or not word.rstrip(")]}.").isdecimal())
-    # After a colon there may be a sentence about a topic, or the port of a host.
-    if not is_secret_name(name) or not key[0].endswith(" ") or word.rstrip(")") in ("YES", "NO"):
+    if not _is_prose(key):
+        return is_secret_name(name) or not word.rstrip(")]}.").isdecimal()
+    if word.rstrip(")") in ("YES", "NO"):
         return False
     is_quoted, is_mixed = word[0] in "\"'", bool(re.search(r"[A-Za-z]\d|\d[A-Za-z]{3}|\w[!$%^*#]", word))
     if name.lower().endswith(("token", "credential", "credentials")):

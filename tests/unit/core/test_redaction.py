@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import json
 import time
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.core.redaction import HIDDEN, redact_config, redact_data
+from bdops.core.redaction import HIDDEN, known, redact, redact_config, redact_data, remember_secret
+from tests.canaries import CANARY, FILES
 
 SECRET = "hunter2"
 
@@ -55,8 +57,13 @@ def test_data_is_redacted_by_its_names_and_its_texts() -> None:
 @pytest.mark.parametrize(
     "text",
     ["a" * 500_000, "a.a-" * 125_000, "-" * 500_000, "--a" * 160_000, "token" * 100_000, 'token="' * 70_000,
-     "<name>" * 80_000, "://:" * 125_000, "-----BEGIN " * 45_000, " " * 500_000, "token= " * 70_000],
-    ids=lambda text: text[:12],
+     "<name>" * 80_000, "://:" * 125_000, "-----BEGIN " * 45_000, " " * 500_000, "token= " * 70_000,
+     "a.LoginModule required /* " * 9_000, "<value><![CDATA[token" * 10_000, "<a key" * 40_000,
+     "a:\n token:\n" * 20_000,
+     "token=" + "\\" * 300_000, "a/" * 150_000 + "token=", "token-" * 40_000 + "=1", "a.token=;" * 30_000,
+     "token: a" + ",a" * 150_000, "token\n" + " " * 300_000, "password:x:" * 20_000,
+     "PWD=/" * 50_000, "token" + " " * 300_000],
+    ids=lambda text: repr(text[:12]),
 )  # fmt: skip
 def test_a_long_log_of_anything_takes_linear_time(text: str) -> None:
     def seconds(length: int) -> float:
@@ -78,3 +85,95 @@ def test_names_of_secrets_are_the_same_for_data_and_for_text() -> None:
     assert redact_data({"api-key": SECRET, "private.key": SECRET, "tokens": 5}) == {
         "api-key": HIDDEN, "private.key": HIDDEN, "tokens": 5,
     }  # fmt: skip
+
+
+@pytest.mark.parametrize("name", FILES)
+@pytest.mark.parametrize("line_end", ["\n", "\r\n"])
+def test_no_part_of_a_password_is_left_in_a_file(name: str, line_end: str) -> None:
+    text = FILES[name].replace("\n", line_end)
+    redacted = redact_config(text)
+    assert CANARY not in redacted
+    assert redacted.splitlines()[0] == text.splitlines()[0] or CANARY in text.splitlines()[0]
+    assert redact_config(redacted) == redacted
+
+
+@pytest.mark.parametrize(
+    ("text", "redacted"),
+    [
+        ("ssl.key.password=a;b,c&d e\nbroker.id=1", "ssl.key.password=***\nbroker.id=1"),
+        ("ssl.key.password hunter2", "ssl.key.password ***"),
+        ("ssl.key.password:a b", "ssl.key.password:***"),
+        ("conf/server.properties:12:ssl.key.password=a b", "conf/server.properties:12:ssl.key.password=***"),
+        ('  user_admin="a b"', "  user_admin=***"),
+        ('x.LoginModule required username="u" user_u="a b";', 'x.LoginModule required username="u" user_u=***;'),
+        ("x.PlainLoginModule required user_u=&quot;a b&quot;;", "x.PlainLoginModule required user_u=***;"),
+        ('<property name="db.password" value="a b"/>', '<property name="db.password" value="***"/>'),
+        ("<keyStorePassword>a b</keyStorePassword>", "<keyStorePassword>***</keyStorePassword>"),
+        ("env:\n- name: DB_PASSWORD\n  value: a b\n- name: N\n  value: c",
+         "env:\n- name: DB_PASSWORD\n  value: ***\n- name: N\n  value: c"),
+        ("passwords:\n- a\n- b\nport: 1", "passwords:\n***\nport: 1"),
+        ('{"keystore": {"key": "a"}, "password": 1234, "n": 1}',
+         '{"keystore": {"key": "***"}, "password": "***", "n": 1}'),
+        ('{"password": "a b", "cut sh', '{"password": ***, "cut sh'),
+        ("java -Dzookeeper.DigestAuthenticationProvider.superDigest=super:a/b= -cp x",
+         "java -Dzookeeper.DigestAuthenticationProvider.superDigest=*** -cp x"),
+        ("jdbc:mysql://db/x?password=a;b,c&useSSL=false", "jdbc:mysql://db/x?password=***&useSSL=false"),
+    ],
+)  # fmt: skip
+def test_the_whole_value_goes_and_nothing_else(text: str, redacted: str) -> None:
+    assert redact_config(text) == redacted
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "delegation.token.max.lifetime.ms=604800000",
+        "password.encoder.iterations=4096",
+        "hadoop.security.credential.provider.path=jceks://file/etc/x.jceks",
+        "sasl.oauthbearer.token.endpoint.url=https://login.example/token",
+        "ssl.keystore.location=/etc/ssl/keystore.jks",
+        "ssl.key.password = [hidden]",
+        "ssl.key.password=${file:/etc/secrets:key}",
+        "password: {file: /etc/bdops/kafka}",
+        "password:\n  env: KAFKA_PASSWORD",
+        "<property><name>dfs.block.access.token.enable</name><value>true</value></property>",
+        "a.b.SecretManager$InvalidToken: expired",
+        'SELECT 1 FROM t WHERE user_id="5"',
+    ],
+)
+def test_settings_about_secrets_stay(text: str) -> None:
+    assert redact_config(text) == text
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "reset-password: 3 partitions are offline",
+        "user-token: under min ISR",
+        "SECRET_UNAVAILABLE: the file is missing",
+        "secrets-0, password-resets-1: no leader",
+        "cannot connect to vault-secret:9092",
+    ],
+)
+def test_names_of_topics_hosts_and_codes_stay_in_messages(text: str) -> None:
+    assert redact(text) == text
+
+
+def test_rows_and_argument_lists_are_redacted_by_the_names_in_them() -> None:
+    rows = [
+        {"setting": "ldap.bind_password", "old": "a", "new": "b"},
+        {"args": ("--password", "a", "--topic", "token")},
+    ]
+    assert redact_data(rows) == [
+        {"setting": "ldap.bind_password", "old": HIDDEN, "new": HIDDEN},
+        {"args": ("--password", HIDDEN, "--topic", "token")},
+    ]
+
+
+def test_a_resolved_secret_is_removed_in_every_spelling(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(known, "_patterns", {})
+    for value in ('pink "cow"/7', "orange", "zookeeper", "abc"):
+        remember_secret(value)
+    assert redact('rejected pink "cow"/7 at /x/pink%20%22cow%22%2F7') == "rejected *** at /x/***"
+    assert redact(json.dumps(['pink "cow"/7'])) == '["***"]'
+    assert redact("orange, oranges, zookeeper, abc") == "***, oranges, zookeeper, abc"
