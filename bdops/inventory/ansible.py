@@ -1,29 +1,27 @@
-"""Ansible inventories (YAML and INI) into one of bdops: hosts, their groups and their variables.
+"""Imports an Ansible inventory: INI, YAML, a directory of them, or the JSON of `ansible-inventory --list`.
 
-Group variables are merged into the hosts by Ansible's order (a child group before its parents, then the
-host's own); `group_vars` and `host_vars` beside the file count too. What Ansible connects with becomes
-`address` and `ssh`. Secrets are left out, and said to be.
+Group variables are merged into the hosts in Ansible's order: parents, then child groups, then the host's own.
+`group_vars` and `host_vars` count too. A note names each secret and setting that is left out.
 """
 
 from __future__ import annotations
 
-import shlex
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
 from typing import Any
 
+from bdops.core.shown import escaped
 from bdops.errors import ConfigError
-from bdops.inventory.ansible_ini import Group, Groups, ansible_error, expand_hosts, parse_ini
-from bdops.inventory.ansible_output import inventory_text
-from bdops.inventory.problems import looks_secret, raise_all
+from bdops.inventory.ansible_connection import connection_of
+from bdops.inventory.ansible_ini import Group, Groups, add_hosts, ansible_error, parse_ini
+from bdops.inventory.ansible_output import groups_of, inventory_text, propose_components, with_settings
+from bdops.inventory.ansible_secrets import Vaulted, without_secrets
+from bdops.inventory.ansible_settings import HostVariables
+from bdops.inventory.problems import raise_all
 from bdops.inventory.ranges import NAME, fold
 from bdops.user_files.yaml_data import plain
 from bdops.user_files.yaml_source import Dialect, parse_yaml, read_text
-
-
-@dataclass(frozen=True, slots=True)
-class _Vaulted:
-    """A value that only Ansible Vault can read."""
 
 
 class _Notes:
@@ -33,7 +31,7 @@ class _Notes:
         self._hosts: dict[str, list[str]] = {}
 
     def add(self, host: str, text: str) -> None:
-        self._hosts.setdefault(text, []).append(host)
+        self._hosts.setdefault(escaped(text), []).append(host)
 
     def lines(self) -> list[str]:
         return [f"{fold(hosts)}: {text}" for text, hosts in self._hosts.items()]
@@ -41,12 +39,12 @@ class _Notes:
 
 _YAML_11 = {"yes": True, "Yes": True, "YES": True, "on": True, "On": True, "ON": True,
             "no": False, "No": False, "NO": False, "off": False, "Off": False, "OFF": False}  # fmt: skip
-_DIALECT = Dialect(words=_YAML_11, tags={"!vault": lambda _: _Vaulted(), "!unsafe": str})
+_DIALECT = Dialect(words=_YAML_11, tags={"!vault": lambda _: Vaulted(), "!unsafe": str}, exact_numbers=True)
 
-_SSH = {
-    "ansible_user": "user", "ansible_ssh_user": "user", "ansible_port": "port", "ansible_ssh_port": "port",
-    "ansible_ssh_private_key_file": "keys", "ansible_private_key_file": "keys",
-}  # fmt: skip
+_IGNORED_ENDINGS = ("~", ".orig", ".bak", ".swp", ".cfg", ".retry", ".pyc", ".pyo", ".rpm", ".md", ".txt", ".rst")
+_IGNORED_NAMES = ("group_vars", "host_vars", "vars_plugins")
+"""What Ansible skips in an inventory directory."""
+_EXPORT_HINT = "Run `ansible-inventory -i INVENTORY --list > hosts.json`, and import that file."
 
 
 def import_inventory(path: Path, cluster: str) -> tuple[str, list[str]]:
@@ -57,44 +55,35 @@ def import_inventory(path: Path, cluster: str) -> tuple[str, list[str]]:
     if not NAME.fullmatch(cluster):
         raise ansible_error(f"{cluster!r} is not a name for a cluster", "--name", hint="letters, digits, dashes, dots")
     groups = read_groups(path)
-    _add_vars_files(groups, path.parent)
+    _add_vars_files(groups, path if path.is_dir() else path.parent)
     notes = _Notes()
-    common = _without_secrets(groups["all"].vars, "all", notes)
-    hosts = {}
+    components, doubtful = propose_components(sorted(groups.keys() - {"all", "ungrouped"}))
+    hosts: dict[str, dict[str, Any]] = {}
+    settings: dict[str, dict[str, Any]] = {component: {} for component in components}
     for host in _all_hosts(groups):
-        members = _groups_of(host, groups)
-        merged: dict[str, Any] = {}
-        for name in members:
-            merged |= groups[name].vars
-        for name in members:
-            merged |= groups[name].hosts.get(host, {})
-        own = {key: value for key, value in merged.items() if key not in common or common[key] != value}
-        connection = {key: value for key, value in merged.items() if key.startswith("ansible_")}
-        shown = [name for name in members if name not in ("all", "ungrouped")]
-        data = _host(host, {**own, **connection}, shown, notes)
-        hosts[_name(host)] = data
-    variables = {key: value for key, value in common.items() if not key.startswith("ansible_")}
+        name, members = _name(host), _groups_of(host, groups)
+        note = partial(notes.add, name)
+        variables = _merged(host, members, groups)
+        known = HostVariables(variables, note)
+        hosts[name] = _host(host, without_secrets(variables, note), members, known.rack(), note)
+        for component, section in components.items():
+            if not groups_of(section).isdisjoint(members):
+                settings[component][name] = known.settings(component)
+        known.note_unused()
     if not hosts:
         raise ansible_error("the inventory has no hosts", str(path))
-    used = {name for name in groups if name not in ("all", "ungrouped")}
-    return inventory_text(cluster, variables, hosts, sorted(used), notes.lines()), notes.lines()
+    components = {
+        name: with_settings(section, settings[name]) for name, section in components.items() if settings[name]
+    }
+    common = _take_common(hosts, groups["all"].vars)
+    return inventory_text(cluster, common, hosts, components, doubtful, notes.lines()), notes.lines()
 
 
 def read_groups(path: Path) -> Groups:
-    """The groups of an inventory file, `all` and `ungrouped` among them. Raises ConfigError."""
-    text = read_text(path)
-    if text.startswith("#!"):
-        raise ansible_error(
-            "a script that prints an inventory is not run", str(path), hint="run it and import what it prints as YAML"
-        )
+    """Return the groups of an inventory, `all` and `ungrouped` among them. Raises ConfigError."""
     groups: Groups = {}
-    if path.suffix != ".ini":
-        found = _yaml_data(text, path)
-        if isinstance(found, dict):
-            for name, body in found.items():
-                _add_yaml_group(name, body, groups, str(path))
-    if not groups:
-        groups = parse_ini(text, str(path))
+    for file in _inventory_files(path):
+        _add_file(file, groups)
     groups.setdefault("all", Group())
     groups.setdefault("ungrouped", Group())
     for group in list(groups.values()):
@@ -102,6 +91,64 @@ def read_groups(path: Path) -> Groups:
             groups.setdefault(child, Group())
     _refuse_loops(groups, str(path))
     return groups
+
+
+def _inventory_files(path: Path) -> Iterator[Path]:
+    if not path.is_dir():
+        yield path
+        return
+    try:
+        entries = sorted(path.iterdir())
+    except OSError as e:
+        raise ansible_error(f"cannot read the directory: {e.strerror}", str(path)) from None
+    for entry in entries:
+        if not (entry.name.startswith(".") or entry.name.endswith(_IGNORED_ENDINGS) or entry.name in _IGNORED_NAMES):
+            yield from _inventory_files(entry)
+
+
+def _add_file(path: Path, groups: Groups) -> None:
+    text = read_text(path)
+    if text.startswith("#!"):
+        raise ansible_error("a script that prints an inventory is not run", str(path), hint=_EXPORT_HINT)
+    if text.startswith("$ANSIBLE_VAULT"):
+        raise ansible_error("the file is encrypted by Ansible Vault", str(path), hint=_EXPORT_HINT)
+    found = None if path.suffix == ".ini" else _yaml_data(text, path)
+    if not found:
+        parse_ini(text, str(path), groups)
+        return
+    if isinstance(found.get("plugin"), str):
+        raise ansible_error("an inventory plugin is not run", str(path), hint=_EXPORT_HINT)
+    for name, body in (_from_listing(found, str(path)) if "_meta" in found else found).items():
+        _add_yaml_group(name, body, groups, str(path))
+
+
+def _from_listing(listing: dict[str, Any], file: str) -> dict[str, Any]:
+    """Rewrite the JSON of `ansible-inventory --list` as a YAML inventory. Its host variables are in `_meta`."""
+    meta = listing["_meta"]
+    hostvars = meta.get("hostvars", {}) if isinstance(meta, dict) else None
+    if not isinstance(hostvars, dict):
+        raise ansible_error("_meta.hostvars must be a mapping", file)
+    groups: dict[str, Any] = {}
+    for name, body in listing.items():
+        if name != "_meta":
+            groups[name] = body = {"hosts": body} if isinstance(body, list) else body
+            for key in ("hosts", "children"):
+                if isinstance(body, dict) and isinstance(body.get(key), list):
+                    body[key] = dict.fromkeys(map(str, body[key]))
+    # Last, because these variables are final. Every host is in `ungrouped` then, which is not imported as a group.
+    return {**groups, "ungrouped": {"hosts": {**_hosts_of(groups.get("ungrouped")), **_unwrapped(hostvars)}}}
+
+
+def _hosts_of(body: Any) -> dict[str, Any]:
+    hosts = body.get("hosts") if isinstance(body, dict) else None
+    return hosts if isinstance(hosts, dict) else {}
+
+
+def _unwrapped(value: Any) -> Any:
+    """`ansible-inventory` writes text that is no template as `{"__ansible_unsafe": text}`."""
+    if isinstance(value, dict):
+        return value.get("__ansible_unsafe") or {key: _unwrapped(inner) for key, inner in value.items()}
+    return [_unwrapped(inner) for inner in value] if isinstance(value, list) else value
 
 
 def _yaml_data(text: str, path: Path) -> dict[str, Any] | None:
@@ -136,8 +183,7 @@ def _add_yaml_group(name: str, body: Any, groups: Groups, file: str) -> None:
     for pattern, variables in (body.get("hosts") or {}).items():
         if variables is not None and not isinstance(variables, dict):
             raise ansible_error(f"host {pattern} of group {name}: expected its variables as a mapping", file)
-        for host in expand_hosts(pattern, file):
-            group.hosts.setdefault(host, {}).update(variables or {})
+        add_hosts(group, pattern, variables or {}, file)
     group.vars |= body.get("vars") or {}
     for child, inner in (body.get("children") or {}).items():
         group.children.append(child)
@@ -165,14 +211,14 @@ def _vars_files(folder: Path, name: str) -> list[Path]:
     found = [folder / f"{name}{suffix}" for suffix in ("", ".yml", ".yaml", ".json")]
     files = [path for path in found if path.is_file()]
     if found[0].is_dir():
-        files += sorted(path for path in found[0].iterdir() if path.is_file() and not path.name.startswith("."))
+        files += sorted(path for path in found[0].rglob("*") if path.is_file() and not path.name.startswith("."))
     return files
 
 
 def _vars_of(file: Path) -> dict[str, Any]:
     text = read_text(file)
     if text.startswith("$ANSIBLE_VAULT"):
-        return {f"{file.name} (a whole file)": _Vaulted()}
+        return {f"{file.name} (a whole file)": Vaulted()}
     errors: list[ConfigError] = []
     found = plain(parse_yaml(text, str(file), errors, _DIALECT))
     raise_all(errors)
@@ -239,82 +285,38 @@ def _name(host: str) -> str:
     return host if NAME.fullmatch(host) else "".join(c if c.isalnum() or c in "._-" else "-" for c in host).strip("-")
 
 
-def _host(host: str, variables: dict[str, Any], groups: list[str], notes: _Notes) -> dict[str, Any]:
-    """The section of one host: address, ssh, groups, vars."""
-    ssh: dict[str, Any] = {}
-    data: dict[str, Any] = {}
-    kept: dict[str, Any] = {}
-    if _name(host) != host:
-        data["address"] = host
-    for key, value in _without_secrets(variables, host, notes).items():
-        templated = isinstance(value, str) and "{{" in value
-        if key in ("ansible_host", "ansible_ssh_host") and not templated:
-            data["address"] = str(value)
-        elif key in _SSH and not templated:
-            field = _SSH[key]
-            ssh[field] = [str(value)] if field == "keys" else value
-        elif key in ("ansible_ssh_common_args", "ansible_ssh_extra_args") and not templated and _jump(str(value)):
-            ssh["jump"] = _jump(str(value))
-        elif key == "rack" and isinstance(value, str | int) and not templated:
-            data["rack"] = str(value)
-        elif key != "ansible_group_priority":
-            if templated and key.startswith("ansible_"):
-                notes.add(host, f"{key} is a Jinja template; it is kept as text under vars")
-            kept[key] = value
-    port = ssh.get("port")
-    if isinstance(port, str) and port.isdigit():
-        ssh["port"] = int(port)
-    if ssh:
-        data["ssh"] = ssh
-    if groups:
-        data["groups"] = sorted(groups)
-    if kept:
-        data["vars"] = kept
-    return data
+def _merged(host: str, members: list[str], groups: Groups) -> dict[str, Any]:
+    merged: dict[str, Any] = {}
+    for name in members:
+        merged |= groups[name].vars
+    for name in members:
+        merged |= groups[name].hosts.get(host, {})
+    return merged
 
 
-def _jump(arguments: str) -> str | None:
-    """The jump host of `-J HOST` or `-o ProxyJump=HOST` among ssh's arguments."""
-    try:
-        words = shlex.split(arguments)
-    except ValueError:
-        return None
-    for index, word in enumerate(words):
-        following = words[index + 1] if index + 1 < len(words) else ""
-        if word == "-J":
-            return following or None
-        if word == "-o" or word.startswith("-o"):
-            option = following if word == "-o" else word[2:]
-            key, _, value = option.partition("=")
-            if key.strip().lower() == "proxyjump" and value.strip():
-                return value.strip()
-    return None
+def _host(
+    host: str, variables: dict[str, Any], members: list[str], rack: str | None, note: Callable[[str], None]
+) -> dict[str, Any]:
+    """Return the section of one host."""
+    connection, used = connection_of(host, variables, note)
+    section = {
+        "address": host if _name(host) != host else None,
+        **connection,
+        "rack": rack,
+        "groups": sorted(set(members) - {"all", "ungrouped"}),
+        "vars": {key: value for key, value in variables.items() if key not in used and not (rack and key == "rack")},
+    }
+    return {key: value for key, value in section.items() if value}
 
 
-def _without_secrets(variables: dict[str, Any], owner: str, notes: _Notes) -> dict[str, Any]:
-    kept = {}
-    for key, value in variables.items():
-        if _holds_vault(value):
-            notes.add(owner, f"{key} is encrypted by Ansible Vault; left out: refer to the secret instead")
-        elif _holds_secret(key, value):
-            notes.add(owner, f"{key} looks like a secret; left out: refer to it by file, env, keyring or command")
-        else:
-            kept[key] = value
-    return kept
-
-
-def _holds_vault(value: Any) -> bool:
-    if isinstance(value, dict | list):
-        return any(_holds_vault(each) for each in (value.values() if isinstance(value, dict) else value))
-    return isinstance(value, _Vaulted) or (isinstance(value, str) and value.lstrip().startswith("$ANSIBLE_VAULT"))
-
-
-def _holds_secret(key: str, value: Any) -> bool:
-    if isinstance(value, dict):
-        return any(_holds_secret(str(inner), each) for inner, each in value.items())
-    if isinstance(value, list):
-        return any(_holds_secret(key, each) for each in value)
-    if key.endswith("_file") or (isinstance(value, str) and "{{" in value):
-        return False
-    secret = looks_secret(key) or key in ("ansible_ssh_pass", "ansible_become_pass", "ansible_sudo_pass")
-    return secret and isinstance(value, str | int) and not isinstance(value, bool)
+def _take_common(hosts: dict[str, dict[str, Any]], of_all: dict[str, Any]) -> dict[str, Any]:
+    """Move the variables of the group `all` from the hosts to the cluster, if every host has kept them unchanged."""
+    common = {
+        key: value
+        for key, value in of_all.items()
+        if all(key in host.get("vars", ()) and host["vars"][key] == value for host in hosts.values())
+    }
+    for host in hosts.values():
+        if own := {key: value for key, value in host.pop("vars", {}).items() if key not in common}:
+            host["vars"] = own
+    return common

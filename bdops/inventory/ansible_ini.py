@@ -14,6 +14,7 @@ from bdops.errors import ConfigError
 from bdops.inventory.ranges import MAX_HOSTS
 
 _SECTION = re.compile(r"\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?")
+_BRACKETED = re.compile(r"\[([0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*|[0-9]+(?:\.[0-9]+){3})\](?::([0-9]{1,5}))?")
 _RANGE = re.compile(r"\[([^\[\]:]*):([^\[\]:]*)(?::([^\[\]:]*))?\]")
 
 
@@ -29,14 +30,12 @@ class Group:
 Groups = dict[str, Group]
 
 
-def parse_ini(text: str, file: str) -> Groups:
-    """The groups of an INI inventory; hosts before the first section are `ungrouped`.
+def parse_ini(text: str, file: str, groups: Groups) -> None:
+    """Add the groups of an INI inventory. Hosts before the first section are `ungrouped`.
 
     Raises ConfigError with the line for what Ansible would refuse.
     """
-    groups: Groups = {}
     name, kind = "ungrouped", "hosts"
-    used: dict[str, int] = {}
     for number, raw in enumerate(text.split("\n"), start=1):
         line = raw.strip()
         if not line or line[0] in "#;":
@@ -47,12 +46,9 @@ def parse_ini(text: str, file: str) -> Groups:
             name, kind = section[1], section[2] or "hosts"
             if kind not in ("hosts", "children", "vars"):
                 raise ansible_error(f"[{name}:{kind}] is not a section: expected :children or :vars", where)
-            if kind == "vars":
-                used.setdefault(name, number)
-            else:
-                groups.setdefault(name, Group())
+            groups.setdefault(name, Group())
             continue
-        if line.startswith("["):
+        if line.startswith("[") and not (kind == "hosts" and _BRACKETED.fullmatch(line.split()[0])):
             raise ansible_error("not a section: expected [group], [group:children] or [group:vars]", where)
         if kind == "vars":
             key, value = _assignment(line, where)
@@ -61,15 +57,16 @@ def parse_ini(text: str, file: str) -> Groups:
         words = _words(line, where)
         if kind == "children":
             groups[name].children.append(words[0])
-            used.setdefault(words[0], number)
             continue
         variables = dict(_assignment(word, where) for word in words[1:])
-        group = groups.setdefault(name, Group())
-        for host in expand_hosts(words[0], where):
-            host, port = _host_and_port(host)
-            own = {**variables, **({"ansible_port": port} if port else {})}
-            group.hosts.setdefault(host, {}).update(own)
-    return groups
+        add_hosts(groups.setdefault(name, Group()), words[0], variables, where)
+
+
+def add_hosts(group: Group, pattern: str, variables: dict[str, Any], where: str) -> None:
+    """Add the hosts of a name or range, which may end in a port. Raises ConfigError."""
+    for name in expand_hosts(pattern, where):
+        host, port = _host_and_port(name)
+        group.hosts.setdefault(host, {}).update({**({"ansible_port": port} if port else {}), **variables})
 
 
 def _words(line: str, where: str) -> list[str]:
@@ -87,14 +84,15 @@ def _assignment(text: str, where: str) -> tuple[str, Any]:
 
 
 def ini_value(text: str) -> Any:
-    """A Python literal where the text is one, as Ansible reads it; the text itself otherwise."""
+    """Return a Python literal where the text is one, as Ansible does. `1.10`, `0x1F` and `1,2` keep their spelling."""
     if len(text) > 10_000:
         return text
     try:
         value = ast.literal_eval(text)
-    except (ValueError, SyntaxError, MemoryError, RecursionError):
+    except (ValueError, TypeError, SyntaxError, MemoryError, RecursionError):
         return text
-    return _plain(value)
+    is_respelled = isinstance(value, int | float | complex) and str(value) != text
+    return text if is_respelled or (isinstance(value, tuple) and text[0] != "(") else _plain(value)
 
 
 def _plain(value: Any) -> Any:
@@ -110,7 +108,7 @@ def _plain(value: Any) -> Any:
 
 def _host_and_port(name: str) -> tuple[str, int | None]:
     """`host:2222` and `[2001:db8::1]:2222`; an address with several colons is an IPv6 one."""
-    bracketed = re.fullmatch(r"\[([0-9a-fA-F:.]+)\](?::(\d{1,5}))?", name)
+    bracketed = _BRACKETED.fullmatch(name)
     if bracketed:
         return bracketed[1], int(bracketed[2]) if bracketed[2] else None
     head, colon, port = name.rpartition(":")
@@ -125,7 +123,7 @@ def expand_hosts(pattern: str, where: str) -> list[str]:
     end = 0
     total = 1
     for match in _RANGE.finditer(pattern):
-        if re.fullmatch(r"\[[0-9a-fA-F:.]+\](:\d+)?", pattern) and pattern.count(":") > 2:
+        if _BRACKETED.fullmatch(pattern) and (pattern.count(":") > 2 or "::" in pattern):
             break
         parts.append([pattern[end : match.start()]])
         values = _range(match[1], match[2], match[3], where)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -13,6 +14,7 @@ from bdops.registry import COMPONENTS, settings
 
 _HEAD = """# Imported from an Ansible inventory. Check the components, then: bdops inventory validate -i FILE
 """
+_IDS = ("node_id", "myid")
 
 
 class _Dumper(yaml.SafeDumper):
@@ -22,15 +24,24 @@ class _Dumper(yaml.SafeDumper):
         return True
 
 
+def _text(dumper: yaml.SafeDumper, text: str) -> yaml.ScalarNode:
+    """Quote what any version of YAML may read as a number, such as `0o17` or `1e3`."""
+    style = "'" if re.fullmatch(r"[-+]?(?:0[ox]\w+|[\d_]*\.?\d[\d_]*(?:[eE][-+]?\d+)?)", text) else None
+    return dumper.represent_scalar("tag:yaml.org,2002:str", text, style)
+
+
+_Dumper.add_representer(str, _text)
+
+
 def inventory_text(
     cluster: str,
     variables: Mapping[str, Any],
     hosts: Mapping[str, Mapping[str, Any]],
-    groups: Sequence[str],
+    proposed: Mapping[str, Any],
+    doubtful: Sequence[tuple[str, str]],
     notes: Sequence[str],
 ) -> str:
     """The YAML text. Hosts with the same section share one range; doubtful components are comments."""
-    proposed, doubtful = _components(groups)
     body: dict[str, Any] = {}
     if variables:
         body["vars"] = dict(variables)
@@ -60,7 +71,26 @@ def _folded(hosts: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     return {fold(names): dict(hosts[names[0]]) for names in same.values()}
 
 
-def _components(groups: Sequence[str]) -> tuple[dict[str, Any], list[tuple[str, str]]]:
+def groups_of(component: Mapping[str, Any]) -> set[str]:
+    """Return the groups that a proposed component runs on."""
+    sections = (component, *component.get("roles", {}).values())
+    return {section["hosts"].removeprefix("@") for section in sections if "hosts" in section}
+
+
+def with_settings(component: Mapping[str, Any], by_host: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
+    """Add the settings of a component's hosts: once what all of them share, and the rest under `instances`."""
+    first = next(iter(by_host.values()))
+    shared = {
+        key: value
+        for key, value in first.items()
+        if key not in _IDS and all(own.get(key) == value for own in by_host.values())
+    }
+    rest = {host: {key: own[key] for key in own if key not in shared} for host, own in by_host.items()}
+    instances = _folded({host: own for host, own in rest.items() if own})
+    return {**component, **shared, **({"instances": instances} if instances else {})}
+
+
+def propose_components(groups: Sequence[str]) -> tuple[dict[str, Any], list[tuple[str, str]]]:
     """The components that group names make obvious, and the groups that only sound like one."""
     found: dict[str, Any] = {}
     taken: set[str] = set()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
 from typing import Any
@@ -10,15 +9,6 @@ from typing import Any
 from bdops.core.units import listed
 from bdops.errors import ConfigError, ConfigErrors
 from bdops.user_files.yaml_data import Key, origin_of, path_text
-
-SECRET_NAME = r"(?:passw|secret|token|credential|passphrase|api[_.-]?key|private[_.-]?key)"
-"""What a name has in it that stands for a secret: a regular expression, whatever the case."""
-_SECRET_NAME = re.compile(SECRET_NAME, re.IGNORECASE)
-
-
-def looks_secret(name: object) -> bool:
-    """Whether a key's name says that its value is a secret, which is then never printed."""
-    return bool(_SECRET_NAME.search(str(name)))
 
 
 def likely(word: object, known: Iterable[object]) -> str | None:
