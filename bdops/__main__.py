@@ -9,7 +9,7 @@ from contextlib import AbstractContextManager, nullcontext
 from io import StringIO
 from typing import TYPE_CHECKING
 
-from bdops.errors import BdopsError, ExitCode, ReaderGone, Terminated
+from bdops.errors import BdopsError, ConfigError, ExitCode, ReaderGone, Terminated
 from bdops.late_methods import compile_late
 from bdops.registry import COMPONENTS
 
@@ -99,6 +99,11 @@ def _run(argv: list[str]) -> int:
         # Keep the interpreter from flushing again at its end.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return int(session.exit_code)
+    except MemoryError:
+        hint = "Allow the process more memory. See `bdops docs limits`."
+        error = ConfigError("bdops ran out of memory", code="OUT_OF_MEMORY", hint=hint)
+        show_error(error, session.output, session.command)
+        return _code(session, argv, error.exit_code)
     except Exception as e:
         if session.verbose >= 2:
             show_traceback(e)
