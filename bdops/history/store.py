@@ -17,11 +17,14 @@ from pathlib import Path
 
 from bdops.core.changes import Sample, Series, sample_of
 from bdops.core.checks import CheckResult, Severity
+from bdops.core.redaction import redact_data
+from bdops.core.shell import command
 from bdops.core.traces import Difference, Seen, Traits, differences
 from bdops.core.trend import Recorded, thinned
 from bdops.errors import ConfigError, OperationFailed
 
 KEPT_FOR = timedelta(days=35)
+DAY_S = 86400.0
 MAX_BYTES = 256 * 1024 * 1024
 BUSY_TIMEOUT_S = 10.0
 
@@ -70,6 +73,7 @@ class History:
 
         Raises OperationFailed when it cannot be written.
         """
+        results = redact_data(tuple(results))
         try:
             # SQLite gives its log and index the permissions of the file.
             os.close(os.open(self.file, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600))
@@ -81,10 +85,10 @@ class History:
             for result in results:
                 self._add(db, result, moment, at)
             for subject, found in (traits or {}).items():
-                _add_traits(db, subject, tuple(found), at)
-            _drop_before(db, moment - KEPT_FOR.total_seconds())
+                _add_traits(db, subject, redact_data(tuple(found)), at)
+            _drop_before(db, _expired_before(db, moment))
             db.execute("COMMIT")
-            while _used_bytes(db) > MAX_BYTES and (cut := _tenth(db)) is not None:
+            while _used_bytes(db) > MAX_BYTES and (cut := _tenth(db, moment)) is not None:
                 db.execute("BEGIN IMMEDIATE")
                 _drop_before(db, cut)
                 db.execute("COMMIT")
@@ -174,7 +178,7 @@ class History:
             raise ConfigError(
                 f"the recorded history is damaged: {e}",
                 where=str(self.file),
-                hint=f"a new one is begun once it is out of the way: mv {self.file} {self.file}.damaged",
+                hint=f"Start a new history with `{command('mv', self.file, f'{self.file}.damaged')}`.",
                 code="HISTORY_DAMAGED",
             ) from None
 
@@ -226,6 +230,11 @@ def _seen(db: sqlite3.Connection, subject: str) -> tuple[Seen, ...]:
 def _add_traits(db: sqlite3.Connection, subject: str, traits: Sequence[Traits], at: datetime) -> None:
     """A run that began before the last recorded one, and ends after it, changes nothing."""
     moment = at.timestamp()
+    # No run takes a day. Such traits were recorded by a wrong clock, and would hide all changes until their date.
+    db.execute(
+        "UPDATE seen SET at = ?2, first_at = min(first_at, ?2) WHERE subject = ?1 AND at > ?3",
+        (subject, moment - 1, moment + DAY_S),
+    )
     db.executemany(
         "INSERT INTO difference VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
         [
@@ -238,6 +247,20 @@ def _add_traits(db: sqlite3.Connection, subject: str, traits: Sequence[Traits], 
     db.executemany(
         "UPDATE seen SET at = ?4, traits = ?5 WHERE subject = ?1 AND kind = ?2 AND owner = ?3 AND at < ?4", rows
     )
+
+
+def _expired_before(db: sqlite3.Connection, moment: float) -> float:
+    """Return the time before which results are too old.
+
+    Only days with results count, so a clock that jumps ahead by any amount costs one day of the history.
+    """
+    day_start = moment // DAY_S * DAY_S
+    for _ in range(KEPT_FOR.days):
+        (earlier,) = db.execute("SELECT max(at) FROM result WHERE at < ?", (day_start,)).fetchone()
+        if earlier is None:
+            return -math.inf
+        day_start = earlier // DAY_S * DAY_S
+    return day_start
 
 
 def _drop_before(db: sqlite3.Connection, moment: float) -> None:
@@ -256,9 +279,7 @@ def _used_bytes(db: sqlite3.Connection) -> int:
     return int((pages - free) * size)
 
 
-def _tenth(db: sqlite3.Connection) -> float | None:
-    """The time before which the oldest tenth of what is recorded lies; None when there is but one run."""
-    first, last = db.execute("SELECT min(at), max(at) FROM result").fetchone()
-    if first is None or first == last:
-        return None
-    return float(min(last, first + max((last - first) / 10, 0.001)))
+def _tenth(db: sqlite3.Connection, moment: float) -> float | None:
+    """Return the time before which the oldest tenth of the runs lies; None if no run is older than `moment`."""
+    runs = [at for (at,) in db.execute("SELECT DISTINCT at FROM result WHERE at <= ? ORDER BY at", (moment,))]
+    return float(runs[max(1, len(runs) // 10)]) if len(runs) > 1 else None

@@ -72,9 +72,30 @@ def test_the_file_and_its_log_are_its_owners_alone(history: History) -> None:
 
 def test_what_is_too_old_goes_with_its_names(history: History) -> None:
     history.record([result("KAFKA_OLD")], START)
-    history.record([result("KAFKA_NEW")], START + KEPT_FOR + timedelta(minutes=1))
+    for day in range(1, KEPT_FOR.days + 2):
+        history.record([result("KAFKA_NEW")], START + timedelta(days=day))
     assert [s.code for s in history.series({SUBJECT}, START)] == ["KAFKA_NEW"]
     assert [m.code for m in history.metrics({SUBJECT}, START)] == ["KAFKA_NEW"]
+
+
+def test_a_clock_that_is_a_year_ahead_deletes_nothing(history: History) -> None:
+    moments = [START + timedelta(days=day) for day in range(10)]
+    moments += [START + timedelta(days=365, minutes=minute) for minute in range(50)]
+    for moment in moments:
+        history.record([result()], moment)
+    (found,) = history.series({SUBJECT}, START)
+    assert [sample.at for sample in found.samples] == moments
+
+
+def test_a_full_history_loses_only_its_oldest_runs_to_a_wrong_clock(
+    history: History, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    run = [result(f"KAFKA_{i}", bad=50) for i in range(20)]
+    for minute in range(30):
+        history.record(run, START + timedelta(minutes=minute))
+    monkeypatch.setattr(store, "MAX_BYTES", history.file.stat().st_size)
+    history.record(run, START + timedelta(days=30))
+    assert 24 <= len(history.series({SUBJECT}, START)[0].samples) < 31
 
 
 def test_the_oldest_go_when_it_is_too_much_and_the_newest_stays(
