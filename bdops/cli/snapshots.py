@@ -15,6 +15,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument, parse_time, value_of
+from bdops.cli.rolling import AcceptRisk, accepted_risks, carry_out
 from bdops.cli.session import Session, session_of
 from bdops.errors import ExitCode, UsageError
 
@@ -115,7 +116,6 @@ class Snapshots:
     ) -> None:
         """Carry out, as a job, what `plan` makes of the actor and the cluster's state. `nameless`: see
         jobs.planning.Part. `site`: the cluster, where it is open already."""
-        from bdops.cli.rolling import carry_out
 
         def targets(actor: Any, state: Any, names: Collection[str]) -> Sequence[Target]:
             found = plan(actor, state)
@@ -246,25 +246,36 @@ def snapshots_app(
             bool,
             typer.Option("--forget-deleted", help="Also delete the last copies of what the cluster has no more."),
         ] = False,
+        accept_risk: AcceptRisk = None,
         selector: SelectorArgument = None,
         destination: Destination = None,
     ) -> None:
         from bdops.cli.review import offer
+        from bdops.snapshots.confirmation import UNCONFIRMED
         from bdops.snapshots.planning import plan_prune
         from bdops.snapshots.reports import pruning_report
         from bdops.snapshots.retention import parse_keep
 
         rule = value_of("--keep", keep, parse_keep, hint="--keep '24h 7d 4w 12m'")
         session = session_of(ctx)
+        accepted = accepted_risks([component], accept_risk)
         snapshots = Snapshots(session, component, selector, destination)
         with snapshots.site() as site:
             vault: Vault = snapshots.vault_of(site.actors[component])
             found = plan_prune(
-                vault, site.cluster.name, rule, min_good=min_good, match=match, forget_deleted=forget_deleted
+                vault,
+                site.cluster.name,
+                rule,
+                min_good=min_good,
+                match=match,
+                forget_deleted=forget_deleted,
+                accept_unconfirmed=UNCONFIRMED in accepted,
             )
 
             def delete() -> None:
-                snapshots.carry_out("prune", lambda actor, state: found.proposal(vault.destination), site=site)
+                snapshots.carry_out(
+                    "prune", lambda actor, state: found.proposal(vault.destination), site=site, accepted=accepted
+                )
 
             offer(session, pruning_report(found), delete if found.going else None)
 
@@ -286,7 +297,7 @@ def snapshots_app(
         snapshots = Snapshots(session, component, selector, destination)
         snapshots.change("hold", lambda vault: holding(vault, snapshot, session.reason))
 
-    @verbs.command(help=f"Let go of a snapshot that is held.\n\nExample: bdops {component} {word} release nightly-1")
+    @verbs.command(help=f"Release a snapshot from its holds.\n\nExample: bdops {component} {word} release nightly-1")
     def release(
         ctx: typer.Context,
         snapshot: SnapshotArgument,

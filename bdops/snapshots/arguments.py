@@ -32,10 +32,14 @@ class Dated(OfSnapshot):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Deletion(Dated):
-    """A snapshot that goes, and what may be `lost` with it: in no good one any more."""
+    """A snapshot that goes, and what may be `lost` with it: in no good one any more.
+
+    `kept` names the snapshots that replace it. None: an older bdops made the plan.
+    """
 
     lost: tuple[str, ...] = ()
     size_bytes: int | None = None
+    kept: tuple[str, ...] | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,15 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Self
 
+from bdops.arguments import arguments_of
+from bdops.core.actor import Act, ActContext
 from bdops.core.model import Deployment
+from bdops.core.plan import Step
+from bdops.core.shell import command
 from bdops.errors import OperationFailed, Refused
+from bdops.snapshots.arguments import Deletion
+from bdops.snapshots.census import Census, Measure
+from bdops.snapshots.confirmation import deletable
 from bdops.snapshots.folder import SnapshotFolder, default_folder
-from bdops.snapshots.record import SnapshotRecord, left_out_since, newest_good
+from bdops.snapshots.holds import hold_before_losses
+from bdops.snapshots.record import CLEAN_UP, DELETE, SnapshotRecord, left_out_since
+from bdops.snapshots.restore_tests import testing
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,32 +60,43 @@ class FileVault:
                     code="FILE_IN_THE_WAY",
                 )
 
-    def hold_before_a_loss(
-        self, new: SnapshotRecord, amount: Callable[[SnapshotRecord], int], words: Callable[[int], str]
-    ) -> str | None:
-        """Hold the last whole snapshot if the new one has less than half its `amount`, and return what to say.
+    def mark(self, id: str, mark: Mapping[str, str]) -> None:
+        self.files.mark(id, mark)
 
-        A copy of a wiped database is a good snapshot too, and a few of them would push all others out.
-        """
-        last = newest_good(one for one in self.records() if one.status == "complete" and one.id != new.id)
-        if last is None or 2 * amount(new) >= amount(last):
-            return None
-        fall = f"{new.id} has {words(amount(new))}, and {last.id} has {words(amount(last))}"
-        if not last.hold:
-            self.files.mark(last.id, {"kind": "hold", "reason": fall})
-        return f"{fall}. Is something lost? {last.id} is held now, so no prune deletes it until you `release` it"
+    def confirm(self, record: SnapshotRecord) -> None:
+        """Compare the file with its SHA-256."""
+        try:
+            self.files.verify(record)
+        except OperationFailed as e:
+            words = (self.files.component, "snapshot", "verify", record.id, "--destination", self.destination)
+            e.hint = f"Mark it as failed with `{command('bdops', *words)}`, then prune again."
+            raise
 
-    def require_whole(self, records: Iterable[SnapshotRecord]) -> None:
-        """Read their files, and note nothing. Raises Refused for a damaged one, ConfigError for an unreadable one."""
-        for record in records:
-            try:
-                self.files.verify(record)
-            except OperationFailed as e:
-                verify = f"bdops {self.files.component} snapshot verify {record.id} --destination {self.destination}"
-                hint = f"`{verify}` marks it as failed. Then take a new one, and prune again"
-                raise Refused(
-                    f"a snapshot that is to stay is damaged: {e.message}",
-                    where=e.where,
-                    hint=hint,
-                    code="KEPT_BACKUP_DAMAGED",
-                ) from e
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
+        return {record.id: self.census_of(record) for record in records}
+
+    def census_of(self, record: SnapshotRecord) -> Census:
+        """Measure one snapshot. By default only the size of its file is known."""
+        return Census((Measure("the snapshot", "bytes", record.size_bytes),))
+
+    def act(self, step: Step, name: str) -> Act:
+        """The actions that are the same for all such vaults: DELETE, MARK and CLEAN_UP."""
+        return self.files.deletion(self._delete) if name == DELETE else self.files.act(name)
+
+    def creation(self, perform: Callable[[Step, ActContext], None]) -> Act:
+        """CREATE, carried out by `perform`, after which the last snapshots from before a loss are held."""
+
+        def create(step: Step, context: ActContext) -> None:
+            perform(step, context)
+            hold_before_losses(self, context.say)
+
+        return self.files.creation(create)
+
+    def testing(self, act: Act) -> Act:
+        """An action of a restore test that runs a throw-away server."""
+        return testing(act, self.mark, self.files.act(CLEAN_UP).perform)
+
+    def _delete(self, step: Step, context: ActContext) -> None:
+        planned = arguments_of(step, Deletion)
+        deletable(self, planned, context)
+        self.files.remove(planned.id)

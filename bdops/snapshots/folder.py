@@ -15,30 +15,32 @@ import re
 import shutil
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
-from dataclasses import asdict, dataclass, fields, replace
+from dataclasses import asdict, dataclass, replace
 from datetime import UTC, datetime
 from io import RawIOBase
 from pathlib import Path
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import arguments_of, from_json
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
 from bdops.core.plan import Step
+from bdops.core.redaction import redact
 from bdops.errors import BdopsError, ConfigError, OperationFailed, UsageError
 from bdops.files import PARTIAL, RANDOM_BYTES, partial_of, replacing, sync_folder
 from bdops.registry import settings
 from bdops.snapshots import claims, throwaway
-from bdops.snapshots.arguments import Creation, Deletion, Marking, OfSnapshot, ServerDrill
-from bdops.snapshots.record import CLEAN_UP, DELETE, MARK, SnapshotRecord, marked, snapshot_act
-from bdops.snapshots.targets import require_as_planned, require_unneeded
+from bdops.snapshots.arguments import Creation, Marking, OfSnapshot, ServerDrill
+from bdops.snapshots.record import CLEAN_UP, MARK, SnapshotRecord, marked, next_sequence, snapshot_act, with_mark
+from bdops.snapshots.targets import require_as_planned
 
-FORMAT = "bdops_backup"
+FORMAT, VERSION = "bdops_backup", 1
+"""The key of a record's format version, and the version that this bdops reads and writes."""
 FILE, SHA256 = "file", "sha256"
 """Keys of a record's `state`: the name of its file, and the digest of that."""
 
 CHUNK_BYTES = 1 << 20
 _NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_-]{0,199}")
-_TIMES = ("taken_at", "proved_at")
+_TIMES = ("taken_at", "proved_at", "failed_drill_at")
 
 
 def checked_name(name: str) -> str:
@@ -102,34 +104,42 @@ class SnapshotFolder:
         return tuple(r for name in names if (r := self._record(name)) is not None)
 
     def _record(self, name: str) -> SnapshotRecord | None:
-        file = self.folder / name
+        file, id = self.folder / name, name.removesuffix(".json")
         try:
             text = file.read_bytes()
             modified = datetime.fromtimestamp(file.stat().st_mtime).astimezone()
             body = json.loads(text)
             if not isinstance(body, dict) or FORMAT not in body:
                 return None
-            if (body.get("component"), body.get("cluster")) != (self.component, self.cluster):
+            version = body[FORMAT]
+            ours = {"component": self.component, "cluster": self.cluster}
+            if any(body.get(key, value) != value for key, value in ours.items()):
                 return None
-            return self._seen(_from_json(body, str(self.folder)))
+            if version != VERSION:
+                why = f"its record {name} has format {version}, and this bdops reads format {VERSION}"
+                return self._unknown(id, modified, why, ours=True)
+            return self._seen(_from_json(body, id, str(self.folder)))
         except FileNotFoundError:
             return None  # deleted meanwhile
         except OSError as e:
             raise self._error(e, "read", "DESTINATION_UNREADABLE") from None
-        except (ValueError, KeyError, TypeError) as e:
-            id = name.removesuffix(".json")
-            if not (data := self.named(id)):
+        except (ValueError, RecursionError) as e:
+            if not self.named(id):
                 return None  # somebody else's file
-            return SnapshotRecord(
-                id=id,
-                destination=str(self.folder),
-                what=(),
-                taken_at=modified,
-                status="failed",
-                by="bdops" if FORMAT.encode() in text else None,
-                error=f"its record {name} is damaged: {e}",
-                state={FILE: data[0].name} if len(data) == 1 else {},
-            )
+            return self._unknown(id, modified, f"its record {name} is damaged: {e}", ours=FORMAT.encode() in text)
+
+    def _unknown(self, id: str, modified: datetime, why: str, *, ours: bool) -> SnapshotRecord:
+        data = self.named(id)
+        return SnapshotRecord(
+            id=id,
+            destination=str(self.folder),
+            what=(),
+            taken_at=modified,
+            status="unknown",
+            by="bdops" if ours else None,
+            error=why,
+            state={FILE: data[0].name} if len(data) == 1 else {},
+        )
 
     def _seen(self, record: SnapshotRecord) -> SnapshotRecord:
         """The record with what its file says now."""
@@ -304,7 +314,7 @@ class SnapshotFolder:
 
     def write(self, record: SnapshotRecord) -> None:
         """Put a record in, or instead of an earlier one. Raises OperationFailed."""
-        body = _to_json(record) | {FORMAT: 1, "component": self.component, "cluster": self.cluster}
+        body = _to_json(record) | {FORMAT: VERSION, "component": self.component, "cluster": self.cluster}
         self.write_file(f"{record.id}.json", [json.dumps(body, indent=1, sort_keys=True).encode() + b"\n"])
         with self._writing():
             for claim in self._claims(record):
@@ -344,15 +354,27 @@ class SnapshotFolder:
                     _remove(file)
 
     def mark(self, id: str, mark: Mapping[str, Any]) -> None:
-        """Note a hold, its end, or a proof. One that is gone needs none."""
+        """Record a mark with a snapshot, unless it is gone. Raises OperationFailed."""
+        if record := self._readable(id):
+            self.write(with_mark(self._as_written(record), mark))
+
+    def _readable(self, id: str) -> SnapshotRecord | None:
+        """Return a record that may be written again. Raises OperationFailed for one that cannot be read."""
         record = self.find(id)
-        if record is None:
-            return
-        if mark["kind"] == "hold":
-            self.write(replace(record, hold=mark.get("reason")))
-        else:
-            at = datetime.fromisoformat(mark["at"])
-            self.write(replace(record, proved_at=at, proof=mark["how"], failed_drill=None))
+        if record and record.status == "unknown":
+            raise OperationFailed(
+                f"{id} is left as it is: {record.error}",
+                where=str(self.folder),
+                hint="Use the bdops that wrote it, or put its record back from a copy.",
+                code="SNAPSHOT_UNKNOWN",
+            )
+        return record
+
+    def _as_written(self, record: SnapshotRecord) -> SnapshotRecord:
+        """Return the record without what `_seen` adds, so that a file that is missing for a while counts again."""
+        file = self.folder / f"{record.id}.json"
+        with self.reading(file):
+            return _from_json(json.loads(file.read_bytes()), record.id, record.destination)
 
     def _is_anothers(self, id: str) -> bool:
         return (self.folder / f"{id}.json").exists() and self.find(id) is None
@@ -364,8 +386,9 @@ class SnapshotFolder:
 
         Raises what that raises; that there was to be one is noted.
         """
+        done = self._readable(args.id)
         self.discard_unfinished(args.id)
-        if (done := self.find(args.id)) and done.good:
+        if done and done.good:
             return done
         asked = SnapshotRecord(
             id=args.id,
@@ -376,6 +399,7 @@ class SnapshotFolder:
             by=args.by,
             reason=args.reason,
             hold=args.hold,
+            sequence=next_sequence(self.records()),
             **more,
         )
         try:
@@ -384,9 +408,9 @@ class SnapshotFolder:
             # Where even that cannot be written the error is all there is.
             with suppress(BdopsError):
                 self._claim(args.id)
-                self.write(replace(asked, error=e.message, hold=None))
+                self.write(replace(asked, error=redact(e.message), hold=None))
             raise
-        # Only a record with a digest says that bdops wrote its file: a damaged one guesses.
+        # Only a record with a digest says that bdops wrote its file.
         earlier = done.state.get(FILE) if done and SHA256 in done.state else None
         with self._writing():
             for file in self.named(args.id):
@@ -396,11 +420,8 @@ class SnapshotFolder:
         return record
 
     def act(self, name: str) -> Act:
-        """DELETE, MARK or CLEAN_UP."""
+        """MARK or CLEAN_UP."""
         acts = {
-            DELETE: snapshot_act(
-                self._delete, lambda step: self.removed(_id(step)), lambda step: self.discard_unfinished(_id(step))
-            ),
             MARK: snapshot_act(
                 self._mark,
                 lambda step: marked(self.find(_id(step)), arguments_of(step, Marking).mark),
@@ -417,30 +438,16 @@ class SnapshotFolder:
         """CREATE, carried out by `perform`. What is half written goes with its job."""
         return snapshot_act(perform, lambda step: self.created(_id(step)), self._discard)
 
-    def drilling(self, act: Act) -> Act:
-        """An act of a drill, whose failure is noted in the record."""
-
-        def perform(step: Step, context: ActContext) -> None:
-            try:
-                act.perform(step, context)
-            except OperationFailed as e:
-                with suppress(BdopsError):
-                    if (record := self.find(_id(step))) and record.good:
-                        self.write(replace(record, failed_drill=e.message[:300]))
-                raise
-
-        return replace(act, perform=perform)
+    def deletion(self, perform: Callable[[Step, ActContext], None]) -> Act:
+        """DELETE, carried out by `perform`."""
+        return snapshot_act(
+            perform, lambda step: self.removed(_id(step)), lambda step: self.discard_unfinished(_id(step))
+        )
 
     def _mark(self, step: Step, context: ActContext) -> None:
         planned = arguments_of(step, Marking)
         require_as_planned(self.find(planned.id), planned)
         self.mark(planned.id, planned.mark)
-
-    def _delete(self, step: Step, context: ActContext) -> None:
-        planned = arguments_of(step, Deletion)
-        if record := self.find(planned.id):
-            require_unneeded(record, self.records(), planned)
-        self.remove(planned.id)
 
     def _discard(self, step: Step) -> None:
         if not self.created(_id(step)).done:
@@ -496,7 +503,18 @@ def _to_json(record: SnapshotRecord) -> dict[str, Any]:
     return body | {k: body[k].isoformat() for k in _TIMES if k in body}
 
 
-def _from_json(body: Mapping[str, Any], destination: str) -> SnapshotRecord:
-    known = {f.name: body[f.name] for f in fields(SnapshotRecord) if f.name in body}
-    times = {k: datetime.fromisoformat(known[k]) for k in _TIMES if k in known}
-    return SnapshotRecord(**{**known, **times, "what": tuple(known["what"]), "destination": destination})
+def _from_json(body: Mapping[str, Any], id: str, destination: str) -> SnapshotRecord:
+    """Raises ValueError unless this is a valid record of the snapshot `id`."""
+    from pydantic import ValidationError
+
+    try:
+        record = from_json({**body, "destination": destination}, SnapshotRecord)
+    except ValidationError as e:
+        raise ValueError(f"{e.errors()[0]['loc'][0]}: {e.errors()[0]['msg']}") from None
+    if record.id != id:
+        raise ValueError(f"it describes {record.id}")
+    if any((moment := getattr(record, key)) and moment.tzinfo is None for key in _TIMES):
+        raise ValueError("a time has no zone")
+    if record.good and FILE in record.state and SHA256 not in record.state:
+        raise ValueError("it has no SHA-256")
+    return record

@@ -3,18 +3,29 @@ a vault reads."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
-from datetime import datetime
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime
 from fnmatch import fnmatchcase
 
 from bdops.core.plan import Target
-from bdops.errors import UsageError
+from bdops.errors import BdopsError, UsageError
+from bdops.snapshots import holds
 from bdops.snapshots.arguments import Creation
+from bdops.snapshots.census import Census, Drop
+from bdops.snapshots.confirmation import GONE, problem_of, replacements, require_confirmed
 from bdops.snapshots.file_vault import FileVault
-from bdops.snapshots.record import SnapshotRecord, Vault, for_retention
-from bdops.snapshots.retention import Fate, Keep, decide, oldest_alone
-from bdops.snapshots.targets import create_target, find_record, hold_target, lost_with, prune_targets, require_new
+from bdops.snapshots.record import SnapshotRecord, Vault, corrected_times, for_retention, in_order
+from bdops.snapshots.retention import DELETED, Fate, Keep, decide, either, oldest_alone
+from bdops.snapshots.targets import (
+    create_target,
+    find_record,
+    hold_target,
+    lost_with,
+    mark_target,
+    prune_targets,
+    require_new,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,8 +67,16 @@ def create(vault: Vault, id: str, asked: Occasion, note: str) -> Proposal:
 
 
 def holding(vault: Vault, id: str, reason: str | None) -> Proposal:
-    """Hold a snapshot, with a reason, or (None) let go of it."""
-    return Proposal((hold_target(find_record(vault.records(), id), reason),))
+    """Hold a snapshot for a reason, or (None) release it from every hold that it has at present."""
+    known = vault.records()
+    record = find_record(known, id)
+    if reason:
+        return Proposal((hold_target(record, reason),))
+    drops = holds.drops_of(vault, record, known)
+    released = holds.tokens(drops, record, restore=record.precedes_restore)
+    mark = {"kind": "hold", **({"released": released} if released else {})}
+    note = "not held any more" + (f"; it is {holds.reason_of(drops)}" if drops else "")
+    return Proposal((mark_target(record, mark, note),))
 
 
 def parts_of(given: Sequence[str] | None, known: Sequence[str], default: Sequence[str]) -> tuple[str, ...]:
@@ -69,47 +88,156 @@ def parts_of(given: Sequence[str] | None, known: Sequence[str], default: Sequenc
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pruning:
-    """What becomes of each snapshot. `lost`: see targets.lost_with; `others`: how many were not asked about."""
+    """What becomes of each snapshot. `lost`: see targets.lost_with; `others`: how many were not asked about.
+
+    `kept` names the snapshots that replace each deleted snapshot. `marks` are recorded before anything is deleted.
+    """
 
     fates: tuple[Fate, ...]
     lost: Mapping[str, Sequence[str]]
     others: int = 0
+    kept: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    marks: tuple[Target, ...] = ()
 
     @property
     def going(self) -> int:
         return sum(1 for f in self.fates if not f.stays)
 
     def proposal(self, destination: str) -> Proposal:
-        return Proposal(prune_targets(self.fates, destination, self.lost))
+        targets = (*self.marks, *prune_targets(self.fates, destination, self.lost, self.kept))
+        return Proposal(tuple(replace(target, rank=rank) for rank, target in enumerate(targets, 1)))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Rule:
+    """The retention rule, with the facts about the snapshots that it is applied to. Pure."""
+
+    keep: Keep
+    min_good: int
+    forget_deleted: bool
+    gone: Mapping[str, bool]
+    censuses: Mapping[str, Census]
+    now: datetime
+
+    def fates(self, records: Sequence[SnapshotRecord]) -> tuple[Fate, ...]:
+        """Keep what the rule keeps by the recorded times, and what it keeps by the order of creation."""
+        fates = self._by_time(records)
+        times = corrected_times([replace(r, sequence=r.sequence or 0) for r in records])
+        if any(times[r.id] != r.taken_at for r in records):
+            corrected = self._by_time([replace(r, taken_at=times[r.id]) for r in records])
+            fates = either(fates, corrected, "in the order of creation")
+        reasons = self._stand_ins(records) | self._before_losses(records)
+        return tuple(
+            replace(fate, stays=True, reasons=(reason,))
+            if not fate.stays and (reason := reasons.get(fate.snapshot.id))
+            else fate
+            for fate in fates
+        )
+
+    def _by_time(self, records: Sequence[SnapshotRecord]) -> tuple[Fate, ...]:
+        """A snapshot dated in the future replaces no other: this clock or the clock that dated it is wrong."""
+        candidates = for_retention(records, self.gone, forget_deleted=self.forget_deleted)
+        fates = decide(candidates, self.keep, min_good=self.min_good, gone=self.gone)
+        if len(past := [c for c in candidates if c.taken_at <= self.now]) == len(candidates):
+            return fates
+        without = decide(past, self.keep, min_good=self.min_good, gone=self.gone)
+        return either(fates, without, "without the snapshots that are dated in the future")
+
+    def _before_losses(self, records: Sequence[SnapshotRecord]) -> dict[str, str]:
+        drops = (d for d in holds.open_drops(records, self.censuses) if not (self.forget_deleted and d.forgettable))
+        return {
+            id: holds.reason_of(found) + (DELETED if all(d.forgettable and d.definite for d in found) else "")
+            for id, found in holds.by_snapshot(drops).items()
+        }
+
+    @staticmethod
+    def _stand_ins(records: Sequence[SnapshotRecord]) -> dict[str, str]:
+        """The snapshot before a held snapshot that has gone bad is the next best copy of what was to be kept."""
+        found: dict[str, str] = {}
+        previous = None
+        for record in in_order(records):
+            if record.trusted:
+                previous = record.id
+            elif record.held and previous:
+                found[previous] = f"the last good snapshot before {record.id}, which is held and not good"
+        return found
 
 
 def plan_prune(
-    vault: Vault, cluster: str, rule: Keep, *, min_good: int, match: str | None, forget_deleted: bool
+    vault: Vault,
+    cluster: str,
+    rule: Keep,
+    *,
+    min_good: int,
+    match: str | None,
+    forget_deleted: bool,
+    accept_unconfirmed: bool = False,
+    now: datetime | None = None,
 ) -> Pruning:
     """Which snapshots go by a rule. `match`: only those with such names; `forget_deleted`: see record.for_retention.
 
-    Raises Refused where the file of one that is to stand in for them is damaged.
+    A kept snapshot that turns out to be gone does not count. Raises Refused if one is damaged or cannot be confirmed.
     """
     every = vault.records()
     chosen = to_prune(every, cluster, match)
-    gone = vault.gone(chosen)
-    fates = decide(for_retention(chosen, gone, forget_deleted=forget_deleted), rule, min_good=min_good, gone=gone)
+    censuses = holds.census_of(vault, chosen)
+    unread = {id: census.error for id, census in censuses.items() if census.error}
+    chosen = in_order(replace(r, status="unknown", error=unread[r.id]) if r.id in unread else r for r in chosen)
+    chosen_ids = {r.id for r in chosen}
+    others = [r for r in every if r.id not in chosen_ids]
+    applied = _Rule(
+        keep=rule,
+        min_good=min_good,
+        forget_deleted=forget_deleted,
+        gone=vault.gone(chosen),
+        censuses=censuses,
+        now=now or datetime.now(UTC),
+    )
+    problems: dict[str, BdopsError | None] = {}
+    while True:
+        fates = _in_safe_order(vault, applied.fates(chosen), others)
+        going = {fate.snapshot.id for fate in fates if not fate.stays}
+        kept = _replacements(chosen, going, min_good, holds.open_drops(chosen, censuses))
+        relied_on = {id for ids in kept.values() for id in ids}
+        problems |= {r.id: problem_of(vault, r) for r in chosen if r.id in relied_on and r.id not in problems}
+        gone = {id: problem.message for id in relied_on if (problem := problems[id]) and problem.code == GONE}
+        if not gone:
+            break
+        chosen = [replace(r, failed_drill=gone[r.id], needed=gone[r.id]) if r.id in gone else r for r in chosen]
+    require_confirmed(((id, problems[id]) for id in sorted(relied_on)), accepted=accept_unconfirmed)
+    marks = holds.marks_before_deleting(chosen, going, censuses, forget_deleted=forget_deleted) if going else []
+    return Pruning(
+        fates=fates,
+        lost=lost_with(fates, (*chosen, *others)),
+        others=0 if match else len(others),
+        kept=kept,
+        marks=tuple(_mark_target(record, mark) for record, mark in marks),
+    )
+
+
+def _in_safe_order(vault: Vault, fates: tuple[Fate, ...], others: Sequence[SnapshotRecord]) -> tuple[Fate, ...]:
     if any(not f.stays and f.snapshot.good for f in fates) and (why := vault.why_oldest_alone()):
-        asked = {r.id for r in chosen}
-        fates = oldest_alone(fates, (r.taken_at for r in every if r.good and r.id not in asked), why)
-    if isinstance(vault, FileVault):
-        relied_on = _relied_on(fates, min_good)
-        vault.require_whole(r for r in every if r.id in relied_on)
-    return Pruning(fates=fates, lost=lost_with(fates, every), others=0 if match else len(every) - len(chosen))
+        return oldest_alone(fates, (r.taken_at for r in others if r.good), why)
+    return fates
 
 
-def _relied_on(fates: Sequence[Fate], min_good: int) -> set[str]:
-    """The newest `min_good` that stay, and the newest with each thing that goes. To read all could take hours."""
-    staying = [f.snapshot for f in fates if f.stays and f.snapshot.good]
-    going = [f.snapshot for f in fates if not f.stays]
-    newest = {thing: one.id for one in reversed(staying) for thing in one.content}
-    holders = {newest[thing] for one in going for thing in one.content if thing in newest}
-    return holders | {one.id for one in staying[:min_good] if going}
+def _replacements(
+    ordered: Sequence[SnapshotRecord], going: Collection[str], min_good: int, drops: Sequence[Drop]
+) -> dict[str, tuple[str, ...]]:
+    """A snapshot from the middle of a gradual loss is also replaced by the older snapshot from before that loss."""
+    place = {record.id: number for number, record in enumerate(ordered)}
+    spans = {(d.snapshot, d.seen_in) for d in drops if d.snapshot not in going and ordered[place[d.snapshot]].trusted}
+    found = {}
+    for record in (r for r in ordered if r.id in going):
+        staying = [r for r in ordered if r is record or r.id not in going]
+        older = {first for first, last in spans if place[first] < place[record.id] < place[last]}
+        found[record.id] = tuple(sorted(older.union(r.id for r in replacements(record, staying, min_good))))
+    return found
+
+
+def _mark_target(record: SnapshotRecord, mark: Mapping[str, str]) -> Target:
+    note = f"held: {mark['reason']}" if "reason" in mark else "not held for a loss that was released"
+    return replace(mark_target(record, mark, note), name=f"{record.id} ({mark['kind']})")
 
 
 def to_prune(records: Sequence[SnapshotRecord], cluster: str, match: str | None) -> list[SnapshotRecord]:

@@ -7,16 +7,19 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
-from datetime import datetime
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+from itertools import pairwise
 from typing import Any, Literal, Protocol
 
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
 from bdops.core.plan import Step
+from bdops.snapshots.census import Census
 from bdops.snapshots.retention import Candidate
 
-Status = Literal["complete", "partial", "failed", "running"]
-"""`partial`: not all that was asked for; it counts only where that was allowed when it was made."""
+Status = Literal["complete", "partial", "failed", "running", "unknown"]
+"""`partial`: not all that was asked for; it counts only where that was allowed when it was made.
+`unknown`: its record cannot be read, so it neither counts nor is deleted."""
 
 CREATE, DELETE, MARK, RESTORE = "snapshot-create", "snapshot-delete", "snapshot-mark", "snapshot-restore"
 DRILL, COMPARE, CLEAN_UP = "drill-restore", "drill-compare", "drill-clean-up"
@@ -30,6 +33,10 @@ UNNAMED = "more than "
 """How an entry of a record's `what` begins that stands for too many things to name."""
 NAMES_DIGEST = "names_digest"
 """The key of a record's `state`: a digest of the names that are not kept."""
+BEFORE_RESTORE = "restore"
+"""The token in a record's `released` that ends the hold of a snapshot made before a restore."""
+_SAVED_NAME = re.compile(r".+-before-\d{8}-\d{6}(-\d+)?")
+_SAVED_REASON = re.compile(r"before .+ is restored")
 _COUNT = re.compile(r"^\d+ ")
 
 
@@ -39,7 +46,8 @@ class SnapshotRecord:
 
     `state` is the state of the cluster that it was taken from (a zxid, a cluster UUID, an image's transaction id).
     `hold` is why it is held; `proved_at` when a restore of it was last proved, `proof` how.
-    `failed_drill` is the error of its last drill. That may be the machine's fault, so it still counts.
+    `failed_drill` is the error of its last restore test. `released` has the tokens of automatic holds that have ended.
+    `sequence` grows with each snapshot of a destination, whatever the clock says.
     """
 
     id: str
@@ -59,11 +67,37 @@ class SnapshotRecord:
     proved_at: datetime | None = None
     proof: str | None = None
     failed_drill: str | None = None
+    failed_drill_at: datetime | None = None
+    released: tuple[str, ...] = ()
+    sequence: int | None = None
 
     @property
     def good(self) -> bool:
         """Whether it counts: FAILED never does, PARTIAL only where that was allowed."""
         return self.status == "complete" or (self.status == "partial" and self.partial_allowed)
+
+    @property
+    def trusted(self) -> bool:
+        """Whether it may replace other snapshots. After a failed restore test it can still be restored by name."""
+        return self.good and self.failed_drill is None
+
+    @property
+    def precedes_restore(self) -> bool:
+        """Whether bdops made it to save what a restore replaced."""
+        return bool(_SAVED_NAME.fullmatch(self.id) or _SAVED_REASON.fullmatch(self.reason or ""))
+
+    @property
+    def held(self) -> str | None:
+        """Why it is held: by its `hold`, or because it was made before a restore and nobody has released it."""
+        if not self.hold and self.status != "failed" and self.precedes_restore and BEFORE_RESTORE not in self.released:
+            return "made before a restore"
+        return self.hold
+
+    @property
+    def in_use(self) -> str | None:
+        """Why it cannot be deleted even if nobody holds it."""
+        by_status = {"running": "it is being made", "unknown": f"its state is unknown, as {self.error}"}
+        return self.needed or by_status.get(self.status)
 
     @property
     def content(self) -> frozenset[str]:
@@ -93,25 +127,52 @@ class SnapshotRecord:
             content=self.content.difference(forgotten),
             proved=self.proved_at is not None,
             is_doubted=self.failed_drill is not None,
-            hold=self.hold,
-            needed=self.needed or ("it is being made" if self.status == "running" else None),
+            hold=self.held,
+            needed=self.in_use,
             size_bytes=self.size_bytes,
         )
 
 
+def corrected_times(records: Sequence[SnapshotRecord]) -> dict[str, datetime]:
+    """Return each snapshot's time, moved back where it is not before that of a snapshot with a higher sequence."""
+    times = {record.id: record.taken_at for record in records}
+    numbered = sorted(((r.sequence, r.taken_at, r.id) for r in records if r.sequence is not None), reverse=True)
+    for (*_, later), (*_, earlier) in pairwise(numbered):
+        times[earlier] = min(times[earlier], times[later] - timedelta(microseconds=1))
+    return times
+
+
+def in_order(records: Iterable[SnapshotRecord]) -> list[SnapshotRecord]:
+    """Return the snapshots in the order in which they were made, the oldest first."""
+    known = list(records)
+    times = corrected_times(known)
+    return sorted(known, key=lambda record: (times[record.id], record.id))
+
+
+def next_sequence(records: Iterable[SnapshotRecord]) -> int:
+    return 1 + max((record.sequence or 0 for record in records), default=0)
+
+
 def newest_good(records: Iterable[SnapshotRecord]) -> SnapshotRecord | None:
-    return max((r for r in records if r.good), key=lambda r: (r.taken_at, r.id), default=None)
+    return next((r for r in reversed(in_order(records)) if r.good), None)
+
+
+def newest_trusted(records: Iterable[SnapshotRecord]) -> SnapshotRecord | None:
+    return next((r for r in reversed(in_order(records)) if r.trusted), None)
 
 
 def newest_proved(records: Iterable[SnapshotRecord]) -> SnapshotRecord | None:
     """The one whose last proof is the newest."""
-    proved = [(r.proved_at, r.id, r) for r in records if r.good and r.proved_at is not None]
+    proved = [(r.proved_at, r.id, r) for r in records if r.trusted and r.proved_at is not None]
     return max(proved, key=lambda p: p[:2])[2] if proved else None
 
 
 def newest_with(records: Iterable[SnapshotRecord], has: Callable[[SnapshotRecord], bool]) -> SnapshotRecord | None:
-    """The newest good one that has something. The newer ones are asked first, and none after the one that has it."""
-    good = sorted((r for r in records if r.good), key=lambda r: (r.taken_at, r.id), reverse=True)
+    """Return the newest good snapshot that `has` something.
+
+    Those whose restore test failed come last. Before them come those that saved what a restore replaced.
+    """
+    good = sorted((r for r in reversed(in_order(records)) if r.good), key=lambda r: (not r.trusted, r.precedes_restore))
     return next((r for r in good if has(r)), None)
 
 
@@ -143,16 +204,31 @@ def for_retention(
     return [r.for_retention(unwanted | parts) for r in records]
 
 
+def with_mark(record: SnapshotRecord, mark: Mapping[str, Any]) -> SnapshotRecord:
+    """Return the record with a mark: a hold or its end, a need, a release, or the result of a restore test."""
+    if "released" in mark:
+        record = replace(record, released=tuple(mark["released"].split()))
+    match mark["kind"]:
+        case "hold":
+            return replace(record, hold=mark.get("reason") or None)
+        case "needed":
+            return replace(record, needed=mark.get("why") or None)
+        case "failed":
+            return replace(record, failed_drill=mark["error"], failed_drill_at=datetime.fromisoformat(mark["at"]))
+        case "proved":
+            at = datetime.fromisoformat(mark["at"])
+            return replace(record, proved_at=at, proof=mark.get("how"), failed_drill=None, failed_drill_at=None)
+    return record
+
+
 def marked(record: SnapshotRecord | None, wanted: Mapping[str, Any]) -> Progress:
-    """Whether a mark (a hold, its end, a need, its end, a proof) is noted. A snapshot that is gone needs none."""
+    """Whether a mark is recorded. A snapshot that is gone needs none."""
     if record is None:
         return DONE
-    if wanted["kind"] == "hold":
-        return DONE if (record.hold or "") == wanted.get("reason", "") else pending("the hold to be noted")
-    if wanted["kind"] == "needed":
-        return DONE if (record.needed or "") == wanted.get("why", "") else pending("what needs it to be noted")
-    noted = record.proved_at is not None and record.proved_at >= datetime.fromisoformat(wanted["at"])
-    return DONE if noted else pending("the proof to be noted")
+    if wanted["kind"] == "proved":
+        noted = record.proved_at is not None and record.proved_at >= datetime.fromisoformat(wanted["at"])
+        return DONE if noted else pending("the proof to be noted")
+    return DONE if with_mark(record, wanted) == record else pending("the mark to be recorded")
 
 
 class Vault(Protocol):
@@ -169,6 +245,21 @@ class Vault(Protocol):
 
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
         """What is in these snapshots and in the cluster no more; whether anybody could miss it. Raises BdopsError."""
+        ...
+
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
+        """Measure these good snapshots, which are given the oldest first. Raises BdopsError."""
+        ...
+
+    def confirm(self, record: SnapshotRecord) -> None:
+        """Check a snapshot's data as far as that is possible without a restore, and change nothing.
+
+        Raises BdopsError: with the code BACKUP_GONE or BACKUP_DAMAGED, or with any other if it is unknown.
+        """
+        ...
+
+    def mark(self, id: str, mark: Mapping[str, str]) -> None:
+        """Record a mark (see `with_mark`) with a snapshot. Raises BdopsError."""
         ...
 
     def why_oldest_alone(self) -> str | None:

@@ -12,7 +12,7 @@ from bdops.core.units import format_duration, plural
 from bdops.errors import BdopsError, ConfigError
 from bdops.snapshots.folder import SnapshotFolder
 from bdops.snapshots.planning import Pruning
-from bdops.snapshots.record import SnapshotRecord, newest_good, newest_proved
+from bdops.snapshots.record import SnapshotRecord, in_order, newest_proved, newest_trusted
 from bdops.snapshots.retention import DELETED
 from bdops.snapshots.targets import find_record, told_lost
 
@@ -40,7 +40,8 @@ def verified_report(
     """Whether each is whole, the newest first. `verify` reads one to its end, and gives what `columns` show of it."""
     rows = []
     for record in sorted(records, key=lambda r: (r.taken_at, r.id), reverse=True):
-        row: dict[str, Any] = {"snapshot": record.id, "whole": record.good, "why": record.error}
+        whole = None if record.status == "unknown" else record.good
+        row: dict[str, Any] = {"snapshot": record.id, "whole": whole, "why": record.error}
         if record.good:
             try:
                 row |= verify(record)
@@ -79,24 +80,24 @@ def verified_files(
 
 def records_report(records: Sequence[SnapshotRecord], now: datetime, destination: str) -> Report:
     """One row a snapshot, the newest first, and where they were looked for."""
-    ordered = sorted(records, key=lambda r: (r.taken_at, r.id), reverse=True)
+    ordered = in_order(records)[::-1]
     rows = [
         {
             "snapshot": r.id,
             "status": r.status,
-            "counts": r.good,
+            "counts": r.trusted,
             "taken_at": r.taken_at.isoformat(timespec="seconds"),
             "age_s": round((now - r.taken_at).total_seconds()),
             "duration_s": r.duration_s,
             "size_bytes": r.size_bytes,
             "what": len(r.what),
-            "hold": r.hold,
+            "hold": r.held,
             "proved_at": r.proved_at.isoformat(timespec="seconds") if r.proved_at else None,
             "error": r.error or (r.failed_drill and f"its last drill failed: {r.failed_drill}"),
         }
         for r in ordered
     ]
-    good, proved = newest_good(ordered), newest_proved(ordered)
+    good, proved = newest_trusted(ordered), newest_proved(ordered)
     columns = (
         Column("snapshot"), Column("status"), Column("taken_at", unit="time", minor=True),
         Column("age_s", "age", unit="s"), Column("duration_s", "took", unit="s", minor=True),
@@ -111,7 +112,7 @@ def records_report(records: Sequence[SnapshotRecord], now: datetime, destination
     return Report(
         facts=facts,
         tables=(Table(name="snapshots", columns=columns, rows=rows, empty=f"no snapshots in {destination}"),),
-        summary=f"{sum(r.good for r in ordered)} of {len(ordered)} snapshots are good",
+        summary=f"{sum(r.trusted for r in ordered)} of {len(ordered)} snapshots are good",
     )
 
 
@@ -121,14 +122,14 @@ def record_report(record: SnapshotRecord) -> Report:
         "snapshot": record.id,
         "destination": record.destination,
         "status": record.status,
-        "counts": record.good,
+        "counts": record.trusted,
         "taken_at": record.taken_at.isoformat(timespec="seconds"),
         "duration_s": record.duration_s,
         "size_bytes": record.size_bytes,
         "what": list(record.what),
         "by": record.by,
         "reason": record.reason,
-        "hold": record.hold,
+        "hold": record.held,
         "proved_at": record.proved_at.isoformat(timespec="seconds") if record.proved_at else None,
         "proof": record.proof,
         **({"failed_drill": record.failed_drill} if record.failed_drill else {}),
@@ -144,7 +145,7 @@ def pruning_report(found: Pruning) -> Report:
         {
             "snapshot": f.snapshot.id,
             "taken_at": f.snapshot.taken_at.isoformat(timespec="seconds"),
-            "good": f.snapshot.good,
+            "good": f.snapshot.good and not f.snapshot.is_doubted,
             "fate": "stays" if f.stays else "goes",
             "why": "; ".join((*f.reasons, *told_lost(found.lost.get(f.snapshot.id, ())))),
         }

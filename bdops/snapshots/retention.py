@@ -65,7 +65,7 @@ class Candidate:
 
     `content`: the things that it holds, by name. `good`: complete, so that it can be restored; `proved`: a restore of
     it was proved; `hold`: why somebody wants it kept; `needed`: why another thing cannot do without it (the next
-    incremental copy). `is_doubted`: its last drill failed.
+    incremental copy). `is_doubted`: it cannot replace others, as its restore test failed or it was not found.
     """
 
     id: str
@@ -110,12 +110,18 @@ def decide(
     sure = [one for one in ordered if not one.is_doubted]
     if len(sure) == len(ordered):
         return fates
-    also = {
-        fate.snapshot.id: replace(fate, reasons=(f"another one's drill failed, and without that: {fate.reasons[0]}",))
-        for fate in _fates(sure, keep, min_good, zone, gone)
-        if fate.stays and fate.snapshot.good
-    }
-    return tuple(fate if fate.stays else also.get(fate.snapshot.id, fate) for fate in fates)
+    return either(fates, _fates(sure, keep, min_good, zone, gone), "a newer snapshot does not count, and without it")
+
+
+def either(fates: Sequence[Fate], others: Iterable[Fate], why: str) -> tuple[Fate, ...]:
+    """Return these fates, with every snapshot kept that stays in `others`. `why` introduces its reason there."""
+    kept = {fate.snapshot.id: (f"{why}: {fate.reasons[0]}",) for fate in others if fate.stays}
+    return tuple(
+        replace(fate, stays=True, reasons=kept[fate.snapshot.id])
+        if not fate.stays and fate.snapshot.id in kept
+        else fate
+        for fate in fates
+    )
 
 
 def _fates(

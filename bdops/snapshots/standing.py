@@ -76,18 +76,18 @@ def _standing(folder: Path, max_age_h: float, deployment: Deployment) -> Snapsho
     settings: Any = deployment.settings
     # Here, as every state has a SnapshotStanding, and many inventories name no folder.
     from bdops.snapshots.folder import SnapshotFolder
-    from bdops.snapshots.record import SOME_OF, newest_good, newest_proved
+    from bdops.snapshots.record import SOME_OF, newest_proved, newest_trusted
+    from bdops.snapshots.restore_tests import open_failure
 
     known = SnapshotFolder(folder, deployment.component, deployment.cluster).records()
-    newest, proved = newest_good(known), newest_proved(known)
+    newest, proved = newest_trusted(known), newest_proved(known)
     last = max((r for r in known if r.status != "running"), key=lambda r: (_made_at(r), r.id), default=None)
-    drilled = max((r for r in known if r.proved_at or r.failed_drill), key=lambda r: (r.taken_at, r.id), default=None)
-    failed = f"the drill of {drilled.id} failed: {drilled.failed_drill}" if drilled and drilled.failed_drill else None
+    failed = open_failure(known) or next((f"{r.id}: {r.error}" for r in known if r.status == "unknown" and r.by), None)
     if last and (not last.good or (last.error and all(thing.endswith(SOME_OF) for thing in last.content))):
         failed = f"{last.id}: {last.error}"
     return SnapshotStanding(
         folder=str(folder),
-        good=sum(r.good for r in known),
+        good=sum(r.trusted for r in known),
         newest=newest.id if newest else None,
         newest_at=newest.taken_at if newest else None,
         proved_at=proved.proved_at if proved else None,

@@ -31,14 +31,13 @@ def find_record(records: Iterable[SnapshotRecord], id: str | None) -> SnapshotRe
     """The record of an id, or of an unambiguous part of one; without one, the newest good. Raises UsageError."""
     known = list(records)
     if id is None:
-        good = sorted((r for r in known if r.good), key=lambda r: (r.taken_at, r.id))
-        if not good:
+        if (newest := newest_with(known, lambda record: True)) is None:
             raise UsageError(
                 "there is no good snapshot",
                 hint="`snapshot list` shows what there is. If it was made with --destination, give the same here",
                 code="NO_BACKUP",
             )
-        return good[-1]
+        return newest
     found = [r for r in known if r.id == id] or [r for r in known if id in r.id]
     if len(found) != 1:
         what = "no snapshot" if not found else f"{len(found)} snapshots"
@@ -112,13 +111,13 @@ def require_unneeded(
 
     Raises OperationFailed.
     """
-    if why := record.hold or record.needed:
-        what, hint = ("held", "release it first") if record.hold else ("needed", free)
+    if why := record.held or record.in_use:
+        what, hint = ("held", "release it first") if record.held else ("needed", free)
         raise OperationFailed(
             f"{record.id} must not go: it is {what}, {why}", where=record.destination, hint=hint, code="SNAPSHOT_HELD"
         )
     require_as_planned(record, planned)
-    others = [r for r in known if r.good and r.id != record.id]
+    others = [r for r in known if (r.trusted if record.trusted else r.good) and r.id != record.id]
     alone = not_among(record.content, {*content_of(others), *planned.lost})
     if record.good and (alone or not others):
         of = f" with {listed(alone, 3)}" if others else ""
@@ -138,14 +137,19 @@ def lost_with(fates: Iterable[Fate], records: Iterable[SnapshotRecord]) -> dict[
     """By each snapshot that goes: what is in no good one any more when all of these are gone. `records` are all."""
     known = [r for r in records if r.good]
     going = {f.snapshot.id for f in fates if not f.stays}
-    left = content_of(r for r in known if r.id not in going)
-    return {r.id: lost for r in known if r.id in going and (lost := not_among(r.content, left))}
+    in_good = content_of(r for r in known if r.id not in going)
+    in_trusted = content_of(r for r in known if r.id not in going and r.trusted)
+    lost = {r.id: not_among(r.content, in_trusted if r.trusted else in_good) for r in known if r.id in going}
+    return {id: things for id, things in lost.items() if things}
 
 
 def prune_targets(
-    fates: Iterable[Fate], destination: str, lost: Mapping[str, Sequence[str]] = MappingProxyType({})
+    fates: Iterable[Fate],
+    destination: str,
+    lost: Mapping[str, Sequence[str]] = MappingProxyType({}),
+    kept: Mapping[str, tuple[str, ...]] = MappingProxyType({}),
 ) -> tuple[Target, ...]:
-    """One for each that goes, the oldest first. `lost`: see lost_with."""
+    """One for each that goes, the oldest first. `lost`: see lost_with; `kept`: the snapshots that replace each."""
     going = sorted((f for f in fates if not f.stays), key=lambda f: (f.snapshot.taken_at, f.snapshot.id))
     return tuple(
         Target(
@@ -161,6 +165,7 @@ def prune_targets(
                     taken_at=f.snapshot.taken_at.isoformat(),
                     lost=tuple(lost.get(f.snapshot.id, ())),
                     size_bytes=f.snapshot.size_bytes,
+                    kept=kept.get(f.snapshot.id),
                 )
             ),
         )
@@ -173,10 +178,8 @@ def told_lost(things: Sequence[str]) -> tuple[str, ...]:
     return (f"in no good one any more: {listed(things, 6)}",) if things else ()
 
 
-def hold_target(record: SnapshotRecord, reason: str | None) -> Target:
-    """Hold a snapshot, with a reason, or (None) let go of it."""
-    mark = {"kind": "hold", **({"reason": reason} if reason else {})}
-    return mark_target(record, mark, f"held: {reason}" if reason else "not held any more")
+def hold_target(record: SnapshotRecord, reason: str) -> Target:
+    return mark_target(record, {"kind": "hold", "reason": reason}, f"held: {reason}")
 
 
 def mark_target(record: SnapshotRecord, mark: Mapping[str, str], note: str) -> Target:

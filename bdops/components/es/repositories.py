@@ -11,11 +11,13 @@ from typing import Any
 from bdops.components.es import parse
 from bdops.components.es.coverage import read_enough, to_back_up
 from bdops.components.es.names import escape
-from bdops.components.es.snapshots.parse import PROVED_MARKS, last_proof
+from bdops.components.es.snapshots.parse import FAILED_MARKS, PROVED_MARKS, drill_results
 from bdops.components.es.snapshots.repository import asked_again
 from bdops.components.es.state import Index, Repository, Snapshot
 from bdops.errors import BdopsError, StateUnknown
 from bdops.readings.reading import read_all, why_unread
+from bdops.snapshots.record import SnapshotRecord
+from bdops.snapshots.restore_tests import open_failure
 
 SNAPSHOT_PAGE = 25
 SNAPSHOT_PAGES = 8
@@ -61,9 +63,11 @@ class RepositoryReader:
     def _reading(self, repository: Repository) -> Callable[[], Repository]:
         def read() -> Repository:
             # First, for the snapshots may take all the time that there is.
-            proved_at = self._proved_at(repository.name)
+            proved_at, failed_drill = self._drills(repository.name)
             found = self._with_snapshots(repository)
-            return found if found.error else replace(found, proved_at=proved_at, lacks=self._lacks(found.name))
+            if found.error:
+                return found
+            return replace(found, proved_at=proved_at, failed_drill=failed_drill, lacks=self._lacks(found.name))
 
         return read
 
@@ -118,7 +122,13 @@ class RepositoryReader:
             return found
         return ()
 
-    def _proved_at(self, name: str) -> datetime | None:
-        """When a restore of one of its snapshots was last proved, by the newest mark."""
-        found: datetime | None = self._ask_for(name, PROVED_MARKS, {**NEWEST_FIRST, "size": 1}, last_proof)[0]
-        return found
+    def _drills(self, name: str) -> tuple[datetime | None, str | None]:
+        """Return when a restore test last passed, and a failure that no later test has made up for."""
+
+        def marks(pattern: str, size: int) -> list[SnapshotRecord]:
+            found: list[SnapshotRecord] = self._ask_for(name, pattern, {**NEWEST_FIRST, "size": size}, drill_results)[0]
+            return found
+
+        passed, failed = marks(PROVED_MARKS, 1), marks(FAILED_MARKS, SNAPSHOT_PAGE)
+        proved_at = max((record.proved_at for record in passed if record.proved_at), default=None)
+        return proved_at, open_failure((*failed, *(r for r in passed if r.id not in {f.id for f in failed})))

@@ -455,6 +455,7 @@ class Repository:
     complete: bool = True
     lacks: tuple[str, ...] = ()
     proved_at: datetime | None = None
+    failed_drill: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

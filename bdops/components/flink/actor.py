@@ -62,7 +62,7 @@ class FlinkActor(BaseActor):
         self._changed_at = -math.inf
 
     def vault(self, destination: str | None = None) -> FlinkVault:
-        return FlinkVault.of(destination, self.cluster)
+        return FlinkVault.of(destination, self.cluster, self.neighbours)
 
     def read(self, *, timeout_s: float) -> FlinkState:
         state = read_state(self.deployment, timeout_s=timeout_s, readings=gates.READINGS)

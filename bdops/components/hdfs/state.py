@@ -476,6 +476,7 @@ class DirectorySnapshots:
     newest_at: datetime | None = None
     proved_at: datetime | None = None
     gone: tuple[str, ...] = ()
+    failed_drill: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -95,8 +95,8 @@ def test_a_filter_of_the_snapshot_is_named_and_the_hint_works(lab: Lab, bdops: B
 def test_a_drill_that_gets_no_node_ends(lab: Lab, bdops: Bdops) -> None:
     moving.set_settings(lab, LOW)
     failed = bdops("es", "snapshot", "drill", "base", "--yes", timeout_s=120)
-    assert (failed.returncode, "low watermark" in failed.stderr) == (7, True), failed.stderr
-    assert bdops("jobs", "abort", timeout_s=120).returncode == 0
+    assert (failed.returncode, "low watermark" in failed.stderr) == (1, True), failed.stderr
+    assert not any_node(lab).get("_cat/indices/bdops-drill-*", {"format": "json"}, timeout_s=60)
 
 
 @pytest.mark.thorough

@@ -345,10 +345,9 @@ def test_a_damaged_file_is_found_by_the_drill_and_proves_nothing(lab: Lab, bdops
     taken(lab, "damaged", "orders")
     with damaged(lab):
         drilled = bdops("es", "snapshot", "drill", "damaged", "--yes", timeout_s=240)
-        assert drilled.returncode == 7, (drilled.returncode, drilled.stderr)
+        assert drilled.returncode == 1, (drilled.returncode, drilled.stderr)
         assert "damaged" in drilled.stderr
-        aborted = bdops("jobs", "abort", timeout_s=120)
-        assert aborted.returncode == 0, aborted.stderr
+        assert jobs.newest_state(lab).status == "aborted"
     assert not [n for n in names(lab) if n.startswith("bdops-mark-proved-")]
     assert not leftovers(lab)
 

@@ -252,12 +252,11 @@ def test_a_restored_copy_that_differs_is_named_and_not_a_proof(lab: Lab, home: P
     copy = on_active(lab, lambda n: calls.attributes_of(n, damaged))["bdops.copy"]
     hdfs_web.write(lab, damaged, b"something else")
     on_active(lab, lambda n: calls.set_attribute(n, damaged, "bdops.copy", copy))
-    resumed = bdops("jobs", "resume", timeout_s=120)
-    assert resumed.returncode != 0
-    assert "DRILL_DIFFERS" in bdops("jobs", "resume", "-o", "json", timeout_s=120).stdout
-    assert "day-" in resumed.stderr
-    assert listed(bdops)["one"]["proved_at"] is None
-    assert bdops("jobs", "abort", timeout_s=120).returncode == 0
+    resumed = bdops("jobs", "resume", "-o", "json", timeout_s=120)
+    assert (resumed.returncode, "DRILL_DIFFERS" in resumed.stdout, "day-" in resumed.stdout) == (1, True, True)
+    assert (jobs.newest_state(lab).status, drills(lab)) == ("aborted", [])
+    one = listed(bdops)["one"]
+    assert (one["proved_at"], one["counts"]) == (None, False)
 
 
 @pytest.mark.thorough  # tests/unit/snapshots has the rule

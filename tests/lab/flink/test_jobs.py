@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -148,6 +149,18 @@ def test_savepoints_are_proved_and_pruned(flink_lab: Lab, optional_bdops: Bdops)
         ok(bdops("flink", "snapshot", "prune", "--keep", "1y", "--min-good", "1", "--yes"))
     assert {row["snapshot"] for row in listed(bdops)} == {started_from, "proved", "newest"}
     assert there - len(savepoints(flink_lab)) == len(before) - 3
+
+
+@pytest.mark.thorough  # tests/unit/snapshots has the rule
+def test_savepoints_that_are_gone_do_not_replace_one_that_exists(flink_lab: Lab, optional_bdops: Bdops) -> None:
+    made = []
+    for name in ("kept-real", "kept-gone"):
+        before = savepoints(flink_lab)
+        ok(optional_bdops("flink", "savepoint", "create", "--name", name, "--yes"))
+        made += savepoints(flink_lab) - before
+    shutil.rmtree(flink.shared(flink_lab, "savepoints") / made[1])
+    ok(optional_bdops("flink", "savepoint", "prune", "--keep", "1y", "--min-good", "1", "--match", "kept-*", "--yes"))
+    assert made[0] in savepoints(flink_lab)
 
 
 def test_a_rolling_restart_changes_the_leader_once(flink_lab: Lab, optional_bdops: Bdops) -> None:

@@ -103,7 +103,7 @@ def test_the_name_of_a_schema_is_no_command_in_another_encoding(sql: Any, snapsh
         ALTER SCHEMA public RENAME TO "€"" \\! touch {proof} #";
     """)
     assert snapshot("create").returncode == 0
-    assert (snapshot("drill").returncode, proof.exists()) == (7, False)
+    assert (snapshot("drill").returncode, proof.exists()) == (1, False)
 
 
 def test_a_table_of_the_metastore_that_cannot_be_restored_fails_the_drill(sql: Any, snapshot: Snapshot) -> None:
@@ -113,7 +113,7 @@ def test_a_table_of_the_metastore_that_cannot_be_restored_fails_the_drill(sql: A
     """)
     assert snapshot("create").returncode == 0
     done = snapshot("drill")
-    assert (done.returncode, "violates check constraint" in done.stdout + done.stderr) == (7, True)
+    assert (done.returncode, "violates check constraint" in done.stdout + done.stderr) == (1, True)
 
 
 @pytest.mark.parametrize("sql", ["LATIN1"], indirect=True)
@@ -141,7 +141,7 @@ def test_a_dump_of_a_damaged_database_does_not_push_out_a_whole_one(
     assert "lacks a row in VERSION" in done.stdout + done.stderr
     assert snapshot("prune", "--keep", "1d", "--min-good", "1", "--forget-deleted").returncode == 0
     assert (tmp_path / "whole.pgdump").exists()
-    assert snapshot("drill", "one").returncode == 7
+    assert snapshot("drill", "one").returncode == 1
     assert "failed_drill" in (tmp_path / "one.json").read_text()
 
 
@@ -158,6 +158,16 @@ def test_a_dump_of_a_wiped_database_does_not_push_out_the_last_full_one(
         snapshot("release", "whole")
 
 
+def test_the_last_dump_with_a_dropped_database_stays(sql: Any, snapshot: Snapshot, tmp_path: Path) -> None:
+    add = """INSERT INTO "DBS" ("DB_ID", "DB_LOCATION_URI", "NAME", "CTLG_NAME") VALUES ({}, '/', '{}', 'hive')"""
+    sql(add.format(9001, "ledger"))
+    assert snapshot("create", "--name", "with").returncode == 0
+    sql('DELETE FROM "DBS" WHERE "DB_ID" = 9001; ' + add.format(9002, "other"))
+    assert [snapshot("create", "--name", name).returncode for name in ("one", "two")] == [0, 0]
+    assert snapshot("prune", "--keep", "1y", "--min-good", "1").returncode == 0
+    assert sorted(file.stem for file in tmp_path.glob("*.pgdump")) == ["two", "with"]
+
+
 @pytest.mark.parametrize(
     ("damage", "says"),
     [
@@ -171,7 +181,7 @@ def test_a_metastore_that_only_lists_names_proves_nothing(sql: Any, snapshot: Sn
     sql(damage)
     snapshot("create", "--name", "one")
     done = snapshot("drill", "one")
-    assert (done.returncode, says in " ".join((done.stdout + done.stderr).split())) == (7, True)
+    assert (done.returncode, says in " ".join((done.stdout + done.stderr).split())) == (1, True)
 
 
 def test_a_hive_without_transactions_needs_no_tables_for_them(sql: Any, snapshot: Snapshot) -> None:

@@ -56,10 +56,10 @@ class TestRecords:
         (one,) = records(ROOT, [snapshot("a", 1)], {1: {"bdops.hold": {}, "bdops.needed": {}, "bdops.proved": {}}})
         assert (one.hold, one.needed, one.proved_at) == (None, None, None)
 
-    def test_attributes_of_others_and_garbage_are_no_notes(self) -> None:
+    def test_attributes_of_others_are_no_notes_and_garbage_is_named(self) -> None:
         assert decoded(
             {"bdops.hold": b"not json", "other": b"{}", "bdops.of": b"[]", "bdops.made": b'{"by": "x"}'}
-        ) == {"bdops.made": {"by": "x"}}
+        ) == {"bdops.made": {"by": "x"}, "unreadable": {"bdops.hold": True, "bdops.of": True}}
 
 
 class TestSample:

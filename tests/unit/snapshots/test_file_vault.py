@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -147,5 +148,6 @@ def test_a_record_that_is_wrong_or_damaged_costs_no_file(vault: HiveVault, named
     if named is None:
         (vault.files.folder / "one.json").write_text("")
     before = set(vault.files.folder.iterdir())
-    vault.files.create(NEW, lambda asked: written(vault.files, asked))
+    with pytest.raises(OperationFailed, match="left as it is") if named is None else nullcontext():
+        vault.files.create(NEW, lambda asked: written(vault.files, asked))
     assert before <= set(vault.files.folder.iterdir())

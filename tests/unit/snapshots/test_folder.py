@@ -6,6 +6,7 @@ import stat
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -16,11 +17,13 @@ from bdops.components.kafka.snapshots.vault import KafkaVault
 from bdops.core.actor import Act
 from bdops.core.model import Deployment
 from bdops.core.plan import Step
-from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable, UsageError
+from bdops.errors import BdopsError, ConfigError, FailedCleanly, OperationFailed, Unreachable, UsageError
 from bdops.registry import settings
 from bdops.snapshots import claims
 from bdops.snapshots.arguments import Creation, OfSnapshot
+from bdops.snapshots.file_vault import FileVault
 from bdops.snapshots.folder import FILE, SHA256, SnapshotFolder, checked_name
+from bdops.snapshots.holds import hold_before_losses
 from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, DRILL, MARK, SnapshotRecord
 from bdops.snapshots.reports import records_report, verified_files
 from bdops.snapshots.targets import drill_target
@@ -108,12 +111,12 @@ def test_a_bit_that_flipped_is_found_by_the_digest(tmp_path: Path) -> None:
     assert raised.value.code == "BACKUP_DAMAGED"
 
 
-def test_a_damaged_record_is_a_failed_snapshot(tmp_path: Path) -> None:
+def test_a_damaged_record_is_an_unknown_snapshot(tmp_path: Path) -> None:
     where = folder(tmp_path)
     made(where)
     (where.folder / "one.json").write_text('{"bdops_backup": 1, "compo')
     (found,) = where.records()
-    assert (found.id, found.status) == ("one", "failed")
+    assert (found.id, found.status) == ("one", "unknown")
 
 
 def test_a_write_that_fails_leaves_nothing(tmp_path: Path) -> None:
@@ -170,12 +173,12 @@ def test_what_must_stay_since_the_plan_was_made_is_not_deleted(
         where.write(replace(planned, **meanwhile))
     going = step(taken_at=planned.taken_at.isoformat())
     with pytest.raises(OperationFailed) as raised:
-        where.act(DELETE).perform(going, CONTEXT)
+        FileVault(where, CONTEXT).act(going, DELETE).perform(going, CONTEXT)
     assert raised.value.code == code
     assert where.find("one") is not None
     made(where, "another")
     where.write(planned)
-    where.act(DELETE).perform(going, CONTEXT)
+    FileVault(where, CONTEXT).act(going, DELETE).perform(going, CONTEXT)
     assert where.find("one") is None
 
 
@@ -373,24 +376,28 @@ def test_a_failed_drill_is_noted_until_one_succeeds(tmp_path: Path) -> None:
     def differ(step: Step, context: object) -> None:
         raise OperationFailed("it differs")
 
-    made(where := folder(tmp_path))
-    with pytest.raises(OperationFailed):
-        where.drilling(Act(differ)).perform(step(), CONTEXT)
-    (row,) = records_report(where.records(), AT, "").tables[0].rows
-    assert (row["counts"], row["error"]) == (True, "its last drill failed: it differs")
-    where.mark("one", {"kind": "proved", "at": AT.isoformat(), "how": "restored"})
-    assert where.existing("one").failed_drill is None
+    vault = vault_with_one("hdfs", tmp_path, b"ten bytes.")
+    (server := tmp_path / "server").mkdir()
+    context: Any = SimpleNamespace(say=print)
+    with pytest.raises(FailedCleanly):
+        vault.testing(Act(differ)).perform(step(java="", class_path="", folder=str(server)), context)
+    (row,) = records_report(vault.records(), AT, "").tables[0].rows
+    assert (row["counts"], row["error"], server.exists()) == (False, "its last drill failed: it differs", False)
+    vault.mark("one", {"kind": "proved", "at": AT.isoformat(), "how": "restored"})
+    assert vault.files.existing("one").trusted
 
 
 def test_a_folder_that_is_not_there_is_not_called_whole(tmp_path: Path) -> None:
     assert verified_files(folder(tmp_path), None, lambda record: {}, ()).status == "unknown"
 
 
-@pytest.mark.parametrize(("size", "hold", "is_told"), [(5, None, False), (4, None, True), (4, "audit", True)])
+@pytest.mark.parametrize(("size", "hold", "is_told"), [(5, None, False), (4, None, True), (4, "audit", False)])
 def test_the_last_image_before_a_loss_is_held(size: int, hold: str | None, is_told: bool, tmp_path: Path) -> None:
     vault = vault_with_one("hdfs", tmp_path, b"ten bytes.")
     vault.files.mark("one", {"kind": "hold", "reason": hold})
-    new = replace(vault.files.existing("one"), id="two", size_bytes=size)
-    said = vault.hold_before_a_loss(new, lambda one: one.size_bytes, str)
-    fall = "two has 4, and one has 10" if is_told else None
+    made(vault.files, "two", b"x" * size, ".fsimage", by="ops")
+    vault.files.write(replace(vault.files.existing("one"), by="ops"))
+    said: list[str] = []
+    hold_before_losses(vault, said.append)
+    fall = "the last snapshot before a loss: the snapshot has 10 bytes in one, and 4 in two" if is_told else None
     assert (bool(said), vault.files.existing("one").hold) == (is_told, hold or fall)

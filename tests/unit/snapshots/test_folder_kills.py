@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from bdops.snapshots.folder import FILE, SHA256, SnapshotFolder
-from bdops.snapshots.record import DELETE, SnapshotRecord
+from bdops.snapshots.record import SnapshotRecord
 from tests.unit.snapshots.test_folder import NEW, folder, made, step
 
 KILLED = 9
@@ -51,7 +51,7 @@ def remove_on_a_full_disk(where: SnapshotFolder) -> None:
 
 
 def abort_removal(where: SnapshotFolder) -> None:
-    if abandon := where.act(DELETE).abandon:
+    if abandon := where.deletion(lambda step, context: None).abandon:
         abandon(step())
 
 

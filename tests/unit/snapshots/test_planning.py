@@ -11,6 +11,7 @@ import pytest
 from bdops.core.actor import Act
 from bdops.core.plan import Step
 from bdops.errors import Refused, UsageError
+from bdops.snapshots.census import Census
 from bdops.snapshots.planning import Occasion, create, holding, of_age, parts_of, plan_prune
 from bdops.snapshots.record import SnapshotRecord
 from bdops.snapshots.reports import pruning_report
@@ -33,6 +34,15 @@ class Saved:
 
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
         return {}
+
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
+        return {}
+
+    def confirm(self, record: SnapshotRecord) -> None:
+        return None
+
+    def mark(self, id: str, mark: Mapping[str, str]) -> None:
+        raise NotImplementedError
 
     def why_oldest_alone(self) -> str | None:
         return None

@@ -61,6 +61,7 @@ _MANY_DELETED = (
     "there. Next time delete a few hundred at once"
 )
 _LONG = timedelta(hours=12)
+_FAILED_DRILL = "Make a new snapshot, and test it with `bdops es snapshot drill`."
 _UNREADABLE = "it is not known what is in the repository: see ES_BACKUP_FAILED for why, and what helps"
 _FAILS = "the newest one failed, and the next may too: see ES_BACKUP_FAILED for why, and what helps"
 
@@ -250,6 +251,8 @@ def _failed(state: EsState, limits: Limits) -> Verdict:
             findings.append(Finding(repository.name, Severity.WARNING, f"cannot be read: {repository.error}"))
         if repository.damaged:
             findings.append(Finding(repository.name, Severity.WARNING, f"{DAMAGED}: {repository.damaged}"))
+        if repository.failed_drill:
+            findings.append(Finding(repository.name, Severity.WARNING, repository.failed_drill))
         newest = next(iter(_finished(repository)), None)
         if newest is not None and newest.state != GOOD and repository.name in ours:
             findings.append(Finding(f"{repository.name}/{newest.name}", Severity.WARNING, _how_it_ended(newest)))
@@ -257,7 +260,8 @@ def _failed(state: EsState, limits: Limits) -> Verdict:
         text = "; ".join(f"{f.object} {f.detail}" for f in findings)
         unread = next((r.name for r in state.repositories if r.error), None)
         ask = unread and f"`POST _snapshot/{escape(unread)}/_verify` says which nodes cannot reach it, and why"
-        hint = mended_by(text) or ask or _each_time(of_this_cluster(state)) or _UNKNOWN_FAILURE
+        tested = _FAILED_DRILL if any(r.failed_drill for r in state.repositories) else None
+        hint = mended_by(text) or ask or tested or _each_time(of_this_cluster(state)) or _UNKNOWN_FAILURE
         return Verdict(text, tuple(findings), hint="\n".join((hint, *_in_use(state))))
     if empty := _without_snapshots(state.repositories):
         others = "; the last one of every other repository is good" if len(empty) < len(state.repositories) else ""

@@ -79,7 +79,7 @@ def _sample(node: Node, index: str, restored_name: str, total: Comparison) -> No
         "size": SAMPLE,
         "version": True,
         "seq_no_primary_term": True,
-        "query": {"function_score": {"query": {"match_all": {}}, "random_score": {"seed": 7, "field": "_seq_no"}}},
+        "query": {"function_score": {"query": {"match_all": {}}, "random_score": {}}},
     }
     hits = node.post(f"{escape(restored_name)}/_search", query, timeout_s=CALL_S)["hits"]["hits"]
     if not hits:

@@ -9,19 +9,24 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from fnmatch import fnmatchcase
 from typing import Any
 
 from bdops.components.es.snapshots.global_state import GlobalState, Noted, decode, encode
-from bdops.snapshots.record import IN_PART, SnapshotRecord, Status, content_of, newest_with, not_among
+from bdops.snapshots.record import IN_PART, SnapshotRecord, Status, content_of, newest_with, not_among, with_mark
 from bdops.snapshots.targets import find_good
 
 MARK_PREFIX = "bdops-mark-"
 BACKING = ".ds-"
 """How the names of the indices behind a data stream begin."""
 PROVED_MARKS = f"{MARK_PREFIX}proved-*"
+FAILED_MARKS = f"{MARK_PREFIX}failed-*"
+CONTENTS = "contents"
+"""The kind of the marks with a snapshot's sequence number and document counts."""
+VERSION = 1
+"""The format of marks. Those without a `version` have format 1."""
 METADATA = "bdops"
 """The key of our part of a snapshot's metadata, which may have 1,024 bytes."""
 STATE = "state"
@@ -48,9 +53,22 @@ class IndexSize:
 
 def records(repository: str, answer: Mapping[str, Any]) -> tuple[SnapshotRecord, ...]:
     """From `_snapshot/REPOSITORY/_all`: every snapshot but the marks, with what the marks say of it."""
-    marks = _marks(answer)
-    return tuple(
+    marks = marks_by_snapshot(answer)
+    found = [
         _record(repository, s, marks.get(s["snapshot"], {})) for s in _listed(answer) if not is_mark(s["snapshot"])
+    ]
+    later = [s["snapshot"] for s in _listed(answer) if mine(s).get("version", VERSION) != VERSION]
+    return with_unreadable(found, later)
+
+
+def with_unreadable(known: Iterable[SnapshotRecord], names: Iterable[str]) -> tuple[SnapshotRecord, ...]:
+    """Return the records, as unknown where a mark is among these unreadable snapshots: it may be a hold."""
+    marks = {name.split("-")[-2]: name for name in names if is_mark(name)}
+    return tuple(
+        replace(r, status="unknown", error=f"its mark {mark} cannot be read")
+        if (mark := marks.get(_digest(r.id)))
+        else r
+        for r in known
     )
 
 
@@ -58,7 +76,7 @@ def _listed(answer: Mapping[str, Any]) -> list[Mapping[str, Any]]:
     return [s for s in answer.get("snapshots", ()) if isinstance(s, dict)]
 
 
-def _marks(answer: Mapping[str, Any]) -> dict[str, dict[str, dict[str, Any]]]:
+def marks_by_snapshot(answer: Mapping[str, Any]) -> dict[str, dict[str, dict[str, Any]]]:
     """By the snapshot that they are of, and their kind."""
     marks: dict[str, dict[str, dict[str, Any]]] = {}
     found = (s for s in _listed(answer) if is_mark(s["snapshot"]))
@@ -88,7 +106,7 @@ def state_marks(snapshot: str, state: GlobalState, at: datetime) -> dict[str, di
 
 def noted_state(answer: Mapping[str, Any], snapshot: str) -> Noted | None:
     """The global state that is noted of a snapshot; None when none is, or not all of it is there."""
-    marks = _marks(answer).get(snapshot, {})
+    marks = marks_by_snapshot(answer).get(snapshot, {})
     if (first := marks.get(f"{STATE}-1")) is None:
         return None
     found = [marks.get(f"{STATE}-{number}") for number in range(1, first["parts"] + 1)]
@@ -150,10 +168,23 @@ def marks_of(answer: Mapping[str, Any], snapshot: str, kind: str | None = None) 
     )
 
 
-def last_proof(answer: Mapping[str, Any]) -> datetime | None:
-    """When a restore was last proved, by a page of marks."""
-    times = [mine(s)["at"] for s in answer.get("snapshots", ()) if mine(s).get("at")]
-    return datetime.fromisoformat(max(times)) if times else None
+def drill_results(answer: Mapping[str, Any]) -> list[SnapshotRecord]:
+    """Return what a page of marks says about restore tests, as one bare record for each tested snapshot."""
+    return [
+        with_mark(
+            SnapshotRecord(
+                id=id,
+                destination="",
+                what=(),
+                taken_at=datetime.fromisoformat(mark.get("taken_at", mark["at"])),
+                status="complete",
+            ),
+            mark,
+        )
+        for id, marks in marks_by_snapshot(answer).items()
+        for kind, mark in marks.items()
+        if kind in ("failed", "proved")
+    ]
 
 
 def is_mark(name: str) -> bool:
@@ -167,7 +198,7 @@ def marks_like(snapshot: str, kind: str = "*") -> str:
 
 def mark_name(snapshot: str, kind: str, at: datetime) -> str:
     """A mark's name: the snapshot's may be long, so a digest stands for it."""
-    return f"{MARK_PREFIX}{kind}-{_digest(snapshot)}-{at:%Y%m%d%H%M%S}"
+    return f"{MARK_PREFIX}{kind}-{_digest(snapshot)}-{at:%Y%m%d%H%M%S%f}"
 
 
 def _digest(snapshot: str) -> str:
@@ -266,6 +297,7 @@ def _record(repository: str, body: Mapping[str, Any], marks: Mapping[str, Mappin
     failures: Sequence[Mapping[str, Any]] = body.get("failures") or ()
     in_part = list(in_part_of(body) or ())
     hold, proof, of_features = marks.get("hold", {}), marks.get("proved", {}), _of_features(body)
+    failed = marks.get("failed", {})
     return SnapshotRecord(
         id=body["snapshot"],
         destination=repository,
@@ -290,4 +322,8 @@ def _record(repository: str, body: Mapping[str, Any], marks: Mapping[str, Mappin
         hold=hold.get("reason") or None,
         proved_at=datetime.fromisoformat(proof["at"]) if proof.get("at") else None,
         proof=proof.get("how"),
+        failed_drill=failed.get("error"),
+        failed_drill_at=datetime.fromisoformat(failed["at"]) if failed.get("at") else None,
+        released=tuple(marks.get("released", {}).get("released", "").split()),
+        sequence=marks.get(f"{CONTENTS}-1", {}).get("sequence"),
     )

@@ -11,10 +11,10 @@ from typing import Any
 
 from bdops.arguments import arguments_of
 from bdops.components.es.client import Node
-from bdops.components.es.names import escape
+from bdops.components.es.names import escape, name_lists
 from bdops.components.es.refusals import JsonResponse, reason_of
 from bdops.components.es.snapshot_failures import mended_by
-from bdops.components.es.snapshots import drill, parse, repository, restore
+from bdops.components.es.snapshots import census, drill, parse, repository, restore
 from bdops.components.es.snapshots.difference import Side
 from bdops.components.es.snapshots.global_state import Noted, read_global_state
 from bdops.components.es.snapshots.indices import (
@@ -35,9 +35,13 @@ from bdops.components.es.snapshots.safety import SafetySnapshot, Saver
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
 from bdops.core.plan import Step
 from bdops.core.shell import command
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed
 from bdops.errors import BdopsError, OperationFailed
 from bdops.snapshots.arguments import Creation, Deletion, Marking, OfSnapshot
+from bdops.snapshots.census import Census
+from bdops.snapshots.confirmation import deletable
+from bdops.snapshots.holds import hold_before_losses
 from bdops.snapshots.record import (
     CLEAN_UP,
     COMPARE,
@@ -48,13 +52,18 @@ from bdops.snapshots.record import (
     RESTORE,
     SnapshotRecord,
     marked,
+    next_sequence,
     snapshot_act,
 )
+from bdops.snapshots.restore_tests import testing
 from bdops.snapshots.resuming import next_name, save_again, saved_for
-from bdops.snapshots.targets import is_as_planned, require_as_planned, require_unneeded
+from bdops.snapshots.targets import is_as_planned, require_as_planned
 
 BUSY_S = 1800.0
 """How long a snapshot that somebody else is making is waited for."""
+PAGE = 500
+SKIPPED = "skipped"
+"""The key of a listing that says whether snapshots that cannot be read were left out."""
 GLOBAL = "include_global_state"
 
 
@@ -93,7 +102,30 @@ class EsVault:
     # -- reading -----------------------------------------------------------------------------------------------
 
     def records(self) -> tuple[SnapshotRecord, ...]:
-        return with_mounts(parse.records(self.destination, self._read("_all")), mounts(self.entry()))
+        answer = self._read("_all")
+        known = parse.records(self.destination, answer)
+        if answer[SKIPPED]:
+            names = self.entry().get(f"{self._path}/_all", {"verbose": "false"}, timeout_s=request_timeout(CALL_S))
+            unread = {s["snapshot"] for s in names["snapshots"]} - {s["snapshot"] for s in answer["snapshots"]}
+            known = parse.with_unreadable(known, unread)
+        return with_mounts(known, mounts(self.entry()))
+
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
+        names = {name for record in records for name in parse.indices_of(record)}
+        return census.censuses(records, self._read("_all", details=True), self.live(names))
+
+    def confirm(self, record: SnapshotRecord) -> None:
+        """Have Elasticsearch read the metadata of each shard. It reads the data files only in a restore."""
+        path, only = f"{self._path}/{escape(record.id)}/_status", {"filter_path": "snapshots.shards_stats,error"}
+        answer = self.entry().request("GET", path, only, timeout_s=request_timeout(10 * CALL_S))
+        if answer.status >= 400:
+            drill_it = command("bdops es snapshot drill", record.id, "--repository", self.destination)
+            raise OperationFailed(
+                f"{record.id} cannot be read: {reason_of(answer)}",
+                where=self.destination,
+                hint=f"Test it with `{drill_it}`, then prune again.",
+                code="BACKUP_GONE" if answer.status == 404 else "REPOSITORY_UNREADABLE",
+            )
 
     def _one(self, id: str) -> SnapshotRecord | None:
         """One snapshot, without what marks say of it."""
@@ -181,15 +213,21 @@ class EsVault:
             DELETE: snapshot_act(self._delete, self._deleted),
             MARK: snapshot_act(self._mark, self._marked),
             RESTORE: snapshot_act(self._restore, self._restored if shows else None, self._stands),
-            DRILL: snapshot_act(self._restore, self._restored),
-            COMPARE: Act(lambda s, c: drill.compare(self.entry(), arguments_of(s, Beside), c)),
+            DRILL: testing(Act(self._restore), self.mark, self._clean_up),
+            COMPARE: testing(Act(self._compare), self.mark, self._clean_up),
             CLEAN_UP: snapshot_act(
-                lambda s, c: drill.clean_up(self.entry(), arguments_of(s, Beside)),
+                self._clean_up,
                 lambda s: drill.cleaned_up(self.entry(), arguments_of(s, Beside)),
                 lambda s: drill.clean_up(self.entry(), arguments_of(s, Beside)),
             ),
         }
         return acts[name]
+
+    def _compare(self, step: Step, context: ActContext) -> None:
+        drill.compare(self.entry(), arguments_of(step, Beside), context)
+
+    def _clean_up(self, step: Step, context: ActContext) -> None:
+        drill.clean_up(self.entry(), arguments_of(step, Beside))
 
     def _created(self, step: Step) -> Progress:
         new = arguments_of(step, NewSnapshot)
@@ -205,7 +243,8 @@ class EsVault:
         return DONE if noted else pending("its global state to be noted")
 
     def _deleted(self, step: Step) -> Progress:
-        return DONE if self._one(arguments_of(step, OfSnapshot).id) is None else pending("it to be gone")
+        id = arguments_of(step, OfSnapshot).id
+        return pending("it to be gone") if self._read(escape(id), parse.marks_like(id))["snapshots"] else DONE
 
     def _marked(self, step: Step) -> Progress:
         wanted = arguments_of(step, Marking)
@@ -296,6 +335,7 @@ class EsVault:
         id, body = new.id, dict(new.body)
         if self._one(id) is None:
             self._await_others(context)
+            self._delete_marks(id)  # of an earlier snapshot of this name
             node = self.entry()
             if body[GLOBAL]:
                 metadata = body["metadata"][parse.METADATA] | {parse.STATE: read_global_state(node).digest}
@@ -312,10 +352,29 @@ class EsVault:
             )
         _require_good(record)
         if new.hold:
-            self._write_mark(id, {"kind": "hold", "reason": new.hold})
+            self.mark(id, {"kind": "hold", "reason": new.hold})
         if body[GLOBAL]:
             # A snapshot has the global state of its end.
             self._note_state(id)
+        self._note_contents(record, context)
+        hold_before_losses(self, context.say)
+
+    def _note_contents(self, record: SnapshotRecord, context: ActContext) -> None:
+        """Count after the snapshot, which has flushed each shard. If that fails, prune goes by sizes."""
+        live: Mapping[str, LiveIndex] = {}
+        documents: dict[str, int] = {}
+        try:
+            live = self.live(parse.indices_of(record))
+            for names in name_lists(name for name, index in live.items() if not index.closed):
+                only = {"filter_path": "_shards.failed,indices.*.primaries.docs.count"}
+                stats = self.entry().get(f"{names}/_stats/docs", only, timeout_s=request_timeout(CALL_S))
+                if not stats["_shards"]["failed"]:
+                    found = stats.get("indices", {}).items()
+                    documents |= {name: body["primaries"]["docs"]["count"] for name, body in found}
+        except BdopsError as e:
+            context.say(f"the documents of {record.id} could not be counted: {e.message}")
+        for mark in census.contents_marks(record, next_sequence(self.records()), live, documents):
+            self._replace_mark(record.id, mark["kind"], mark)
 
     def _watch(self, id: str, context: ActContext) -> None:
         """Wait for the end of one that is being made."""
@@ -357,35 +416,42 @@ class EsVault:
 
     def _delete(self, step: Step, context: ActContext) -> None:
         planned = arguments_of(step, Deletion)
-        id = planned.id
-        answer = self._read(escape(id), parse.marks_like(id))
-        if record := _of(parse.records(self.destination, answer), id):
-            known = self.records()
-            require_unneeded(
-                _of(known, id) or record,
-                known,
-                planned,
-                free="only if nobody needs their data, which are lost with the snapshot, delete these indices first",
-            )
-        if parse.marks_of(answer, id):
+        free = "only if nobody needs their data, which are lost with the snapshot, delete these indices first"
+        if deletable(self, planned, context, free=free):
+            self._delete_one(planned.id)
+        # The marks go last: without them a snapshot whose restore test failed would count as good.
+        if self._one(planned.id) is None:
+            self._delete_marks(planned.id)
+
+    def _delete_marks(self, id: str) -> None:
+        if self._read(parse.marks_like(id))["snapshots"]:
             self._delete_one(parse.marks_like(id))
-        self._delete_one(id)
 
     def _mark(self, step: Step, context: ActContext) -> None:
         planned = arguments_of(step, Marking)
-        require_as_planned(self._one(planned.id), planned)
-        self._write_mark(planned.id, planned.mark)
+        require_as_planned(record := self._one(planned.id), planned)
+        self.mark(planned.id, planned.mark)
+        # A test of some indices says nothing about those that failed a test before.
+        if record and planned.mark["kind"] == "proved":
+            every = set(parse.whole_ones(record, parse.indices_of(record))) - set(parse.kept_out(record, None))
+            if every <= set(arguments_of(step, Beside).indices):
+                self._replace_mark(planned.id, "failed", None)
 
-    def _write_mark(self, id: str, wanted: Mapping[str, str]) -> None:
-        """Write the new mark before the old ones are deleted: in between, the newer one counts."""
-        old = parse.marks_of(self._read(parse.marks_like(id)), id, wanted["kind"])
-        name = parse.mark_name(id, wanted["kind"], datetime.now(UTC))
-        if wanted["kind"] != "hold" or wanted.get("reason"):
-            if name not in old:
-                self._put_mark(name, {"of": id, **wanted})
-            old = tuple(n for n in old if n != name)
-        for found in old:
-            self._delete_one(found)
+    def mark(self, id: str, mark: Mapping[str, str]) -> None:
+        content, kind = dict(mark), mark["kind"]
+        if kind == "hold" and "released" in content:
+            self._replace_mark(id, "released", {"kind": "released", "released": content.pop("released")})
+        if kind in ("failed", "proved") and (record := self._one(id)):
+            content["taken_at"] = record.taken_at.isoformat()  # `check` reads only the marks.
+        self._replace_mark(id, kind, None if kind == "hold" and not mark.get("reason") else content)
+
+    def _replace_mark(self, id: str, kind: str, content: Mapping[str, Any] | None) -> None:
+        """Write the new mark, if any, before the old ones are deleted: in between, the newer one counts."""
+        old = parse.marks_of(self._read(parse.marks_like(id, kind)), id, kind)
+        if content is not None:
+            self._put_mark(parse.mark_name(id, kind, datetime.now(UTC)), {"of": id, **content})
+        for name in old:
+            self._delete_one(name)
 
     def _put_mark(self, name: str, content: Mapping[str, Any]) -> None:
         body: dict[str, Any] = parse.create_body(("-*",), content) | {"feature_states": ["none"]}
@@ -407,16 +473,23 @@ class EsVault:
 
         Raises BdopsError with the repository's own reason when it cannot be read.
         """
+        every = names == ("_all",)
         params: dict[str, str | int] | None = {
             "index_names": "true",
             **({"index_details": "true"} if details else {}),
-            **({"ignore_unavailable": "true"} if names != ("_all",) else {}),
+            **({"sort": "name", "size": PAGE} if every else {"ignore_unavailable": "true"}),
         }
+        found: list[Any] = []
         while params is not None:
-            answer = self.entry().request("GET", f"{self._path}/{','.join(names)}", params, timeout_s=CALL_S)
-            if answer.status < 400 and isinstance(answer.body, dict):
-                return answer.body
-            params = repository.asked_again(self.destination, params, reason_of(answer))
+            path = f"{self._path}/{','.join(names)}"
+            answer = self.entry().request("GET", path, params, timeout_s=request_timeout(CALL_S))
+            if answer.status >= 400 or not isinstance(answer.body, dict):
+                params = repository.asked_again(self.destination, params, reason_of(answer))
+                continue
+            found += answer.body.get("snapshots", ())
+            if not answer.body.get("next"):
+                return {"snapshots": found, SKIPPED: "ignore_unavailable" in params}
+            params = {**params, "after": answer.body["next"]}
         raise self._unreadable(answer)
 
     def _unreadable(self, answer: JsonResponse) -> BdopsError:
@@ -424,7 +497,7 @@ class EsVault:
         # Why it cannot be read is told whether or not this is known.
         with suppress(BdopsError):
             if self.destination in repository.disabled(self.entry()):
-                again = f"`bdops es repository register {self.destination}` with its own settings"
+                again = f"`{command('bdops es repository register', self.destination)}` with its own settings"
                 hint = f"Elasticsearch has disabled it: {repository.WHY_DISABLED}, then {again}"
         return BdopsError(
             f"the repository cannot be read: {reason_of(answer)}",

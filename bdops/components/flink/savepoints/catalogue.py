@@ -1,4 +1,4 @@
-"""The list of a cluster's savepoints. Flink keeps none, and bdops cannot look where they are: so it notes each one.
+"""The list of a cluster's savepoints. Flink keeps none, so bdops records each savepoint.
 
 A record's `what` is the name of its job, so that retention keeps some of every job. Its `state` has the keys below.
 """
@@ -13,7 +13,8 @@ from bdops.components.flink.settings import Settings
 from bdops.core.model import Deployment
 from bdops.readings.reading import read_all
 from bdops.snapshots.folder import SnapshotFolder
-from bdops.snapshots.record import SnapshotRecord, newest_good, newest_proved
+from bdops.snapshots.record import SnapshotRecord, in_order, newest_proved, newest_trusted
+from bdops.snapshots.restore_tests import open_failure
 from bdops.snapshots.standing import READ_S, SnapshotStanding
 
 JOB, JOB_ID, PATH = "job", "job_id", "path"
@@ -45,15 +46,15 @@ def read_standings(deployment: Deployment, *, timeout_s: float) -> dict[str, Sna
 
 
 def _standing(records: Sequence[SnapshotRecord], *, folder: str, settings: Settings) -> SnapshotStanding:
-    newest, proved = newest_good(records), newest_proved(records)
-    last = max(records, key=lambda record: record.taken_at, default=None)
+    newest, proved = newest_trusted(records), newest_proved(records)
+    last = next(reversed(in_order(records)), None)
     return SnapshotStanding(
         folder=folder,
-        good=sum(record.good for record in records),
+        good=sum(record.trusted for record in records),
         newest=newest.id if newest else None,
         newest_at=newest.taken_at if newest else None,
         proved_at=proved.proved_at if proved else None,
-        failed=f"{last.id}: {last.error}" if last and last.status == "failed" else None,
+        failed=f"{last.id}: {last.error}" if last and last.status == "failed" else open_failure(records),
         max_age_h=settings.snapshot_max_age_h,
         proved_max_age_d=settings.backup_proved_max_age_d,
     )

@@ -11,22 +11,38 @@ from functools import partial
 from pathlib import Path
 
 from bdops.arguments import arguments_of
-from bdops.components.flink.cluster import ApplicationEnded, FlinkCluster
+from bdops.components.flink.cluster import POLL_S, ApplicationEnded, FlinkCluster
 from bdops.components.flink.savepoints import running
 from bdops.components.flink.savepoints.arguments import START, STOP, TRY_JAR, Launch, Saving, Starting
-from bdops.components.flink.savepoints.catalogue import BESIDE, FINAL, JOB, JOB_ID, PATH, STARTED_AS, STARTED_AT, of_job
+from bdops.components.flink.savepoints.catalogue import (
+    BESIDE,
+    FINAL,
+    JOB,
+    JOB_ID,
+    PARALLELISM,
+    PATH,
+    STARTED_AS,
+    STARTED_AT,
+    of_job,
+)
 from bdops.components.flink.savepoints.choice import own_path, run_ids, why_needed
+from bdops.components.flink.savepoints.presence import require_present
 from bdops.components.flink.savepoints.writing import Request, dispose
 from bdops.components.flink.state import Job
 from bdops.core.actor import Act, ActContext
+from bdops.core.model import Deployment
 from bdops.core.plan import Step
+from bdops.core.shell import command
 from bdops.core.units import listed
 from bdops.errors import BdopsError, OperationFailed
 from bdops.snapshots.arguments import Deletion
+from bdops.snapshots.census import Census, Measure
+from bdops.snapshots.confirmation import deletable
 from bdops.snapshots.folder import SnapshotFolder, default_folder
 from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, DRILL, SnapshotRecord, content_of, snapshot_act
-from bdops.snapshots.targets import require_unneeded
+from bdops.snapshots.restore_tests import testing
 
+SIZE_S = 4.0
 REMEMBERED_S = 600.0
 """A job that Flink does not know so soon after it was asked for has not started. Later it may have come and gone."""
 
@@ -37,12 +53,13 @@ class FlinkVault:
 
     files: SnapshotFolder
     cluster: FlinkCluster
+    neighbours: Sequence[Deployment] = ()
 
     @classmethod
-    def of(cls, folder: str | None, cluster: FlinkCluster) -> FlinkVault:
+    def of(cls, folder: str | None, cluster: FlinkCluster, neighbours: Sequence[Deployment] = ()) -> FlinkVault:
         name, given = cluster.deployment.cluster, folder or cluster.settings.snapshot_dir
         where = Path(given).expanduser().absolute() if given else default_folder(name, "flink")
-        return cls(SnapshotFolder(where, "flink", name), cluster)
+        return cls(SnapshotFolder(where, "flink", name), cluster, neighbours)
 
     @property
     def destination(self) -> str:
@@ -68,6 +85,18 @@ class FlinkVault:
         there = {*self.cluster.settings.jobs, *(job.name for job in self.cluster.jobs() if not job.ended)}
         return dict.fromkeys(content_of(records) - there, True)
 
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
+        return {
+            r.id: Census((Measure(f"the state of {r.state.get(JOB)}", "bytes", r.size_bytes, part=True),))
+            for r in records
+        }
+
+    def confirm(self, record: SnapshotRecord) -> None:
+        require_present(record.state[PATH], self.cluster.deployment, self.neighbours)
+
+    def mark(self, id: str, mark: Mapping[str, str]) -> None:
+        self.files.mark(id, mark)
+
     def why_oldest_alone(self) -> str | None:
         return None
 
@@ -75,12 +104,12 @@ class FlinkVault:
         """Each but the first two looks itself at what is done already."""
         acts = {
             CREATE: self.files.creation(partial(self._save, stop=False)),
-            DELETE: snapshot_act(self._delete, lambda step: self.files.removed(arguments_of(step, Deletion).id)),
+            DELETE: self.files.deletion(self._delete),
             TRY_JAR: snapshot_act(self._try_jar, abandon=self._remove_tried_jar),
             STOP: snapshot_act(partial(self._save, stop=True), abandon=self._after_stop),
             START: snapshot_act(self._start, abandon=self._after_start),
-            DRILL: snapshot_act(self._start_drill),
-            COMPARE: snapshot_act(self._compare),
+            DRILL: testing(Act(self._start_drill), self.mark, self._remove_drill),
+            COMPARE: testing(Act(self._compare), self.mark, self._remove_drill),
             CLEAN_UP: snapshot_act(self._end_drill, abandon=self._drop_drill),
         }
         return acts.get(name) or self.files.act(name)
@@ -97,16 +126,31 @@ class FlinkVault:
             state = {**asked.state, PATH: path, FINAL: stop and saving.last}
             state |= {BESIDE: list(saving.beside)} if stop and saving.beside else {}
             took_s = round(time.monotonic() - began, 1)
-            return replace(asked, status="complete", what=(saving.job,), duration_s=took_s, state=state)
+            size = None if stop else self._size_of(saving, path)  # A stopped job must not wait for that.
+            return replace(
+                asked, status="complete", what=(saving.job,), duration_s=took_s, size_bytes=size, state=state
+            )
 
-        self.files.create(saving, make, state={JOB: saving.job, JOB_ID: saving.job_id})
+        state = {JOB: saving.job, JOB_ID: saving.job_id, PARALLELISM: saving.parallelism}
+        self.files.create(saving, make, state=state)
+
+    def _size_of(self, saving: Saving, path: str) -> int | None:
+        """Return the size of a new savepoint. Flink caches its statistics, so they may show it only seconds later."""
+        deadline = time.monotonic() + SIZE_S
+        with suppress(BdopsError):
+            while time.monotonic() < deadline:
+                saved = self.cluster.at(saving.application).checkpoints(saving.job_id).savepoint
+                if saved and running.same_place(saved.path, path):
+                    return saved.size_bytes
+                time.sleep(POLL_S)
+        return None
 
     def _after_stop(self, step: Step) -> str:
         """A stop that was asked for cannot be taken back."""
         saving = arguments_of(step, Saving)
         if self._live(saving.application, saving.job_id):
             return f"{saving.job} still runs. If Flink was asked to stop it, it may yet: see `bdops flink jobs`"
-        return f"{saving.job} does not run: `bdops flink job start {saving.job}` goes on from its newest state"
+        return _not_running(saving.job)
 
     def _live(self, application: str | None, id: str) -> Job | None:
         with suppress(ApplicationEnded):
@@ -119,13 +163,11 @@ class FlinkVault:
 
     def _delete(self, step: Step, context: ActContext) -> None:
         planned = arguments_of(step, Deletion)
-        known = self.records()
-        if record := next((record for record in known if record.id == planned.id), None):
-            require_unneeded(record, known, planned, free="abort this job, and prune anew")
-            if path := own_path(record, known):
-                # On YARN the application that runs its job, if one does: that one's user may delete it.
-                near = (j.jobmanager for j in self.cluster.jobs() if j.name == record.state.get(JOB))
-                dispose(self.cluster.at(next(near, None)), path, context)
+        record = deletable(self, planned, context, free="abort this job, and prune again")
+        if record and (path := own_path(record, self.files.records())):
+            # On YARN the application that runs its job, if one does: that one's user may delete it.
+            near = (j.jobmanager for j in self.cluster.jobs() if j.name == record.state.get(JOB))
+            dispose(self.cluster.at(next(near, None)), path, context)
         self.files.remove(planned.id)
 
     def _try_jar(self, step: Step, context: ActContext) -> None:
@@ -151,7 +193,7 @@ class FlinkVault:
             running.await_checkpoint(cluster, launch, context)
         except running.NotStarted as e:
             self._forget_start(starting)
-            again = f"`bdops flink job start {launch.job} --jar JAR`, with the old jar or a mended one"
+            again = f"`{command('bdops flink job start', launch.job, '--jar', 'JAR')}`, with the old or a fixed jar"
             e.hint = f"no state is lost. `bdops jobs abort`, then {again}" + (f". {e.hint}" if e.hint else "")
             e.hint += self._trap(launch)
             raise
@@ -171,7 +213,7 @@ class FlinkVault:
             raise OperationFailed(
                 f"{launch.job} has run as {listed(since, 3)} since the plan was made, and may have newer state",
                 where=launch.job,
-                hint=f"it was not started. `bdops jobs abort`, then `bdops flink job start {launch.job}`",
+                hint=f"Run `bdops jobs abort`, then `{command('bdops flink job start', launch.job)}`",
                 code="FLINK_JOB_REPLACED",
             )
         # The job goes on from elsewhere: what it once stopped with is not its newest state any more.
@@ -206,7 +248,7 @@ class FlinkVault:
         running.remove_jars(self._of(launch), launch)
         if job := self._live(launch.application, launch.job_id):
             return f"{launch.job} is {job.state} as {job.id}, and is left so"
-        return f"{launch.job} does not run: `bdops flink job start {launch.job}` goes on from its newest state"
+        return _not_running(launch.job)
 
     def _start_drill(self, step: Step, context: ActContext) -> None:
         starting = arguments_of(step, Starting)
@@ -217,12 +259,12 @@ class FlinkVault:
         try:
             running.await_restored(self._of(starting.launch), starting.launch, self._path(starting), context)
         except OperationFailed as e:
-            self._end_drill(step, context)
-            e.message, e.hint = (
-                f"{starting.id} is not proved: {e.message}",
-                f"the drill's job has ended: `bdops jobs abort`{self._trap(starting.launch)}",
-            )
+            e.message, e.hint = f"{starting.id} is not proved: {e.message}", self._trap(starting.launch).lstrip(". ")
             raise
+
+    def _remove_drill(self, step: Step, context: ActContext) -> None:
+        self._drop_drill(step)
+        self._end_drill(step, context)
 
     def _end_drill(self, step: Step, context: ActContext) -> None:
         launch = arguments_of(step, Starting).launch
@@ -233,3 +275,7 @@ class FlinkVault:
         launch = arguments_of(step, Starting).launch
         running.remove_jars(self._of(launch), launch)
         running.cancel(self._of(launch), launch.job_id)
+
+
+def _not_running(job: str) -> str:
+    return f"{job} does not run: `{command('bdops flink job start', job)}` goes on from its newest state"

@@ -59,7 +59,8 @@ def _failed(state: HdfsState, limits: Limits) -> Verdict:
         for b in _wanted(state)
         for name in b.gone
     )
-    if findings := (*gone, *images.findings):
+    drills = (Finding(b.path, Severity.WARNING, b.failed_drill) for b in state.backups or () if b.failed_drill)
+    if findings := (*drills, *gone, *images.findings):
         return Verdict("; ".join(f"{f.object}: {f.detail}" for f in findings), findings)
     return Verdict("no snapshot has failed, or gone unasked")
 

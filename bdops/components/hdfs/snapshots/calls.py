@@ -31,11 +31,15 @@ class SnapshotRoot:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Snapshot:
-    """One snapshot of a directory. `id` is unique in the namespace and stays when the snapshot is renamed."""
+    """One snapshot of a directory. `id` is unique in the namespace, and grows with each snapshot.
+
+    A rename sets `taken_at` to its own time (HDFS-14922). Unless the snapshot is `numbered`, `id` is that time too.
+    """
 
     name: str
     id: int
     taken_at: datetime
+    numbered: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,6 +114,7 @@ def snapshots_of(namenode: NameNode, root: str) -> tuple[Snapshot, ...]:
                 name=name.decode("utf-8", errors="replace"),
                 id=found.modified_ms,
                 taken_at=datetime.fromtimestamp(found.modified_ms / 1000, UTC),
+                numbered=False,
             )
             for name, found in entries_of(namenode, f"{root.rstrip('/')}/.snapshot")
         )

@@ -20,8 +20,13 @@ from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
 from bdops.snapshots.record import SnapshotRecord
 
 OF, MADE, HOLD, PROVED, NEEDED = "bdops.of", "bdops.made", "bdops.hold", "bdops.proved", "bdops.needed"
-KINDS: Mapping[str, str] = {"hold": HOLD, "proved": PROVED, "needed": NEEDED}
+FAILED, RELEASED, CONTENTS = "bdops.failed", "bdops.released", "bdops.contents"
+KINDS: Mapping[str, str] = {"hold": HOLD, "proved": PROVED, "needed": NEEDED, "failed": FAILED, "released": RELEASED}
 """The attribute of each kind of mark."""
+UNREADABLE = "unreadable"
+"""Among decoded notes: the names of those that are damaged, or of a later format."""
+VERSION = 1
+"""The format of the notes. Those without a `version` have format 1."""
 PRIVATE = 0o700
 
 Notes = Mapping[str, Mapping[str, Any]]
@@ -48,12 +53,31 @@ class Catalogue:
         return found
 
     def name(self, namenode: NameNode, snapshot: Snapshot) -> str:
-        """Note which snapshot an id is of, under its name of now; the directory with the notes."""
+        """Note a snapshot's present name, and return the directory with its notes. Its first noted time stays."""
         path = f"{self.folder}/{snapshot.id}"
-        of = {"dir": self.root.path, "name": snapshot.name, "taken_at": snapshot.taken_at.isoformat()}
         calls.make_directory(namenode, path, mode=PRIVATE)
+        noted = decoded(calls.attributes_of(namenode, path)).get(OF, {})
+        first = {"version": VERSION, "taken_at": snapshot.taken_at.isoformat()}
+        of = {**first, **noted, "dir": self.root.path, "name": snapshot.name}
         calls.set_attribute(namenode, path, OF, json.dumps(of).encode())
         return path
+
+    def follow_rename(self, namenode: NameNode, old: str, snapshot: Snapshot) -> None:
+        """Move the notes of the snapshot that was called `old`, where a rename changes the ID (Hadoop 3.3)."""
+        notes = self.read(namenode)
+        earlier = max((id for id, noted in notes.items() if noted.get(OF, {}).get("name") == old), default=None)
+        if earlier is not None and snapshot.id not in notes:
+            calls.rename_path(namenode, f"{self.folder}/{earlier}", f"{self.folder}/{snapshot.id}")
+
+    def mark(self, namenode: NameNode, snapshot: Snapshot, mark: Mapping[str, str]) -> None:
+        """Record a mark: see snapshots.record.with_mark."""
+        note = dict(mark)
+        kind = KINDS[note.pop("kind")]
+        if kind != RELEASED and "released" in note:
+            self.write(namenode, snapshot, RELEASED, {"released": note.pop("released")})
+        if kind == PROVED:
+            self.write(namenode, snapshot, FAILED, {})
+        self.write(namenode, snapshot, kind, note)
 
     def write(self, namenode: NameNode, snapshot: Snapshot, kind: str, note: Mapping[str, Any]) -> None:
         """Set one note; an empty one takes it back."""
@@ -64,15 +88,19 @@ class Catalogue:
 
 
 def decoded(attributes: Mapping[str, bytes]) -> Notes:
-    """The notes among attributes; what is no JSON object of ours is left out."""
+    """The notes among attributes. Those that cannot be understood are named under UNREADABLE."""
     found: dict[str, Mapping[str, Any]] = {}
     for name, value in attributes.items():
+        if not name.startswith("bdops."):
+            continue
         try:
             content = json.loads(value)
         except ValueError:
-            continue
-        if name.startswith("bdops.") and isinstance(content, dict):
+            content = None
+        if isinstance(content, dict):
             found[name] = content
+        if not isinstance(content, dict) or content.get("version", VERSION) != VERSION:
+            found[UNREADABLE] = {**found.get(UNREADABLE, {}), name: True}
     return found
 
 
@@ -87,7 +115,7 @@ def records(
         of = of_one.get(OF, {})
         if id in there or "name" not in of:
             continue
-        gone = Snapshot(name=of["name"], id=id, taken_at=_moment(of.get("taken_at")) or datetime.fromtimestamp(0, UTC))
+        gone = Snapshot(name=of["name"], id=id, taken_at=datetime.fromtimestamp(0, UTC), numbered=False)
         unique = gone.name if gone.name not in names else f"{gone.name}#{id}"
         found.append(_record(root, gone, of_one, gone_as=unique))
         names.add(unique)
@@ -96,24 +124,30 @@ def records(
 
 def _record(root: SnapshotRoot, snapshot: Snapshot, notes: Notes, *, gone_as: str | None = None) -> SnapshotRecord:
     made, proved = notes.get(MADE, {}), notes.get(PROVED, {})
+    failed = {} if gone_as else notes.get(FAILED, {})
+    unreadable = f"its note {min(notes[UNREADABLE])} is damaged, or of a newer bdops" if UNREADABLE in notes else None
     counted = {k: made[k] for k in ("files", "open_files") if made.get(k) is not None}
     return SnapshotRecord(
         id=gone_as or snapshot.name,
         destination=root.path,
         what=(root.path,),
-        taken_at=snapshot.taken_at,
-        status="failed" if gone_as else "complete",
+        taken_at=_moment(notes.get(OF, {}).get("taken_at")) or snapshot.taken_at,
+        sequence=snapshot.id if snapshot.numbered else None,
+        status="failed" if gone_as else "unknown" if unreadable else "complete",
         size_bytes=made.get("size_bytes"),
         duration_s=made.get("duration_s"),
         state={"snapshot_id": snapshot.id, **counted},
         by=made.get("by") or ("bdops" if gone_as else None),
         reason=made.get("reason"),
-        error="it is gone: somebody else has deleted it" if gone_as else None,
+        error="it is gone: somebody else has deleted it" if gone_as else unreadable,
         # What is gone cannot be kept.
         hold=None if gone_as else notes.get(HOLD, {}).get("reason"),
         needed=None if gone_as else notes.get(NEEDED, {}).get("why"),
         proved_at=_moment(proved.get("at")),
         proof=proved.get("how"),
+        failed_drill=failed.get("error"),
+        failed_drill_at=_moment(failed.get("at")),
+        released=tuple(notes.get(RELEASED, {}).get("released", "").split()),
     )
 
 

@@ -22,6 +22,7 @@ from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import PRIVATE, decoded
 from bdops.components.hdfs.web_files import WebFiles
 from bdops.core.actor import DONE, ActContext, Progress, pending
+from bdops.core.shell import command
 from bdops.core.units import format_size, listed, plural
 from bdops.errors import OperationFailed
 from bdops.snapshots.arguments import OfSnapshot
@@ -118,7 +119,7 @@ def look_at(service: Nameservice, path: str, sample: Sample, patience: Patience)
             f"{plural(len(found.unreadable), 'file')} of {found.files} cannot be read any more: "
             + listed(found.unreadable, NAMED),
             where=path,
-            hint=f"bdops hdfs blocks --path {path} --missing",
+            hint=command("bdops hdfs blocks --path", path, "--missing"),
             code="SNAPSHOT_UNREADABLE",
         )
     return found

@@ -10,7 +10,8 @@ from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import Catalogue, records
 from bdops.components.hdfs.state import DirectorySnapshots, SnapshotsWanted
 from bdops.core.model import Deployment
-from bdops.snapshots.record import newest_good, newest_proved
+from bdops.snapshots.record import newest_proved, newest_trusted
+from bdops.snapshots.restore_tests import open_failure
 from bdops.snapshots.standing import SnapshotStanding, read_folder
 
 
@@ -34,13 +35,14 @@ def directory_snapshots(namenode: NameNode, settings: Settings) -> tuple[Directo
             continue
         notes = Catalogue(settings.snapshot_catalogue, root).read(namenode)
         known = records(root, calls.snapshots_of(namenode, path), notes)
-        newest, proved = newest_good(known), newest_proved(known)
+        newest, proved = newest_trusted(known), newest_proved(known)
         found[path] = replace(
             found[path],
             newest=newest.id if newest else None,
             newest_at=newest.taken_at if newest else None,
             proved_at=proved.proved_at if proved else None,
-            gone=tuple(sorted(r.id for r in known if not r.good)),
+            gone=tuple(sorted(r.id for r in known if r.status == "failed")),
+            failed_drill=open_failure(known),
         )
     return tuple(found.values())
 

@@ -48,7 +48,7 @@ def held_blocks(namenode: NameNode, path: str, scanned: Scanned, until: float) -
 
 def _deleted(namenode: NameNode, root: str, inside: str) -> Iterator[str]:
     """Where in snapshots that is which the next snapshot, or the directory of today, does not have any more."""
-    snapshots = sorted(calls.snapshots_of(namenode, root), key=lambda s: (s.taken_at, s.id))
+    snapshots = sorted(calls.snapshots_of(namenode, root), key=lambda s: s.id)
     for older, newer in pairwise([*(s.name for s in snapshots), ""]):
         folder = calls.snapshot_path(root, older)
         try:
@@ -78,7 +78,7 @@ def found_in_snapshots(namenode: NameNode, paths: list[str]) -> list[str]:
         root = max((r for r in roots if _inside(path, r)), key=len, default=None)
         held: list[str] = []
         if root is not None and left > 0 and not namenode.exists(path):
-            newest_first = sorted(calls.snapshots_of(namenode, root), key=lambda s: s.taken_at, reverse=True)[:left]
+            newest_first = sorted(calls.snapshots_of(namenode, root), key=lambda s: s.id, reverse=True)[:left]
             file = (_inside(path, root) or "").rstrip("/")
             held = [f"{calls.snapshot_path(root, s.name)}/{file}" for s in newest_first]
             left -= len(held)

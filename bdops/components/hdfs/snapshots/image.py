@@ -83,11 +83,11 @@ class ImageVault(FileVault):
 
     def act(self, step: Step, name: str) -> Act:
         acts: Mapping[str, Act] = {
-            CREATE: self.files.creation(self._create),
-            DRILL: self.files.drilling(Act(self._drill)),
-            COMPARE: self.files.drilling(Act(self._compare)),
+            CREATE: self.creation(self._create),
+            DRILL: self.testing(Act(self._drill)),
+            COMPARE: self.testing(Act(self._compare)),
         }
-        return acts.get(name) or self.files.act(name)
+        return acts.get(name) or FileVault.act(self, step, name)
 
     def _create(self, step: Step, context: ActContext) -> None:
         self.files.create(arguments_of(step, Creation), lambda asked: self._fetched(asked, context))
@@ -126,7 +126,7 @@ class ImageVault(FileVault):
             f"{asked.id}: {format_size(size)} of {offer.instance.name}, up to transaction {offer.txid}"
             + (f"; {offer.ahead_txns} came since" if offer.ahead_txns is not None else "")
         )
-        record = replace(
+        return replace(
             asked,
             status="complete",
             what=("the namespace",),
@@ -142,9 +142,6 @@ class ImageVault(FileVault):
                 MADE_AT: asked.taken_at.isoformat(timespec="seconds"),
             },
         )
-        if held := self.hold_before_a_loss(record, lambda one: one.size_bytes or 0, format_size):
-            context.say(held)
-        return record
 
 
 def offers(deployment: Deployment) -> tuple[list[Offer], list[str]]:

@@ -2,25 +2,31 @@
 
 from __future__ import annotations
 
+import json
 import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice
+from typing import Any
 
 from bdops.arguments import arguments_of
 from bdops.components.hdfs.namenode import NameNode, Nameservice
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
-from bdops.components.hdfs.snapshots.catalogue import HOLD, KINDS, MADE, Catalogue, records
+from bdops.components.hdfs.snapshots.catalogue import CONTENTS, MADE, Catalogue, records
 from bdops.components.hdfs.snapshots.deletion import why_oldest_alone
-from bdops.components.hdfs.snapshots.drill import Drill, FileDrill, Patience, Sample, look_at
+from bdops.components.hdfs.snapshots.drill import UNHURRIED, Drill, FileDrill, Patience, Sample, look_at
 from bdops.components.hdfs.web_files import WebFiles
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
 from bdops.core.plan import Step
+from bdops.core.shell import command
 from bdops.core.units import plural
 from bdops.errors import BdopsError, OperationFailed
 from bdops.hadoop.rpc import RemoteError
 from bdops.snapshots.arguments import Creation, Dated, Deletion, Marking, OfSnapshot
+from bdops.snapshots.census import Census, Measure
+from bdops.snapshots.confirmation import deletable
+from bdops.snapshots.holds import hold_before_losses
 from bdops.snapshots.record import (
     CLEAN_UP,
     COMPARE,
@@ -33,10 +39,13 @@ from bdops.snapshots.record import (
     marked,
     snapshot_act,
 )
-from bdops.snapshots.targets import require_as_planned, require_unneeded
+from bdops.snapshots.restore_tests import testing
+from bdops.snapshots.targets import require_as_planned
 
 LIMIT_NEAR = 0.9
 """So full a directory is warned about: past its limit no snapshot can be made."""
+MAX_ENTRIES, MAX_NOTE_BYTES = 1000, 15_000
+"""An extended attribute has at most 16,384 bytes (dfs.namenode.fs-limits.max-xattr-size)."""
 OPEN_FILES = 1000
 """How many files that are being written are counted."""
 
@@ -61,7 +70,7 @@ class HdfsVault:
         raise OperationFailed(
             f"no snapshots may be made of {self.destination}",
             where=self.destination,
-            hint=f"bdops hdfs snapshot allow {self.destination}; `bdops hdfs snapshot dirs` shows where they may",
+            hint=f"Allow them with `{command('bdops hdfs snapshot allow', self.destination)}`.",
             code="HDFS_NOT_SNAPSHOTTABLE",
         )
 
@@ -70,6 +79,56 @@ class HdfsVault:
 
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
         return left_out_since(records)
+
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
+        """Use the counts from a snapshot's creation, and count a snapshot that has none."""
+        catalogue = self._catalogue(self.root())
+        notes = self.service.on_active(catalogue.read)
+        return {r.id: self._census(r, notes.get(r.state["snapshot_id"], {}).get(CONTENTS, {})) for r in records}
+
+    def _census(self, record: SnapshotRecord, contents: Mapping[str, Any]) -> Census:
+        files, size, children = record.state.get("files"), record.size_bytes, contents.get("directories")
+        if files is None:
+            path = calls.snapshot_path(self.destination, record.id)
+            try:
+                summary = self.service.on_active(lambda n: calls.summary_of(n, path))
+                files, size, children = summary.files, summary.size_bytes, self._directories(path)
+            except BdopsError as e:
+                return Census(error=f"its files cannot be counted: {e.message}")
+        parts = (Measure(f"directory {name}", "files", count, part=True) for name, count in (children or {}).items())
+        measures = (Measure(self.destination, "files", files), Measure(self.destination, "bytes", size), *parts)
+        return Census(measures, lists_all=None if children is None else "directory ")
+
+    def _directories(self, path: str) -> dict[str, int] | None:
+        """Count the files in each directory directly below a path; None if there are too many to note."""
+
+        def count(namenode: NameNode) -> dict[str, int] | None:
+            entries = list(islice(namenode.listing(path), MAX_ENTRIES + 1))
+            names = [entry.name for entry in entries if entry.kind == "dir"]
+            if len(entries) > MAX_ENTRIES or len(json.dumps(dict.fromkeys(names, 10**9))) > MAX_NOTE_BYTES:
+                return None
+            return {name: calls.summary_of(namenode, f"{path}/{name}").files for name in names}
+
+        return self.service.on_active(count)
+
+    def confirm(self, record: SnapshotRecord) -> None:
+        """Look at every block only if the NameNode knows of a file that has lost one."""
+        path = calls.snapshot_path(self.destination, record.id)
+        if self.service.on_active(lambda n: n.exists(path) and next(n.corrupt_files(), None) is None):
+            return
+        try:
+            self.verify(record, UNHURRIED)
+        except OperationFailed as e:
+            if e.code != "SNAPSHOT_UNREADABLE":
+                raise
+            raise OperationFailed(e.message, where=e.where, hint=e.hint, code="BACKUP_DAMAGED") from e
+
+    def mark(self, id: str, mark: Mapping[str, str]) -> None:
+        root = self.root()
+        snapshot = self._find(root, id)
+        if snapshot is None:
+            raise OperationFailed(f"there is no snapshot {id} any more", where=root.path)
+        self.service.on_active(lambda n: self._catalogue(root).mark(n, snapshot, mark))
 
     def why_oldest_alone(self) -> str | None:
         return why_oldest_alone(self.web.versions())
@@ -101,10 +160,10 @@ class HdfsVault:
             CREATE: snapshot_act(self._create, self._created),
             DELETE: snapshot_act(self._delete, self._deleted),
             MARK: snapshot_act(self._mark, lambda s: marked(self._record(s), arguments_of(s, Marking).mark)),
-            DRILL: Act(lambda s, c: self._drill(s).restore(c)),
-            COMPARE: Act(lambda s, c: self._drill(s).compare(c)),
+            DRILL: testing(Act(lambda s, c: self._drill(s).restore(c)), self.mark, self._clean_up),
+            COMPARE: testing(Act(lambda s, c: self._drill(s).compare(c)), self.mark, self._clean_up),
             CLEAN_UP: snapshot_act(
-                lambda s, c: self._drill(s).clean_up(),
+                self._clean_up,
                 lambda s: self._drill(s).cleaned_up(),
                 lambda s: self._drill(s).clean_up(),
             ),
@@ -128,6 +187,9 @@ class HdfsVault:
 
     def _drill(self, step: Step) -> Drill:
         return Drill(self.service, self.web, arguments_of(step, FileDrill))
+
+    def _clean_up(self, step: Step, context: ActContext) -> None:
+        self._drill(step).clean_up()
 
     def _create(self, step: Step, context: ActContext) -> None:
         """One call, which is whole or has no effect; then what is in it is counted and noted."""
@@ -156,15 +218,18 @@ class HdfsVault:
             "duration_s": round(time.monotonic() - began, 3),
             "open_files": self._open_files(root.path, context),
         }
+        made, catalogue = snapshot, self._catalogue(root)
+        if new.hold:
+            self.mark(name, {"kind": "hold", "reason": new.hold})
         try:
             summary = self.service.on_active(lambda n: calls.summary_of(n, path))
             note |= {"size_bytes": summary.size_bytes, "files": summary.files}
+            contents = {"directories": self._directories(path)}
+            self.service.on_active(lambda n: catalogue.write(n, made, CONTENTS, contents))
         except BdopsError as e:
             context.say(f"what is in {path} could not be counted: {e.message}")
-        made = snapshot
-        if new.hold:
-            self.service.on_active(lambda n: self._catalogue(root).write(n, made, HOLD, {"reason": new.hold}))
-        self.service.on_active(lambda n: self._catalogue(root).write(n, made, MADE, note))
+        self.service.on_active(lambda n: catalogue.write(n, made, MADE, note))
+        hold_before_losses(self, context.say)
 
     def _make(self, root: SnapshotRoot, name: str) -> None:
         """Make it; one that a call made whose answer was lost is there already."""
@@ -195,12 +260,9 @@ class HdfsVault:
     def _delete(self, step: Step, context: ActContext) -> None:
         """The snapshot first, then its notes: what is noted and gone is seen, the other way round it is not."""
         planned = arguments_of(step, Deletion)
-        root = self.root()
-        known = self._records(root)
-        record = next((r for r in known if r.id == planned.id), None)
+        root, record = self.root(), deletable(self, planned, context)
         if record is None:
             return
-        require_unneeded(record, known, planned)
         if record.status == "complete":
             try:
                 self.service.on_active(lambda n: calls.delete_snapshot(n, root.path, record.id))
@@ -214,21 +276,19 @@ class HdfsVault:
     def _mark(self, step: Step, context: ActContext) -> None:
         wanted = arguments_of(step, Marking)
         self.require_planned(wanted)
-        root, mark = self.root(), dict(wanted.mark)
-        snapshot = self._find(root, wanted.id)
-        if snapshot is None:
-            raise OperationFailed(f"there is no snapshot {wanted.id} any more", where=root.path)
-        kind = KINDS[mark.pop("kind")]
-        self.service.on_active(lambda n: self._catalogue(root).write(n, snapshot, kind, mark))
+        self.mark(wanted.id, wanted.mark)
 
     def renamed(self, old: str, new: str) -> None:
         """Rename a snapshot, its notes with it; one that is renamed already is left as it is."""
         root = self.root()
-        if self._find(root, old) is not None:
+        if (before := self._find(root, old)) is not None:
+            self.service.on_active(lambda n: self._catalogue(root).name(n, before))  # HDFS forgets its time.
             self.service.on_active(lambda n: calls.rename_snapshot(n, root.path, old, new))
         snapshot = self._find(root, new)
         if snapshot is None:
             raise OperationFailed(f"there is no snapshot {old}", where=root.path, code="NO_BACKUP")
+        if not snapshot.numbered:
+            self.service.on_active(lambda n: self._catalogue(root).follow_rename(n, old, snapshot))
         self.service.on_active(lambda n: self._catalogue(root).name(n, snapshot))
 
     def _find(self, root: SnapshotRoot, name: str) -> Snapshot | None:

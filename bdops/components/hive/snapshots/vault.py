@@ -10,6 +10,8 @@ from typing import Any
 
 from bdops.arguments import arguments_of
 from bdops.components.hive.checks.database import NOT_IN_USE
+from bdops.components.hive.client import database as postgres
+from bdops.components.hive.client import mysql
 from bdops.components.hive.read_load import read_database_load
 from bdops.components.hive.settings import Database
 from bdops.components.hive.snapshots import drill
@@ -17,15 +19,21 @@ from bdops.components.hive.snapshots.dump import Contents
 from bdops.components.hive.snapshots.kinds import KIND, KINDS, kind_of
 from bdops.core.actor import Act, ActContext
 from bdops.core.plan import Step
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_size, listed
 from bdops.errors import BdopsError, ConfigError, OperationFailed
 from bdops.snapshots.arguments import Creation
+from bdops.snapshots.census import Census, Measure
 from bdops.snapshots.file_vault import FileVault
 from bdops.snapshots.folder import FILE, SHA256
 from bdops.snapshots.record import CREATE, DRILL, IN_PART, SnapshotRecord
 
 ASK_S = 10.0
 WHAT = "the metastore's database"
+DATABASES = "databases"
+_DATABASES = (
+    'SELECT d."NAME" AS "name", d."DB_ID" AS "id", count(t."TBL_ID") AS "tables" FROM "DBS" d '
+    'LEFT JOIN "TBLS" t ON t."DB_ID" = d."DB_ID" GROUP BY d."DB_ID", d."NAME" ORDER BY d."DB_ID" DESC'
+)
 SHOWN = ("database", "schema_version", "notification_id")
 
 
@@ -50,9 +58,20 @@ class HiveVault(FileVault):
             self.files.verify(record)
         return {key: record.state.get(key) for key in SHOWN}
 
+    def census_of(self, record: SnapshotRecord) -> Census:
+        """A dump whose databases are not listed shows a dropped database only by their number."""
+        rows, databases = record.state.get("rows", {}), record.state.get(DATABASES)
+        measures = (
+            Measure("the metastore", "databases", rows.get("DBS"), exact=True, part=True),
+            Measure("the metastore", "tables", rows.get("TBLS")),
+            Measure("the metastore", "partitions", rows.get("PARTITIONS")),
+            *(Measure(f"database {name}", "tables", n, id, part=True) for name, (id, n) in (databases or {}).items()),
+        )
+        return Census(measures, lists_all=None if databases is None else "database ")
+
     def act(self, step: Step, name: str) -> Act:
-        acts = {CREATE: self.files.creation(self._create), DRILL: self.files.drilling(Act(self._drill))}
-        return acts.get(name) or self.files.act(name)
+        acts = {CREATE: self.creation(self._create), DRILL: self.testing(Act(self._drill))}
+        return acts.get(name) or FileVault.act(self, step, name)
 
     def _create(self, step: Step, context: ActContext) -> None:
         with suppress(BdopsError):  # the dump tells what is wrong
@@ -82,7 +101,7 @@ class HiveVault(FileVault):
         except BdopsError:
             self.files.discard_unfinished(asked.id)
             raise
-        record = replace(
+        return replace(
             asked,
             status="partial" if found.lacks else "complete",
             partial_allowed=bool(found.lacks),
@@ -92,21 +111,25 @@ class HiveVault(FileVault):
             duration_s=round(time.monotonic() - began, 3),
             state={FILE: name, SHA256: sha256, KIND: database.kind, **asdict(found)}
             | {"database": f"{database.where}/{database.name}"}
+            | self._databases(context)
             | ({IN_PART: [WHAT]} if found.lacks else {}),
         )
-        if held := self.hold_before_a_loss(record, _tables, lambda count: plural(count, "table")):
-            context.say(held)
-        return record
+
+    def _databases(self, context: ActContext) -> dict[str, Any]:
+        """Return the part of a record with the ID and table count of each Hive database, read just after the dump."""
+        database = self.database()
+        try:
+            found = (mysql if database.kind == "mysql" else postgres).rows(database, _DATABASES, timeout_s=ASK_S)
+        except BdopsError as e:
+            context.say(f"the tables of each database could not be counted: {e.message}")
+            return {}
+        return {DATABASES: {str(row["name"]): [str(row["id"]), int(row["tables"])] for row in found}}
 
     def _drill(self, step: Step, context: ActContext) -> None:
         args = arguments_of(step, drill.HiveDrill)
         record = self.files.existing(args.id)
         self.verify(record)
         drill.prove(args, KINDS[kind_of(record)], self.files.file_of(record), _contents(record), context)
-
-
-def _tables(record: SnapshotRecord) -> int:
-    return int(record.state.get("rows", {}).get("TBLS", 0))
 
 
 def _contents(record: SnapshotRecord) -> Contents:

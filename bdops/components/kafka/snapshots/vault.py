@@ -23,10 +23,11 @@ from bdops.components.kafka.topic_ids import Ids, ids_of, require_same_ids
 from bdops.components.kafka.topics.plan import require_same_topics
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
 from bdops.core.plan import Step
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_size
-from bdops.errors import ConfigError, OperationFailed
-from bdops.snapshots import throwaway
+from bdops.errors import BdopsError, ConfigError, OperationFailed
 from bdops.snapshots.arguments import Creation, OfSnapshot
+from bdops.snapshots.census import Census, Measure
 from bdops.snapshots.file_vault import FileVault
 from bdops.snapshots.folder import FILE, SHA256
 from bdops.snapshots.record import COMPARE, CREATE, DRILL, IN_PART, RESTORE, SnapshotRecord, snapshot_act
@@ -76,6 +77,14 @@ class KafkaVault(FileVault):
                 return replace(record, status="failed", error=e.message)
         return record
 
+    def census_of(self, record: SnapshotRecord) -> Census:
+        try:
+            with self.files.opened(record) as source:
+                data = source.read()
+            return census(_loaded(data, self.files.file_of(record)))
+        except BdopsError as e:
+            return Census(error=e.message)
+
     def load(self, record: SnapshotRecord) -> Metadata:
         """What is in a snapshot. Raises OperationFailed (BACKUP_DAMAGED), ConfigError when it cannot be read.
 
@@ -95,7 +104,7 @@ class KafkaVault(FileVault):
         if "groups" not in wish.parts or wish.offsets == "none":
             return Logs()
         names = {p for g in snapshot.part("groups").values() for p in g["offsets"]}
-        deadline = time.monotonic() + READ_S
+        deadline = time.monotonic() + request_timeout(READ_S)
         with opened_brokers(self.deployment, READ_S) as brokers:
             ask = partial(_ask, brokers, live, deadline)
             starts = ask(dict.fromkeys(names, questions.EARLIEST))
@@ -113,12 +122,12 @@ class KafkaVault(FileVault):
         # Offsets that were set go on as soon as clients do.
         shows = arguments_of(step, Manner).kind != "offsets"
         acts: Mapping[str, Act] = {
-            CREATE: self.files.creation(self._create),
+            CREATE: self.creation(self._create),
             RESTORE: snapshot_act(self._restore, self._restored if shows else None),
-            DRILL: self.files.drilling(snapshot_act(self._drill, _drill_done)),
-            COMPARE: self.files.drilling(Act(self._compare)),
+            DRILL: self.testing(snapshot_act(self._drill, _drill_done)),
+            COMPARE: self.testing(Act(self._compare)),
         }
-        return acts.get(name) or self.files.act(name)
+        return acts.get(name) or FileVault.act(self, step, name)
 
     def _restored(self, step: Step) -> Progress:
         wanted = arguments_of(step, Restoring)
@@ -169,7 +178,9 @@ class KafkaVault(FileVault):
             carry.require_same_retention(read_metadata(self.deployment, timestamps=False), wanted.items)
         with opened_brokers(self.deployment, ASK_S) as brokers:
             if wanted.topic_ids:
-                require_same_ids(wanted.topic_ids, ids_of(brokers.any(described_topics, time.monotonic() + ASK_S)))
+                require_same_ids(
+                    wanted.topic_ids, ids_of(brokers.any(described_topics, time.monotonic() + request_timeout(ASK_S)))
+                )
             if wanted.kind == "delete-topics":
                 require_same_topics(wanted.items, attempt=context.attempt)
             carry.carry_out(brokers, wanted.kind, wanted.items, context.say, context.timeout_s)
@@ -179,19 +190,33 @@ class KafkaVault(FileVault):
         drill.restore(drill.Throwaway.of(args), self._drilled(args), context)
 
     def _compare(self, step: Step, context: ActContext) -> None:
-        """A broker that is gone meanwhile is made again. One that differs is not left running."""
+        """A broker that is gone meanwhile is made again."""
         args = arguments_of(step, BrokerDrill)
         thrown, snapshot = drill.Throwaway.of(args), self._drilled(args)
         if not thrown.restored():
             drill.restore(thrown, snapshot, context)
-        try:
-            context.say(f"a broker of its own has all of it: {drill.compare(thrown, snapshot)}")
-        except OperationFailed:
-            throwaway.remove(thrown.folder)
-            raise
+        context.say(f"a broker of its own has all of it: {drill.compare(thrown, snapshot)}")
 
     def _drilled(self, args: BrokerDrill) -> Metadata:
         return drill.chosen(self.load(self.files.existing(args.id)), args.topic)
+
+
+def census(metadata: Metadata) -> Census:
+    """Measure each topic, and count the rest: consumer groups come and go. What was not read in full is unknown."""
+
+    def counted(part: str, unit: str, amount: int) -> Measure:
+        return Measure(f"the list of {part}", unit, None if metadata.unread_of(part) else amount)
+
+    topics = {name: topic for name, topic in metadata.part("topics").items() if not topic.get("internal")}
+    measures = (
+        Measure("the cluster", identity=metadata.cluster_id),
+        counted("topics", "topics", len(topics)),
+        counted("topics", "settings", sum(len(topic.get("configs") or ()) for topic in topics.values())),
+        counted("groups", "offsets", sum(len(group["offsets"]) for group in metadata.part("groups").values())),
+        *(counted(part, "entries", len(metadata.part(part))) for part in ("acls", "quotas", "scram_users")),
+        *(Measure(f"topic {name}", identity=topic.get("id")) for name, topic in topics.items()),
+    )
+    return Census(measures, lists_all=None if metadata.unread_of("topics") else "topic ")
 
 
 def _drill_done(step: Step) -> Progress:

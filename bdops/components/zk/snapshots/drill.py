@@ -244,7 +244,7 @@ def _sampled(node: Node) -> Sampled:
         acl=frozenset(node.acl),
         version=node.version,
         mzxid=node.mzxid,
-        owner=node.owner,
+        owner=node.session,
     )
 
 

@@ -31,6 +31,7 @@ from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
 from bdops.hosts.files import local_file
 from bdops.hosts.ssh import SshPool
 from bdops.snapshots.arguments import Creation, Dated, OfSnapshot, ServerDrill
+from bdops.snapshots.census import Census, Measure
 from bdops.snapshots.file_vault import FileVault
 from bdops.snapshots.folder import FILE, SHA256
 from bdops.snapshots.record import COMPARE, CREATE, DRILL, NAMES_DIGEST, RESTORE, UNNAMED, SnapshotRecord, snapshot_act
@@ -43,6 +44,8 @@ ANSWER_S = 120.0
 WHAT_MAX = 1000
 MANY = f"{UNNAMED}{WHAT_MAX} znodes below the root"
 """What is in a snapshot with so many that their names are not kept."""
+SUBTREES = "subtrees"
+"""The key of a record's `state` with the czxid of each znode below the root, and its number of descendants."""
 NUMBERED = re.compile(rb"\d{10}$")
 """How a sequential znode ends: those come and go, and nobody asks for one of them."""
 OUR_OWN = ("DESTINATION_FULL", "DESTINATION_UNWRITABLE", "DESTINATION_UNREADABLE", "NAME_TAKEN")
@@ -89,6 +92,18 @@ class ZkVault(FileVault):
                 raise OperationFailed(why, where=self.destination, code="BACKUP_DAMAGED") from None
         return found
 
+    def census_of(self, record: SnapshotRecord) -> Census:
+        state = record.state
+        lasting = state["znodes"] - state.get("ephemerals", 0) if "znodes" in state else None
+        subtrees = (
+            Measure(f"znode {name}", "descendants", below, czxid, part=True)
+            for name, (czxid, below) in state.get(SUBTREES, {}).items()
+        )
+        return Census(
+            (Measure("the tree", "znodes", lasting), Measure("the tree", "bytes", state.get("data_bytes")), *subtrees),
+            lists_all="znode " if SUBTREES in state else None,
+        )
+
     @contextmanager
     def nodes(self, record: SnapshotRecord | None) -> Iterator[Iterator[Node]]:
         """The znodes of a snapshot, or (None) of the most advanced server now, streamed. Raises BdopsError."""
@@ -114,16 +129,17 @@ class ZkVault(FileVault):
     # -- acts ----------------------------------------------------------------------------------------------------
 
     def act(self, step: Step, name: str) -> Act:
-        imports = arguments_of(step, Manner).export is not None
+        manner = arguments_of(step, Manner)
+        imports, restores = manner.export is not None, manner.restored_zxid is not None
         acts: Mapping[str, Act] = {
-            CREATE: self.files.creation(self._create),
-            DRILL: self.files.drilling(
+            CREATE: self.creation(self._create),
+            DRILL: self.testing(
                 snapshot_act(lambda s, c: self._start_drill(arguments_of(s, ServerDrill), c), _drill_serves)
             ),
-            COMPARE: self.files.drilling(Act(self._compare)),
+            COMPARE: Act(self._compare_restored) if restores else self.testing(Act(self._compare)),
             RESTORE: Act(self._import) if imports else Act(self._restore, abandon=self._require_whole),
         }
-        return acts.get(name) or self.files.act(name)
+        return acts.get(name) or FileVault.act(self, step, name)
 
     def _restore(self, step: Step, context: ActContext) -> None:
         file = self._planned_file(step)
@@ -150,10 +166,10 @@ class ZkVault(FileVault):
         record = self.files.existing(args.id)
         drill.start(args, self.files.file_of(record), self.verify(record), context)
 
+    def _compare_restored(self, step: Step, context: ActContext) -> None:
+        restore.compare(self.deployment, self._planned_file(step), context)
+
     def _compare(self, step: Step, context: ActContext) -> None:
-        if arguments_of(step, Manner).restored_zxid is not None:
-            restore.compare(self.deployment, self._planned_file(step), context)
-            return
         args = arguments_of(step, ServerDrill)
         if not drill.serves(Path(args.folder)):
             # A machine that was started anew has ended it.
@@ -192,6 +208,8 @@ class ZkVault(FileVault):
                 hint="put the old file back and resume. Or end this job with `bdops jobs abort`, and import again",
                 code="EXPORT_CHANGED",
             )
+        if before := context.former_step(CREATE):
+            save_again(lambda: self._keep_again(arguments_of(before, Creation), context), context)
         total = logical.put_in(
             self.deployment, Path(args.export), args.under, overwrite=args.overwrite, context=context
         )
@@ -341,6 +359,7 @@ def facts(found: Summary) -> dict[str, Any]:
 def differences(record: SnapshotRecord, found: Summary) -> str:
     """How a reading differs from the record; nothing when it does not."""
     told = facts(found)
+    del told["ephemerals"]  # Older records miscount them where `myid` is 128 or more, and the digest covers owners.
     wrong = [k for k, v in told.items() if k in record.state and record.state[k] != v]
     return "; ".join(f"{k} is {told[k]}, and was {record.state[k]}" for k in wrong)
 
@@ -389,6 +408,17 @@ class Top:
 
     names: list[str] = field(default_factory=list)
     digest: int = 0
+    subtrees: dict[str, list[Any]] = field(default_factory=dict)
+
+    def count(self, node: Node) -> None:
+        """Take in a znode that is not ephemeral. A snapshot has each znode before its descendants."""
+        if node.path.count(b"/") == 1:
+            if not node.owner and not NUMBERED.search(node.path):
+                self.add(node.name)
+                if len(self.names) <= WHAT_MAX:
+                    self.subtrees[node.name] = [f"{node.czxid:#x}", 0]
+        elif subtree := self.subtrees.get(node.name[: node.name.find("/", 1)]):
+            subtree[1] += 1
 
     def add(self, name: str) -> None:
         self.digest ^= int.from_bytes(hashlib.sha256(name.encode(errors="backslashreplace")).digest()[:8], "big")
@@ -400,9 +430,9 @@ class Top:
         return tuple(self.names) if len(self.names) <= WHAT_MAX else (MANY,)
 
     @property
-    def state(self) -> dict[str, str]:
-        """What a record keeps in place of too many names."""
-        return {} if len(self.names) <= WHAT_MAX else {NAMES_DIGEST: f"{self.digest:016x}"}
+    def state(self) -> dict[str, Any]:
+        """What a record keeps of the subtrees, or in place of too many names."""
+        return {SUBTREES: self.subtrees} if len(self.names) <= WHAT_MAX else {NAMES_DIGEST: f"{self.digest:016x}"}
 
 
 def chunks(reader: SnapshotReader, tee: Tee, top: Top, tell: Callable[[int], None]) -> Iterator[bytes]:
@@ -411,8 +441,8 @@ def chunks(reader: SnapshotReader, tee: Tee, top: Top, tell: Callable[[int], Non
     `top` gets the znodes below the root that last.
     """
     for node in reader:
-        if node.path.count(b"/") == 1 and not node.owner and not NUMBERED.search(node.path):
-            top.add(node.name)
+        if not node.ephemeral:
+            top.count(node)
         if tee.read_bytes:
             yield from tee.taken()
             tell(reader.position)

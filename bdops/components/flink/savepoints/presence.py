@@ -1,0 +1,60 @@
+"""Whether a savepoint still exists. Flink has no request for that, so bdops looks where the savepoint was written."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from bdops.core.model import Deployment
+from bdops.core.timeouts import request_timeout
+from bdops.errors import BdopsError, OperationFailed, StateUnknown
+from bdops.hosts.ssh import SshPool
+from bdops.hosts.ssh_files import open_remote
+
+METADATA = "_metadata"
+"""The file that Flink writes last, and without which a savepoint cannot be restored."""
+LOOK_S = 20.0
+
+
+def require_present(url: str, flink: Deployment, neighbours: Sequence[Deployment]) -> None:
+    """Raise OperationFailed (BACKUP_GONE) if the savepoint is not there, and another BdopsError if that is unknown."""
+    place = urlsplit(url, allow_fragments=False)
+    file = f"{place.path.rstrip('/')}/{METADATA}"
+    hdfs = next((one for one in neighbours if one.component == "hdfs"), None)
+    if place.scheme in ("", "file"):
+        present = _is_on_a_host(file, flink)
+    elif place.scheme == "hdfs" and hdfs:
+        present = _is_in_hdfs(file, hdfs)
+    else:
+        raise StateUnknown(f"the inventory gives bdops no access to {place.scheme}: storage", where=url)
+    if not present:
+        raise OperationFailed(f"{url} is gone, or has no {METADATA}", where=url, code="BACKUP_GONE")
+
+
+def _is_in_hdfs(file: str, hdfs: Deployment) -> bool:
+    from bdops.components.hdfs.source import nameservice
+
+    with nameservice(hdfs, timeout_s=request_timeout(LOOK_S)) as service:
+        return service.on_active(lambda namenode: namenode.exists(file))
+
+
+def _is_on_a_host(file: str, flink: Deployment) -> bool:
+    """Look on this machine, which may have the share mounted, and then on Flink's hosts."""
+    with suppress(OSError):
+        if Path(file).stat().st_size:
+            return True
+    hosts = {instance.host.name: instance.host for instance in flink.instances}.values()
+    errors: list[BdopsError] = []
+    with SshPool(hosts) as pool:
+        for host in hosts:
+            try:
+                with open_remote(pool, host, timeout_s=request_timeout(LOOK_S)) as remote:
+                    if (found := remote.status(file, follow=True)) and found.size_bytes:
+                        return True
+            except BdopsError as e:
+                errors.append(e)
+    if len(errors) == len(hosts):
+        raise StateUnknown(f"no host could be searched: {errors[0].message}", where=file)
+    return False

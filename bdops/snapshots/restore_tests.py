@@ -1,0 +1,76 @@
+"""What follows a failed restore test, for every system: it is recorded, cleaned up, and reported until one passes."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
+from datetime import UTC, datetime
+
+from bdops.arguments import arguments_of
+from bdops.core.actor import Act, ActContext
+from bdops.core.plan import Step
+from bdops.core.redaction import redact
+from bdops.errors import BdopsError, FailedCleanly, OperationFailed
+from bdops.snapshots.arguments import OfSnapshot
+from bdops.snapshots.record import SnapshotRecord, in_order
+
+MAX_ERROR = 300
+_OF_THE_JOB = frozenset({"LEASE_LOST", "JOURNAL_UNWRITABLE"})
+"""Failures that say nothing about the snapshot, and after which a job must not act."""
+_NOT_TESTED = frozenset({"SNAPSHOT_CHANGED", "FLINK_DRILL_COMMITS"})
+"""Refusals before the test begins."""
+
+
+def testing(
+    act: Act, mark: Callable[[str, Mapping[str, str]], None], clean_up: Callable[[Step, ActContext], None]
+) -> Act:
+    """Wrap an action of a restore test. `mark` is the vault's, and `clean_up` removes the restored copy.
+
+    A server that does not respond only pauses the job, since the test has no result yet.
+    """
+
+    def perform(step: Step, context: ActContext) -> None:
+        try:
+            act.perform(step, context)
+        except OperationFailed as e:
+            if e.code in _OF_THE_JOB:
+                raise
+            id = arguments_of(step, OfSnapshot).id
+            if e.code not in _NOT_TESTED:
+                _record(mark, id, e, context)
+            try:
+                clean_up(step, context)
+            except BdopsError as left:
+                context.say(f"the restored copy could not be removed: {left.message}")
+                raise e from left
+            raise FailedCleanly(e.message, where=e.where, hint=_hint(e), code=e.code) from e
+
+    return replace(act, perform=perform)
+
+
+def _record(mark: Callable[[str, Mapping[str, str]], None], id: str, error: BdopsError, context: ActContext) -> None:
+    at = datetime.now(UTC).isoformat(timespec="seconds")
+    try:
+        mark(id, {"kind": "failed", "at": at, "error": redact(error.message)[:MAX_ERROR]})
+    except BdopsError as e:
+        context.say(f"the failure could not be recorded with {id}: {e.message}")
+    else:
+        context.say(f"{id} does not count as good until a restore test of it passes")
+
+
+def _hint(error: BdopsError) -> str:
+    """Return the error's hint, unless it is about a job that is still open."""
+    if error.hint and "bdops jobs " not in error.hint:
+        return error.hint
+    return "Fix the cause and test this snapshot again by name, or make a new snapshot and test it."
+
+
+def open_failure(records: Iterable[SnapshotRecord]) -> str | None:
+    """Describe the newest failed restore test, unless a newer snapshot has passed a test since."""
+    passed: datetime | None = None
+    for record in reversed(in_order(records)):
+        if record.failed_drill and not (passed and (record.failed_drill_at or passed) <= passed):
+            return f"the drill of {record.id} failed: {record.failed_drill}"
+        if record.trusted and record.proved_at:
+            passed = max(record.proved_at, passed or record.proved_at)
+    return None

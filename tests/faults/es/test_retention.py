@@ -1,0 +1,89 @@
+"""Prune never deletes the last restorable copy of an index."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Iterator
+
+import pytest
+
+from bdops.components.es.client import Node
+from bdops.components.es.lab.api import any_node
+from bdops.components.es.lab.load import repository_dir
+from bdops.components.es.snapshots import vault
+from bdops.components.es.snapshots.parse import is_mark
+from bdops.lab.lab import Lab
+from tests.conftest import Bdops
+from tests.faults import jobs
+from tests.faults.retention import Snapshots
+
+pytestmark = [pytest.mark.lab("es"), pytest.mark.timeout(900)]
+
+REPOSITORY, INDEX = "retention", "ledger"
+PATH = f"_snapshot/{REPOSITORY}"
+ONLY = ("--index", INDEX)
+WAIT = {"wait_for_completion": "true"}
+
+
+@pytest.fixture
+def snapshots(lab: Lab, bdops: Bdops) -> Iterator[Snapshots]:
+    node, folder = any_node(lab), repository_dir(lab) / REPOSITORY
+    node.put(PATH, {"type": "fs", "settings": {"location": str(folder)}}, timeout_s=60)
+    yield Snapshots(lab, bdops, "es", REPOSITORY)
+    jobs.abort_open(lab, bdops)
+    node.delete(INDEX, {"ignore_unavailable": "true"}, timeout_s=60)
+    node.delete(PATH, timeout_s=60)
+    shutil.rmtree(folder)
+
+
+def write(node: Node, ids: range, action: str = "index") -> None:
+    source = '{"text":"entry"}\n' if action == "index" else ""
+    node.post(f"{INDEX}/_bulk", "".join(f'{{"{action}":{{"_id":"{n}"}}}}\n{source}' for n in ids), timeout_s=60)
+
+
+def names(node: Node) -> set[str]:
+    return {s["snapshot"] for s in node.get(f"{PATH}/_all", timeout_s=60)["snapshots"] if not is_mark(s["snapshot"])}
+
+
+def test_a_damaged_snapshot_an_emptied_index_and_a_restore_cost_no_last_copy(
+    lab: Lab, bdops: Bdops, snapshots: Snapshots
+) -> None:
+    node, folder = any_node(lab), repository_dir(lab) / REPOSITORY
+    write(node, range(30))
+    snapshots.create("intact", options=ONLY)
+    shared = set(folder.rglob("__*"))
+    write(node, range(30, 60))
+    snapshots.create("damaged", options=ONLY)
+    max(set(folder.rglob("__*")) - shared, key=lambda file: file.stat().st_size).unlink()
+    snapshots.fail_restore_test("damaged")
+    assert not node.get("_cat/indices/bdops-drill-*", {"format": "json"}, timeout_s=60)
+    assert "the drill of damaged failed" in bdops("es", "check", "-o", "json", timeout_s=120).stdout
+
+    write(node, range(60), "delete")
+    snapshots.create("empty", options=ONLY)
+    write(node, range(1))
+    snapshots.run("restore", "intact", "--into-place")
+    assert node.get(f"{INDEX}/_count", timeout_s=60)["count"] == 30
+    snapshots.create("newest", options=ONLY)
+    snapshots.prune()
+    (before,) = (name for name in names(node) if "-before-" in name)
+    assert names(node) == {"intact", "damaged", before, "newest"}
+
+    snapshots.run("release", before)
+    snapshots.prune()
+    assert names(node) == {"intact", "damaged", "newest"}
+
+
+def test_snapshots_of_others_are_listed_in_pages_and_one_from_before_a_recreation_stays(
+    lab: Lab, snapshots: Snapshots, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    node = any_node(lab)
+    for name in ("a", "b", "c", "d"):
+        if name == "c":
+            node.delete(INDEX, timeout_s=60)
+        write(node, range(30) if name in "ac" else range(30, 31))
+        node.put(f"{PATH}/{name}", {"indices": INDEX, "include_global_state": False}, WAIT, timeout_s=120)
+    monkeypatch.setattr(vault, "PAGE", 3)
+    assert [record.id for record in vault.EsVault(REPOSITORY, lambda: node).records()] == ["a", "b", "c", "d"]
+    snapshots.run("prune", "--keep", "1y", "--min-good", "1", "--match", "*")
+    assert names(node) == {"b", "d"}

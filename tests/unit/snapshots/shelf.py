@@ -1,0 +1,97 @@
+"""A real snapshot folder for tables of rows, driven through the real planning code and actions."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+from bdops.arguments import as_json
+from bdops.core.actor import Act
+from bdops.core.plan import Step, Target
+from bdops.errors import FailedCleanly, OperationFailed
+from bdops.snapshots.arguments import Creation, ServerDrill
+from bdops.snapshots.census import Census, Measure
+from bdops.snapshots.file_vault import FileVault
+from bdops.snapshots.folder import FILE, SHA256, SnapshotFolder
+from bdops.snapshots.planning import Pruning, holding, plan_prune
+from bdops.snapshots.record import SnapshotRecord
+from bdops.snapshots.retention import parse_keep
+
+Tables = Mapping[str, tuple[str, Sequence[int]]]
+"""By name: the table's ID, and its rows."""
+CONTEXT: Any = SimpleNamespace(say=lambda text: None, accepts=lambda rule: False)
+NO_CLUSTER: Any = None
+
+
+class TableVault(FileVault):
+    def census_of(self, record: SnapshotRecord) -> Census:
+        tables = record.state["tables"].items()
+        return Census([Measure(f"table {name}", "rows", rows, id) for name, (id, rows) in tables], lists_all="table ")
+
+
+@dataclass
+class Shelf:
+    path: Path
+    now: datetime = datetime(2026, 3, 1, 12, tzinfo=UTC)
+    vault: TableVault = field(init=False)
+
+    def __post_init__(self) -> None:
+        self.vault = TableVault(SnapshotFolder(self.path, "kafka", "prod"), NO_CLUSTER)
+
+    def names(self) -> set[str]:
+        return {file.stem for file in self.path.glob("*.metadata")}
+
+    def create(self, name: str, tables: Tables, **more: Any) -> None:
+        def make(asked: SnapshotRecord) -> SnapshotRecord:
+            size, digest = self.vault.files.write_file(f"{name}.metadata", [json.dumps(tables).encode()])
+            counts = {table: [id, len(rows)] for table, (id, rows) in tables.items()}
+            state = {FILE: f"{name}.metadata", SHA256: digest, "tables": counts}
+            return replace(asked, status="complete", what=("tables",), taken_at=self.now, size_bytes=size, state=state)
+
+        def perform(step: Step, context: object) -> None:
+            self.vault.files.create(creation, make)
+
+        self.now += timedelta(minutes=1)
+        creation = Creation(id=name, destination=str(self.path), by="ops", **more)
+        self.vault.creation(perform).perform(_step(name, (), as_json(creation)), CONTEXT)
+
+    def fail_restore_test(self, name: str) -> None:
+        def restore(step: Step, context: object) -> None:
+            raise OperationFailed("the restored copy differs")
+
+        args = ServerDrill(id=name, destination=str(self.path), java="", class_path="", folder=str(self.path / "test"))
+        try:
+            self.vault.testing(Act(restore)).perform(_step(name, (), as_json(args)), CONTEXT)
+        except FailedCleanly:
+            return
+        raise AssertionError("the restore test has passed")
+
+    def hold(self, name: str, reason: str | None) -> None:
+        self.run(holding(self.vault, name, reason).targets)
+
+    def plan(self, keep: str = "1y", min_good: int = 1, *, forget_deleted: bool = False) -> Pruning:
+        rule = parse_keep(keep)
+        return plan_prune(
+            self.vault, "prod", rule, min_good=min_good, match=None, forget_deleted=forget_deleted, now=self.now
+        )
+
+    def prune(self, keep: str = "1y", *, forget_deleted: bool = False) -> set[str]:
+        self.run(self.plan(keep, forget_deleted=forget_deleted).proposal(str(self.path)).targets)
+        return self.names()
+
+    def run(self, targets: Sequence[Target]) -> None:
+        for target in targets:
+            step = _step(target.name, target.acts, target.args)
+            for name in step.acts:
+                act = self.vault.act(step, name)
+                act.perform(step, CONTEXT)
+                assert act.progress is None or act.progress(None, step, {}).done
+
+
+def _step(name: str, acts: tuple[str, ...], args: Mapping[str, Any]) -> Step:
+    return Step(id="1", component="kafka", name=name, acts=acts, args=args)
