@@ -85,7 +85,7 @@ def lower_bound(work: Work) -> Bound:
 def _forced(work: Work) -> _Forced:
     """Rows that cannot be put right at all (too few nodes, what others hold) force nothing."""
     origin = work.origin
-    at = np.append(work.where.zone, -1)[origin]
+    at = np.append(work.where.zone, np.int64(-1))[origin]
     leaving = np.append(work.where.leaving, False)[origin]
     holding = np.append(work.where.holding, False)[origin]
     receiving = np.append(work.where.receivers, False)[origin]

@@ -90,7 +90,7 @@ def _batches(work: Work, pending: NDArray[np.int64]) -> _Batches:
     rows, columns = slots // work.width, slots % work.width
     closed = np.zeros(len(slots), dtype=np.int64)
     occupied = np.zeros(len(work.copies), dtype=np.int64)
-    at = np.append(work.where.zone, -1)[work.copies]
+    at = np.append(work.where.zone, np.int64(-1))[work.copies]
     for zone in range(zones):
         here = (at == zone).sum(axis=1)
         occupied |= (here > 0).astype(np.int64) << zone
