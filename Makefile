@@ -6,7 +6,7 @@ PYTEST_ARGS ?=
 ON_SERVERS := tests/lab tests/faults -n 3 --dist loadgroup --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help setup demo test test-slow test-all fast prepared lint compiled unit lab-tests examples every-event mutations generate site dist release clean
+.PHONY: help setup demo test test-slow test-all fast prepared lint compiled unit lab-tests examples every-event mutations lowest generate site dist release clean
 
 help:  ## What can be made
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /  make \1\t/' | expand -t 20
@@ -14,7 +14,7 @@ help:  ## What can be made
 setup:  ## The virtual environment, and on Debian and Ubuntu a JDK, Maven and sshd
 	@bash tools/setup.sh
 
-demo: setup  ## Four real clusters, faults in them, and bdops finding each one
+demo: setup  ## Rebalance, find under-replicated blocks, restart, restore and diagnose, on real servers
 	@$(PY) tools/demo.py
 
 test: prepared unit lab-tests  ## ruff, mypy, unit and contract tests, and the shorter tests on real servers
@@ -23,7 +23,7 @@ test-slow: setup  ## The tests on real servers that take minutes each. CI runs t
 	$(PYTEST) $(ON_SERVERS) -m "slow and not thorough and not alone" $(PYTEST_ARGS)
 	$(PYTEST) tests/lab -m "alone and not thorough" $(PYTEST_ARGS)
 
-test-all: test test-slow dist examples mutations every-event  ## `make test`, what is left out of it, bdops killed at every event of every job: hours
+test-all: test lowest test-slow dist examples mutations every-event  ## `make test`, what is left out of it, bdops killed at every event of every job: hours
 
 fast: prepared unit  ## Everything that needs no servers: three minutes
 
@@ -58,6 +58,9 @@ every-event: prepared unit
 mutations: setup  ## Breaks the code on purpose, and sees the quick tests notice: tests/README.md
 	$(PY) tools/mutate.py
 
+lowest: setup  ## Install the oldest libraries that pyproject.toml allows, and test with them: about a minute
+	env -u PYTHONDONTWRITEBYTECODE $(PY) tools/lowest.py
+
 generate: setup  ## docs/checks.md, the JSON Schemas and the protobuf code
 	$(PY) tools/generate.py
 	$(PY) -m tests.contract.captures
@@ -65,7 +68,7 @@ generate: setup  ## docs/checks.md, the JSON Schemas and the protobuf code
 site: setup  ## The documentation as web pages in build/site, with every link checked
 	$(PY) -m mkdocs build --strict --quiet
 
-dist: setup  ## The wheel, the sources and the one-file programs in dist/, each tried in an empty environment
+dist: setup  ## The wheel, the sources and the one-file program in dist/, each tried in an empty environment
 	$(PY) tools/dist.py
 
 # One after the other: the tests want the machine to themselves.
