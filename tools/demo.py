@@ -1,184 +1,212 @@
-"""The demo: real clusters, real faults, and bdops finding each of them by its code and the name of what is broken.
+"""The demo: bdops does its main jobs on real Kafka, HDFS and ZooKeeper servers.
 
-Every step is a command that is printed before it runs. A step that does not show what it says ends the demo
-with exit code 1; the lab is taken down either way.
+Each command is printed before it runs, and each result is verified. A step without its result ends the demo with
+exit code 1. The lab is removed either way. To run only some steps, name them: `python tools/demo.py restart snapshot`.
 """
 
 from __future__ import annotations
 
-import json
+import argparse
 import os
 import shlex
 import subprocess
 import sys
+import threading
 import time
+from collections import Counter
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
-from typing import Any
 
-LAB = "demo"
-FOUND_WITHIN_S = 60
-HEALED_WITHIN_S = 120
+from kafka import KafkaConsumer, TopicPartition
 
+from bdops.components.hdfs.lab import web as hdfs
+from bdops.components.kafka.lab import client as kafka
+from bdops.errors import BdopsError
+from bdops.lab.lab import Lab
 
-@dataclass(frozen=True)
-class Fault:
-    """What breaks and what heals it (words after `bdops lab`), and the code and object that bdops must then name."""
-
-    title: str
-    breaks: str
-    heals: str
-    code: str
-    names: str
-
-
-FAULTS = (
-    Fault(
-        "A Kafka broker is killed",
-        "kill kafka/node4",
-        "start kafka/node4",
-        "KAFKA_UNDER_REPLICATED",
-        "node4",
-    ),
-    Fault(
-        "A throttle is left behind in Kafka",
-        "fault kafka-throttle",
-        "fault kafka-throttle --heal",
-        "KAFKA_THROTTLE_LEFT",
-        "throttled",
-    ),
-    Fault(
-        "A ZooKeeper server hangs (SIGSTOP)",
-        "pause zk/node3",
-        "resume zk/node3",
-        "ZK_SERVER_DOWN",
-        "node3",
-    ),
-    Fault(
-        "HDFS is put into safe mode",
-        "fault hdfs-safe-mode",
-        "fault hdfs-safe-mode --heal",
-        "HDFS_SAFE_MODE",
-        "node",
-    ),
-    Fault(
-        "A DataNode dies",
-        "kill hdfs/node3/datanode",
-        "start hdfs/node3/datanode",
-        "HDFS_DATANODE_DEAD",
-        "node3",
-    ),
-    Fault(
-        "Shard allocation is left at `primaries` in Elasticsearch",
-        "fault es-allocation-left",
-        "fault es-allocation-left --heal",
-        "ES_ALLOCATION_SETTINGS",
-        "cluster.routing.allocation.enable",
-    ),
-    Fault(
-        "An Elasticsearch index cannot place its replicas",
-        "fault es-yellow",
-        "fault es-yellow --heal",
-        "ES_UNASSIGNED_SHARDS",
-        "replica",
-    ),
-)
+LAB = f"demo-{os.getpid()}"
+"""The demo destroys its lab, so it must not use the name of an existing one."""
+FOUND_WITHIN_S = 120
+LIVE_TOPIC = "live"
+REPORT = "/data/revenue.csv"
 
 
 class DemoFailed(Exception):
-    """A step did not show what it says."""
+    """A step did not give its result."""
 
 
-def bdops(words: str, *, show: bool = True) -> subprocess.CompletedProcess[str]:
-    """Run bdops as a person would; its talk goes to the terminal as it comes."""
-    argv = shlex.split(words)
-    if show:
-        say(f"$ bdops {words}")
-    return subprocess.run([sys.executable, "-m", "bdops", *argv], stdout=subprocess.PIPE, text=True, check=False)
+def rebalance(lab: Lab) -> str:
+    bdops(f"lab fault kafka-skew --name {LAB}")
+    before, ends = replicas_per_broker(lab), kafka.log_ends(lab, "orders")
+    bdops("kafka rebalance --balance count --yes")
+    after = replicas_per_broker(lab)
+    require(sum(after) == sum(before) and max(after) <= 1.1 * min(after), f"the brokers have {after} replicas")
+    require(kafka.log_ends(lab, "orders") == ends, "the end offsets of the topic orders have changed")
+    return f"Replicas per broker: {before} before, {after} after."
 
 
-def must(words: str) -> None:
-    done = bdops(words)
-    print(indent(done.stdout), end="", flush=True)
-    if done.returncode != 0:
-        raise DemoFailed(f"`bdops {words}` exited {done.returncode}")
+def replicas_per_broker(lab: Lab) -> list[int]:
+    state = kafka.state_of(lab, "brokers", "topics")
+    counts = Counter(broker for topic in state.topics or () for p in topic.partitions for broker in p.replicas)
+    return [counts[broker] for broker in sorted(b.id for b in state.brokers or ())]
 
 
-def check() -> dict[str, Any]:
-    done = bdops("check -o json", show=False)
+def under_replicated(lab: Lab) -> str:
+    bdops(f"lab kill hdfs/node3/datanode --name {LAB}")
+    # These files have a replica on every DataNode, so HDFS cannot repair them on the other three.
+    bdops_until("hdfs blocks --path /data --under-replicated", "/data/reference")
+    bdops_until("hdfs check", "HDFS_DATANODE_DEAD", "HDFS_UNDER_REPLICATED", "node3")
+    bdops(f"lab start hdfs/node3/datanode --name {LAB}")
+    return "bdops named the under-replicated files and the dead DataNode."
+
+
+def restart(lab: Lab) -> str:
+    kafka.create_topic(lab, LIVE_TOPIC, [[1, 2, 3], [2, 3, 4], [3, 4, 1], [4, 1, 2]])
+    before = broker_pids(lab)
+    stop = threading.Event()
+    with ThreadPoolExecutor(1) as pool:
+        producing = pool.submit(produce_until, lab, stop)
+        try:
+            bdops("kafka restart --yes")
+        finally:
+            stop.set()
+    sent = producing.result()
+    require(not before & broker_pids(lab), "a broker was not restarted")
+    missing = sent - consume_all(lab)
+    require(bool(sent) and not missing, f"{len(missing)} of {len(sent)} records are missing")
+    return f"All {len(before)} brokers were restarted. All {len(sent)} records written meanwhile were read back."
+
+
+def broker_pids(lab: Lab) -> set[int | None]:
+    return {lab.pid("kafka", host.name) for host in lab.hosts}
+
+
+def produce_until(lab: Lab, stop: threading.Event) -> set[bytes]:
+    """Write 50 records per second, and return them. Raises OperationFailed if a record is not acknowledged."""
+    writes = {}
+    with kafka.producer(lab, acks="all") as producer:
+        while not stop.wait(0.02):
+            record = str(len(writes)).encode()
+            writes[record] = producer.send(LIVE_TOPIC, value=record)
+        for write in writes.values():
+            write.get(timeout=FOUND_WITHIN_S)
+    return set(writes)
+
+
+def consume_all(lab: Lab) -> set[bytes]:
+    ends = {TopicPartition(LIVE_TOPIC, number): end for number, end in kafka.log_ends(lab, LIVE_TOPIC).items()}
+    consumer = KafkaConsumer(bootstrap_servers=kafka.bootstrap(lab), auto_offset_reset="earliest")
+    records: set[bytes] = set()
+    deadline = time.monotonic() + FOUND_WITHIN_S
     try:
-        return json.loads(done.stdout)
-    except ValueError:
-        raise DemoFailed(f"`bdops check -o json` printed no JSON: {done.stdout[:500]!r}") from None
+        consumer.assign(list(ends))
+        while time.monotonic() < deadline and any(consumer.position(p) < end for p, end in ends.items()):
+            records.update(record.value for batch in consumer.poll(timeout_ms=500).values() for record in batch)
+    finally:
+        consumer.close()
+    return records
 
 
-def wait_until(what: str, within_s: float, probe: Any) -> Any:
-    """Poll `probe` until it gives something true. Raises DemoFailed at the deadline."""
-    deadline = time.monotonic() + within_s
-    while time.monotonic() < deadline:
-        if found := probe():
-            return found
-        time.sleep(0.5)
-    show_check()
-    raise DemoFailed(f"not within {within_s:.0f} s: {what}")
+def snapshot(lab: Lab) -> str:
+    content = "".join(f"{day},{day * 1000}\n" for day in range(1, 366)).encode()
+    hdfs.write(lab, REPORT, content)
+    bdops("hdfs snapshot allow /data --yes")
+    bdops("hdfs snapshot create --destination /data --yes")
+    say(f"Somebody deletes {REPORT}.")
+    hdfs.delete(lab, REPORT)
+    bdops("hdfs snapshot restore --destination /data --path revenue.csv --in-place --yes")
+    require(hdfs.read_at(lab, "node1", REPORT) == content, f"{REPORT} has other content than before")
+    return f"{REPORT} is back, with the same {len(content)} bytes."
 
 
-def show_check() -> None:
-    print(indent(bdops("check").stdout), end="", flush=True)
+def diagnose(lab: Lab) -> str:
+    bdops(f"lab kill kafka/node4 --name {LAB}")
+    bdops_until("why KAFKA_UNDER_REPLICATED", "KAFKA_UNDER_REPLICATED", "HOST_SERVICE kafka/node4")
+    return "bdops traced the under-replicated partitions to the broker process on node4."
 
 
-def finding(fault: Fault) -> dict[str, Any] | None:
-    """The result that names the fault, if the check has it now."""
-    for result in check().get("data", {}).get("checks", ()):
-        if result["code"] == fault.code and result["severity"] != "ok":
-            text = json.dumps([result["objects"], result["summary"]])
-            if fault.names in text:
-                return result
-    return None
+@dataclass(frozen=True)
+class Step:
+    """`run` returns the verified result, or raises DemoFailed."""
+
+    title: str
+    component: str
+    run: Callable[[Lab], str]
 
 
-def all_ok() -> bool:
-    return check().get("status") == "ok"
+STEPS = {
+    "rebalance": Step("Rebalance Kafka's partitions", "kafka", rebalance),
+    "blocks": Step("Find under-replicated HDFS blocks", "hdfs", under_replicated),
+    "restart": Step("Run a rolling restart of Kafka under load", "kafka", restart),
+    "snapshot": Step("Make an HDFS snapshot, and restore a deleted file", "hdfs", snapshot),
+    "diagnose": Step("Diagnose a fault", "kafka", diagnose),
+}
 
 
-def show_fault(number: int, fault: Fault) -> None:
-    say(f"\n== {number} of {len(FAULTS)}: {fault.title}")
-    must(f"lab {fault.breaks} --name {LAB}")
-    started = time.monotonic()
-    found = wait_until(f"{fault.code} naming {fault.names}", FOUND_WITHIN_S, lambda: finding(fault))
-    show_check()
-    say(f"-> found after {time.monotonic() - started:.0f} s: {found['severity']} {found['code']}: {found['summary']}")
-    must(f"lab {fault.heals} --name {LAB}")
-    wait_until("every check ok again", HEALED_WITHIN_S, all_ok)
-    say("-> healed: every check is ok again")
+def bdops(words: str) -> None:
+    say(f"$ bdops {words}")
+    code = subprocess.run(argv_of(words), check=False).returncode
+    require(code == 0, f"`bdops {words}` exited with {code}")
 
 
-def indent(text: str) -> str:
-    return "".join(f"   {line}\n" for line in text.splitlines())
+def bdops_until(words: str, *expected: str) -> None:
+    """Repeat a read-only command until its output has all `expected` texts. Servers take seconds to notice a fault."""
+    say(f"$ bdops {words}")
+    deadline = time.monotonic() + FOUND_WITHIN_S
+    while True:
+        done = subprocess.run(argv_of(words), capture_output=True, text=True, check=False)
+        missing = [text for text in expected if text not in " ".join(done.stdout.split())]
+        if not missing or time.monotonic() > deadline:
+            break
+        time.sleep(2)
+    say((done.stderr + done.stdout).rstrip())
+    require(not missing, f"`bdops {words}` did not report {', '.join(missing)}")
+
+
+def argv_of(words: str) -> list[str]:
+    return [sys.executable, "-m", "bdops", *shlex.split(words)]
+
+
+def require(holds: bool, otherwise: str) -> None:
+    if not holds:
+        raise DemoFailed(otherwise)
 
 
 def say(text: str) -> None:
     print(text, flush=True)
 
 
+def start_lab(steps: list[Step]) -> Lab:
+    components = " ".join(dict.fromkeys(step.component for step in steps))
+    say("== Start real servers on four loopback addresses of this machine")
+    bdops(f"lab up {components} --name {LAB}")
+    bdops(f"lab load {components} --name {LAB}")
+    lab = Lab.open(LAB)
+    # The user's own inventory and config file must play no part.
+    os.environ.update(BDOPS_INVENTORY=str(lab.inventory), XDG_CONFIG_HOME=str(lab.folder))
+    return lab
+
+
 def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("names", nargs="*", metavar="STEP", help=", ".join(STEPS))
+    names = parser.parse_args().names or list(STEPS)
+    if unknown := set(names) - set(STEPS):
+        parser.error(f"unknown step: {min(unknown)}")
+    steps = [step for name, step in STEPS.items() if name in names]
     started = time.monotonic()
     try:
-        say("== Real clusters: Kafka, ZooKeeper, HDFS and Elasticsearch on four hosts of this machine")
-        must(f"lab up --name {LAB}")
-        # Another lab may run on this machine; the demo's checks are of its own.
-        status = json.loads(bdops(f"lab status --name {LAB} -o json", show=False).stdout)
-        os.environ["BDOPS_INVENTORY"] = status["data"]["labs"][0]["inventory"]
-        must(f"lab load --name {LAB}")
-        wait_until("every check ok", HEALED_WITHIN_S, all_ok)
-        show_check()
-        for number, fault in enumerate(FAULTS, start=1):
-            show_fault(number, fault)
-        say(f"\n== {len(FAULTS)} faults made, found and healed in {time.monotonic() - started:.0f} s")
-    except DemoFailed as e:
-        say(f"\n== the demo failed: {e}")
+        lab = start_lab(steps)
+        for number, step in enumerate(steps, start=1):
+            say(f"\n== {number} of {len(steps)}: {step.title}")
+            say(f"-> {step.run(lab)} ({time.monotonic() - started:.0f} s since the start)")
+    except (DemoFailed, BdopsError) as e:
+        say(f"\n== The demo failed: {e}")
         return 1
     finally:
-        bdops(f"lab down --destroy --name {LAB}")
+        subprocess.run(argv_of(f"lab down --destroy --name {LAB}"), check=False)
+    say(f"\n== All steps gave their results in {time.monotonic() - started:.0f} s")
     return 0
 
 
