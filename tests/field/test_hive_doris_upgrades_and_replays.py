@@ -112,9 +112,10 @@ def test_other_compactions_hold_no_metastore_up(state: HiveState) -> None:
     assert gate_facts(state).obstacles == ()
 
 
-def test_a_yes_says_that_the_compactions_were_not_told() -> None:
-    assert "SHOW COMPACTIONS" in gate_facts(replace(SHARED, compactions=None)).notes[M1]
-    assert "not told" not in str(gate_facts(replace(HEALTHY, compactions=None)).notes)
+def test_unread_compactions_hold_up_only_a_metastore_beside_workers() -> None:
+    [found] = gate_facts(replace(SHARED, compactions=None)).obstacles
+    assert (found.rule, found.verdict, found.instances) == ("HIVE_COMPACTING", Permission.UNKNOWN, {M1})
+    assert gate_facts(replace(HEALTHY, compactions=None)).obstacles == ()
 
 
 def test_a_dropped_frontend_has_made_itself_master() -> None:

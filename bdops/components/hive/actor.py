@@ -27,8 +27,9 @@ from bdops.core.gate import GateFacts, Permission, Reason
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step, Target
+from bdops.core.shell import command
 from bdops.core.units import listed
-from bdops.drain import Left, await_drained
+from bdops.drain import DRAIN_DEADLINE, Left, await_drained
 from bdops.errors import BdopsError, OperationFailed, StateUnknown
 from bdops.hosts.lookups import addresses_by_dns
 from bdops.hosts.ssh import SshPool
@@ -69,7 +70,6 @@ class HiveActor(BaseActor):
         self._has_failed = False
         self._state: HiveState | None = None
         self._measure_until = 0.0
-        self._undrained: set[str] = set()
         self._risks: dict[str, dict[str, str]] = {}
         self._instances = {i.name: i for i in deployment.instances}
         # Read once, not for each of a job's partitions.
@@ -152,19 +152,27 @@ class HiveActor(BaseActor):
             kills.KILL: Destroys("a query and its transaction", self._kill_losses),
             chores.COMPACT: Destroys("rows and files that Hive does not carry over", self._compaction_losses),
             mend.ANALYZE: NoLoss("it computes statistics from the rows, and changes no row"),
-            "restart": stop,
+            "restart": Destroys(stop.what, lambda query: (*self._stop_losses(query), *self._start_losses(query))),
             "stop": stop,
+            "start": Destroys("the result of a compaction that then runs twice", self._start_losses),
         }
 
     def _kill_losses(self, query: LossQuery) -> Iterator[Loss]:
         return losses.killed_query(self._recent_state(), arguments_of(query.step, kills.Kill))
 
     def _stop_losses(self, query: LossQuery) -> Iterator[Loss]:
-        state = self._recent_state()
-        server = next(server for server in state.servers or () if server.name == query.step.instance)
-        yield from losses.stopped_server(state, server)
-        if (timed_out := server.name in self._undrained) or restart.DRAIN not in query.step.acts:
-            yield from losses.cut_statements(server, drain_timed_out=timed_out)
+        server = self._recent_server(query.step)
+        yield from losses.stopped_server(self._recent_state(), server)
+        if restart.DRAIN not in query.step.acts:
+            yield from losses.cut_statements(server, drain_may_time_out=False)
+        elif DRAIN_DEADLINE in query.accepted:
+            yield from losses.cut_statements(server, drain_may_time_out=True)
+
+    def _start_losses(self, query: LossQuery) -> Iterator[Loss]:
+        return losses.started_metastore(self._recent_state(), self._recent_server(query.step))
+
+    def _recent_server(self, step: Step) -> Server:
+        return next(server for server in self._recent_state().servers or () if server.name == step.instance)
 
     def _compaction_losses(self, query: LossQuery) -> Iterator[Loss]:
         """Use what the step's safety check has found, or list the files while the plan's time for that lasts.
@@ -174,13 +182,15 @@ class HiveActor(BaseActor):
         step = query.step
         self._measure_until = self._measure_until or time.monotonic() + MEASURE_S
         if step.name not in self._risks and time.monotonic() < self._measure_until:
-            with suppress(OperationFailed):  # A table that was dropped has nothing to lose.
-                self._compaction_risks(step)
+            self._compaction_risks(step)
         return losses.compacted_rows(step.name, self._risks.get(step.name, ()))
 
     def _compaction_risks(self, step: Step) -> dict[str, str]:
         args = arguments_of(step, chores.Compact)
-        self._risks[step.name] = compaction_gate.losses(self._deployment, args, self._locations(args.table))
+        try:
+            self._risks[step.name] = compaction_gate.losses(self._deployment, args, self._locations(args.table))
+        except chores.TableGone:
+            self._risks[step.name] = {}
         return dict(self._risks[step.name])
 
     def _recent_state(self) -> HiveState:
@@ -196,8 +206,7 @@ class HiveActor(BaseActor):
         elif alike and not is_refused(instance, ASK_S):
             _leave_alone(instance, alike, context)
         timeout_s = instance.settings.drain_timeout_s
-        if not await_drained(context, instance.name, lambda: _left(instance), timeout_s=timeout_s, pauses=False):
-            self._undrained.add(instance.name)
+        await_drained(context, instance.name, lambda: _left(instance), timeout_s=timeout_s, pauses=False)
 
     def _is_registered(self, step: Step) -> bool:
         """Out of ZooKeeper it ends by itself, and its service manager may start it again."""
@@ -211,7 +220,11 @@ class HiveActor(BaseActor):
         except BdopsError:
             return f"{instance.name} may have left ZooKeeper: `bdops hive check` tells"
         closed = "Once its sessions end it closes its port, and may not exit: then add `--accept-risk SERVER_RUNS`"
-        return f"{instance.name} has left ZooKeeper: `bdops hive restart {instance.name}`. {closed}" if out else None
+        return (
+            f"{instance.name} has left ZooKeeper: `{command('bdops hive restart', instance.name)}`. {closed}"
+            if out
+            else None
+        )
 
     def _run_query(self, step: Step, context: ActContext) -> None:
         with Connection(self._instances[step.instance or ""], timeout_s=STATEMENT_S) as server:

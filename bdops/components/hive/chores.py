@@ -63,6 +63,10 @@ class Compact:
     fingerprint: str | None = None
 
 
+class TableGone(OperationFailed):
+    """The table or partition of a step was dropped or renamed after the plan was made."""
+
+
 def compacting(deployment: Deployment, table: str, partitions: Sequence[str], *, minor: bool) -> list[Target]:
     """`compact_targets`, by any metastore that answers."""
     with any_metastore(with_role(deployment, METASTORE), timeout_s=ASK_S) as metastore:
@@ -111,15 +115,14 @@ def compact_targets(metastore: Metastore, table: str, partitions: Sequence[str],
 
 
 def table_to_compact(metastores: Sequence[Instance], args: Compact) -> Table:
-    """With the one part that is compacted. Raises OperationFailed, CallFailed and Unreachable."""
+    """With the one part that is compacted. Raises TableGone, CallFailed and Unreachable."""
     database, _, name = args.table.partition(".")
     with any_metastore(metastores, timeout_s=ASK_S) as metastore:
         if not (table := next(catalog.tables(metastore, database, [name]), None)):
-            raise OperationFailed("the table is gone", where=args.table, hint="end this job with `bdops jobs abort`")
+            raise TableGone("the table is gone", where=args.table)
         table = catalog.with_parts(metastore, table, [args.partition or ""])
     if args.partition and args.partition not in table.partitions:
-        hint = "end this job with `bdops jobs abort`"
-        raise OperationFailed(f"the partition {args.partition} is gone", where=args.table, hint=hint)
+        raise TableGone(f"the partition {args.partition} is gone", where=args.table)
     return table
 
 
@@ -127,8 +130,21 @@ def compact(deployment: Deployment, args: Compact, context: ActContext) -> None:
     """Ask for a compaction, and wait until it is written. Where Hive has one already, that one is waited for.
 
     Raises OperationFailed when it fails or merges nothing, and when a minor one keeps a major one out.
+    A table or partition that was dropped is passed over.
     """
-    table = table_to_compact(with_role(deployment, METASTORE), args)
+    metastores = with_role(deployment, METASTORE)
+    try:
+        try:
+            _compact(deployment, table_to_compact(metastores, args), args, context)
+        except OperationFailed:
+            with suppress(Unreachable):
+                table_to_compact(metastores, args)  # A drop during the compaction shows as any failure.
+            raise
+    except TableGone as e:
+        context.say(f"{args.table} is not compacted: {e.message}")
+
+
+def _compact(deployment: Deployment, table: Table, args: Compact, context: ActContext) -> None:
     before = _listed(deployment, table)
     if table.before_4 and before and args.minor and len({one.span for one in before.unmerged}) < 2:
         # Of a converted table, Hive 3 would make an empty delta that nothing deletes.

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from contextlib import suppress
 
+from bdops.components.hive import parse
 from bdops.components.hive.chores import ASK_S, Compact, table_to_compact
-from bdops.components.hive.client.metastore import any_metastore
+from bdops.components.hive.client.metastore import any_metastore, shapes
 from bdops.components.hive.client.server import Server, StatementFailed, any_server, runs_tez_itself
 from bdops.components.hive.gates import (
+    COPIED_DELTA,
     DOUBLED_WRITES,
     FIELDS_LOST,
     FOLDER_UNKNOWN,
@@ -19,13 +21,18 @@ from bdops.components.hive.gates import (
     UNKNOWN_WRITES,
 )
 from bdops.components.hive.settings import METASTORE, SERVER, with_role
-from bdops.components.hive.tables import catalog, compaction, deltas, read, statements
+from bdops.components.hive.tables import catalog, compaction, copied_deltas, deltas, read, statements
 from bdops.components.hive.tables.facts import Part, Table
+from bdops.components.hive.tables.listing import Folder
 from bdops.components.hive.tables.paths import address_of
 from bdops.core.model import Deployment
+from bdops.core.shell import command
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed
 from bdops.errors import BdopsError
 
+ROW_IDS_S = 1800.0
+"""For the query that reads the row IDs of one partition."""
 _INSIDE = (
     "inside HiveServer2 (`tez.local.mode`). Once any query has failed to read a file there, a compaction can leave its "
     "table empty. Copy the table's folder, and restart each HiveServer2 first"
@@ -49,7 +56,7 @@ def losses(deployment: Deployment, args: Compact, located: catalog.Locations) ->
     table = table_to_compact(with_role(deployment, METASTORE), args)
     part = Part(name=args.partition or "")
     found, unread = _told_by_server(deployment, table, part)
-    see = f"See `bdops hive tables {args.table} --problems`"
+    see = f"See `{command('bdops hive tables', args.table, '--problems')}`"
     if located.unread:
         found[TABLES_UNKNOWN] = (
             f"not all tables of {listed(located.unread, 3)} were read ({next(iter(located.unread.values()))}). "
@@ -144,4 +151,38 @@ def _lost_files(deployment: Deployment, server: Server, table: Table) -> dict[st
             unknown = read.unknown_writes(metastore, table, folder)
     except BdopsError as e:
         unknown = f"no metastore told its last write id: {e.message}"
-    return lost | ({UNKNOWN_WRITES: unknown} if unknown else {})
+    lost |= {UNKNOWN_WRITES: unknown} if unknown else {}
+    if not lost and (why := _copied_delta(deployment, server, table, folder)):
+        lost[COPIED_DELTA] = f"{why}. Copy the whole folder elsewhere first, and bring copied rows in by INSERT"
+    return lost
+
+
+def _copied_delta(deployment: Deployment, server: Server, table: Table, folder: Folder) -> str | None:
+    """Return why a delta seems to be a copy, or why that could not be checked."""
+    try:
+        if copied_deltas.covered_deltas(folder, cleaned=True):
+            # The cleaner may finish between the two requests, so the listing must come last.
+            cleaned = _is_cleaned(deployment, table)
+            folder = read.with_last_folder(server, table)[1] or folder
+            if names := copied_deltas.covered_deltas(folder, cleaned=cleaned):
+                return (
+                    f"{listed(names, 3)} came into {folder.location} late. No query reads it, and Hive would delete it"
+                )
+        if copied_deltas.needs_row_ids(table, folder):
+            query = copied_deltas.row_id_query(table, table.parts[-1])
+            rows = server.execute(query, deadline_s=request_timeout(ROW_IDS_S)).rows
+            if names := copied_deltas.foreign_deltas(folder, rows):
+                return f"{listed(names, 3)} in {folder.location} has rows of another write. Hive can drop them"
+    except BdopsError as e:
+        return f"its deltas could not be checked for copies: {parse.root_error(e.message)}"
+    return None
+
+
+def _is_cleaned(deployment: Deployment, table: Table) -> bool:
+    """Whether the cleaner has removed all that earlier compactions of the table's one part have replaced."""
+    part = table.parts[-1]
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=ASK_S) as metastore:
+        compactions = parse.compactions(metastore.call("show_compact", shapes().ShowCompactRequest()).compacts)
+    own = (c for c in compactions if (c.table, c.partition or "") == (table.full_name, part.name))
+    is_pending = any(c.uncleaned_since or c.failures or c.state in ("working", parse.UNCLEANED) for c in own)
+    return not (is_pending or table.no_cleanup or part.no_cleanup)

@@ -22,6 +22,7 @@ COMPACTING, DDL_RUNS, TOKENS = "HIVE_COMPACTING", "HIVE_DDL_RUNS", "HIVE_TOKENS"
 STRAY_FILES, FOLDER_UNKNOWN, SHARED_FOLDER = "HIVE_STRAY_FILES", "HIVE_FOLDER_UNKNOWN", "HIVE_SHARED_FOLDER"
 ROWS_LOST, FIELDS_LOST, LOCAL_TEZ = "HIVE_ROWS_LOST", "HIVE_FIELDS_LOST", "HIVE_LOCAL_TEZ"
 TABLES_UNKNOWN, DOUBLED_WRITES, UNKNOWN_WRITES = "HIVE_TABLES_UNKNOWN", "HIVE_DOUBLED_WRITES", "HIVE_UNKNOWN_WRITES"
+COPIED_DELTA, KILL_OVERWRITE = "HIVE_COPIED_DELTA", "HIVE_KILL_OVERWRITE"
 NO_START, START_UNKNOWN, OTHERS_JAMMED = "HIVE_NO_START", "HIVE_START_UNKNOWN", "HIVE_OTHERS_JAMMED"
 RULES = {
     **SERVER_RUNS_RULE,
@@ -37,13 +38,15 @@ RULES = {
     STRAY_FILES: "a table has files of another program, which Hive may delete unread after a compaction",
     DOUBLED_WRITES: "two folders are for the same writes, and a compaction may keep the rows of only one",
     UNKNOWN_WRITES: "a table has a base or delta whose id the metastore has not given out, or that is not told",
+    COPIED_DELTA: "a delta was copied into the table, or that cannot be ruled out: a compaction can lose its rows",
+    KILL_OVERWRITE: "a killed INSERT OVERWRITE can leave the partitions of a table without transactions empty",
     FOLDER_UNKNOWN: "the folder of a table that is to be compacted cannot be listed, so it may have stray files",
     SHARED_FOLDER: "another table or partition is declared on files that a compaction would replace",
     TABLES_UNKNOWN: "not all tables were read, so one may be declared on files that a compaction would replace",
     ROWS_LOST: "Hive's compaction is known to lose or change rows of such a table or partition",
     FIELDS_LOST: "a compaction drops what the files have and the table's columns do not show",
     LOCAL_TEZ: "Tez runs inside HiveServer2, or that is not told: a compaction can then leave its table empty",
-    COMPACTING: "a metastore would, at its start, hand out a compaction that a HiveServer2 on its host still runs",
+    COMPACTING: "a metastore that starts would hand out a compaction that a HiveServer2 on its host may be running",
     DDL_RUNS: "a statement such as ALTER, DROP or MSCK is at work in a metastore, and may fail if that stops",
     TOKENS: "a metastore with Kerberos keeps its delegation tokens only in memory, and its stop ends them",
     **drain.RULES,
@@ -59,7 +62,8 @@ _DDL = re.compile(r"(?i)(/\*.*\*/\s*|--.*\s)?(alter|drop|msck|truncate|show|crea
 READINGS = frozenset(
     {"servers", "discovery", "database", "compactions", "locks", "zookeeper_locks", "schema_versions", "site_files"}
 )
-_NOT_TOLD = "its compactions were not told: start it only while `SHOW COMPACTIONS` has none at work on its host"
+_DOUBLES = "An initiator that starts on its worker's host gives that to a second worker, which can double rows"
+_STOP_WORKERS = "Stop the HiveServer2 on that host first, and start it last"
 
 
 def gate_facts(state: HiveState) -> GateFacts:
@@ -145,8 +149,6 @@ def side_effects(state: HiveState, server: Server) -> Iterator[str]:
         yield f"bdops cannot wait for DDL, which may end half done: no statements are told by {listed(silent, 3)}"
     if unseen := ", ".join(next_start.not_checked(state, server)):
         yield f"not checked for its next start: {unseen}"
-    if state.compactions is None and server in standing.initiators_beside_workers(state):
-        yield _NOT_TOLD
 
 
 def _no_start(state: HiveState) -> Iterator[Obstacle]:
@@ -194,14 +196,34 @@ def _own_lists(state: HiveState) -> Iterator[Budget]:
 
 
 def _compacting(state: HiveState) -> Iterator[Obstacle]:
-    """An initiator that starts takes all workers of its host for dead, also those of a HiveServer2 (HIVE-29186)."""
-    harm = "it is being compacted. This metastore's next start may give that to a second worker, which can double rows"
+    """An initiator that starts takes all workers of its host for dead, also those of a HiveServer2 (HIVE-29186).
+
+    Where metastores elect a leader by a lock, the stop of any of them can start the initiator of another.
+    """
+    electing = {m.name for m in standing.servers(state, METASTORE) if m.conf.get(standing.ELECTION) == "lock"}
     for metastore in standing.initiators_beside_workers(state):
-        for one in standing.compactions_beside(state, metastore):
-            # A missing heartbeat is no proof, nor is a closed port: a drained HiveServer2 goes on without one.
-            lost = lost_worker(state, one)
-            said = f"{harm}. But its worker seems to be gone ({lost}): if it is, accept the risk" if lost else harm
-            yield Obstacle(COMPACTING, one.name, said, Permission.WAIT, frozenset({metastore.name}), acceptable=True)
+        stops = frozenset({metastore.name} | (electing if metastore.name in electing else set()))
+        for name, harm, verdict in _compactions_at_risk(state, metastore):
+            yield Obstacle(COMPACTING, name, harm, verdict, stops, acceptable=True)
+
+
+def _compactions_at_risk(state: HiveState, metastore: Server) -> Iterator[tuple[str, str, Permission]]:
+    """Yield the compactions that a worker on the metastore's host has, or can take before the metastore is back."""
+    if state.compactions is None:
+        yield metastore.short, f"its host may run a compaction: they were not read. {_DOUBLES}", Permission.UNKNOWN
+        return
+    for working in standing.compactions_beside(state, metastore):
+        # A missing heartbeat is no proof, nor is a closed port: a drained HiveServer2 goes on without one.
+        harm, lost = f"it is being compacted. {_DOUBLES}", lost_worker(state, working)
+        gone = f". But its worker seems to be gone ({lost}): if it is, accept the risk" if lost else ""
+        yield working.name, harm + gone, Permission.WAIT
+    if queued := [compaction.name for compaction in state.compactions if compaction.state == "initiated"]:
+        harm = f"a queued compaction can begin during the restart. {_DOUBLES}. {_STOP_WORKERS}"
+        yield listed(queued, 3), harm, Permission.WAIT
+    peers = [m for m in standing.servers(state, METASTORE) if m != metastore and not m.failure]
+    if state.compactions and (initiators := [peer.short for peer in peers if standing.initiates(peer)]):
+        harm = f"{listed(initiators, 3)} can queue a compaction during the restart. {_DOUBLES}. {_STOP_WORKERS}"
+        yield metastore.short, harm, Permission.REFUSE
 
 
 def _ddl(state: HiveState) -> Iterator[Obstacle]:

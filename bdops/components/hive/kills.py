@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from bdops.arguments import as_json
 from bdops.components.hive import stages, standing
+from bdops.components.hive.parse import SHOWN_CHARS
 from bdops.components.hive.settings import SERVER
 from bdops.components.hive.state import HiveState, Query, Server
 from bdops.core.actor import DONE, Progress, pending
@@ -16,6 +17,7 @@ from bdops.core.units import format_duration, listed
 from bdops.errors import StateUnknown, UsageError
 
 KILL = "kill-query"
+_READ = r"(?i)(?:[\s(]|/\*[^*]*\*/)*(?:SELECT|SHOW|DESC|DESCRIBE|EXPLAIN(?!.*ANALYZE))\b"
 NOT_CONFIRMED = (
     "Hive has not confirmed the kill yet: its tasks are slow to end, or YARN does not answer. A task that goes on can "
     "leave files in the table that it writes: read that table afterwards"
@@ -93,7 +95,7 @@ def _lacks_its_id(server: Server, query: Query) -> bool:
 
 def after_kill(sql: str) -> str:
     """The warning to follow a statement's text; "" for a plain read. The text may be cut, so a WITH may write too."""
-    if re.match(r"(?i)(?:[\s(]|/\*[^*]*\*/)*(?:SELECT|SHOW|DESC|DESCRIBE|EXPLAIN(?!.*ANALYZE))\b", sql):
+    if re.match(_READ, sql):
         return ""
     if re.match(r"(?i)\s*(?:ANALYZE|ALTER|DROP|MSCK|TRUNCATE)\b", sql):
         return ". What it has changed may stay, and it may still finish: look before it is run again"
@@ -104,6 +106,14 @@ def after_kill(sql: str) -> str:
     if re.match(r"(?i)\s*(?:INSERT\s+INTO|CREATE|UPDATE|DELETE|MERGE)\b", sql):
         return said
     return f"{said}. A killed OVERWRITE can leave partitions there empty. If it reads the same table, let it end"
+
+
+def may_overwrite(sql: str) -> bool:
+    """Whether a statement has an OVERWRITE, or may have one behind the point where its text is cut."""
+    if re.match(_READ, sql):
+        return False
+    is_cut = len(sql) >= SHOWN_CHARS and not re.match(r"(?i)\s*(?:INSERT\s+INTO|CREATE|UPDATE|DELETE|MERGE)\b", sql)
+    return is_cut or bool(re.search(r"(?i)\bOVERWRITE\b", sql))
 
 
 def ended_by_itself(id: str, queries: Sequence[Query] | None, history: Sequence[Query]) -> str | None:

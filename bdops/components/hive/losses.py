@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from bdops.components.hive.gates import LONG_S
-from bdops.components.hive.kills import Kill
+from bdops.components.hive.gates import COMPACTING, KILL_OVERWRITE, LONG_S
+from bdops.components.hive.kills import Kill, may_overwrite
 from bdops.components.hive.settings import SERVER
+from bdops.components.hive.standing import hosts_of
 from bdops.components.hive.state import HiveState, Server
-from bdops.components.hive.waits import worker_of
+from bdops.components.hive.waits import lost_worker, worker_of
 from bdops.core.loss import Loss
 from bdops.drain import DRAIN_DEADLINE
 
@@ -16,7 +17,11 @@ from bdops.drain import DRAIN_DEADLINE
 def killed_query(state: HiveState, kill: Kill) -> Iterator[Loss]:
     """Yield the query with its open transaction, unless it is known to have ended."""
     queries = next((server.queries for server in state.servers or () if server.name == kill.server), None)
-    if queries is None or any(query.id == kill.query and query.runs for query in queries):
+    running = next((query for query in queries or () if query.id == kill.query and query.runs), None)
+    if running and may_overwrite(running.sql):
+        name = f"partitions that query {kill.query} may be overwriting in a table without transactions"
+        yield Loss(object=name, kind="deleted", amount=None, unit="rows", rule=KILL_OVERWRITE)
+    if running or queries is None:
         name = f"query {kill.query}, and its transaction if it has one"
         yield Loss(object=name, kind="terminated", amount=1, unit="queries", announced_by=("kill",))
 
@@ -50,16 +55,35 @@ def stopped_server(state: HiveState, server: Server) -> Iterator[Loss]:
         )
 
 
-def cut_statements(server: Server, *, drain_timed_out: bool) -> Iterator[Loss]:
+def started_metastore(state: HiveState, server: Server) -> Iterator[Loss]:
+    """Yield the compactions that a metastore which is down would hand out again at its start (HIVE-29186).
+
+    Whether it runs the initiator is unknown while it is down. The safety check covers a metastore that serves.
+    """
+    if server.role == SERVER or not server.failure:
+        return
+    for compaction in (c for c in state.compactions or () if c.state == "working"):
+        worker = worker_of(state, compaction)
+        if (
+            worker
+            and worker.role == SERVER
+            and hosts_of(worker) & hosts_of(server)
+            and not lost_worker(state, compaction)
+        ):
+            name = f"rows of {compaction.name}, which a second compaction can double"
+            yield Loss(object=name, kind="overwritten", amount=None, unit="rows", rule=COMPACTING)
+
+
+def cut_statements(server: Server, *, drain_may_time_out: bool) -> Iterator[Loss]:
     """Yield the statements of a HiveServer2 that is stopped without a complete drain.
 
     After SIGTERM, Hive 4 gives statements `hive.server2.graceful.stop.timeout` to end. Short statements are expected to
-    end in that time, but one that has already run for a minute may not. After a drain that timed out, all count.
+    end in that time, but one that has already run for a minute may not. If a drain may time out, all count.
     """
     if server.role != SERVER or server.failure == "refused":
         return
-    running = [q for q in server.queries or () if q.runs and (drain_timed_out or (q.elapsed_s or 0) >= LONG_S)]
-    if running or (drain_timed_out and server.queries is None):
+    running = [q for q in server.queries or () if q.runs and (drain_may_time_out or (q.elapsed_s or 0) >= LONG_S)]
+    if running or (drain_may_time_out and server.queries is None):
         yield Loss(
             object=f"running statements of {server.short}",
             kind="terminated",

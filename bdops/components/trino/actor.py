@@ -19,6 +19,7 @@ from bdops.core.gate import GateFacts
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step, Target
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 from bdops.drain import DRAIN_DEADLINE, Left, await_drained
 from bdops.errors import BdopsError, Unreachable
@@ -45,8 +46,6 @@ class TrinoActor(BaseActor):
         self._instances = {i.name: i for i in deployment.instances}
         self._state: TrinoState | None = None
         self._memory_tables = cache(self._count_memory_tables)
-        self._undrained: dict[str, str] = {}
-        """The workers that are stopped without a complete drain, each with the rule that was accepted for it."""
 
     def read(self, *, timeout_s: float) -> TrinoState:
         self._state = state = read_state(self._deployment, timeout_s=timeout_s, readings=READINGS)
@@ -109,7 +108,7 @@ class TrinoActor(BaseActor):
             yield from losses.coordinator_queries(self._recent_state(), server)
             # A coordinator that hangs cannot list its tables. Its stop needs TRINO_QUERIES_RUNNING to be accepted.
             yield from losses.memory_tables(self._memory_tables() or {})
-        elif rule := self._undrained.get(server.name):
+        elif rule := next((rule for rule in (DRAIN_DEADLINE, NO_DRAIN) if rule in query.accepted), None):
             yield from losses.undrained_queries(server, rule)
 
     def _recent_state(self) -> TrinoState:
@@ -156,9 +155,8 @@ class TrinoActor(BaseActor):
                 e.hint = f"{e.hint + '. ' if e.hint else ''}With --accept-risk {NO_DRAIN} it is stopped at once"
                 raise
             context.say(f"{worker.name} could not be told to shut down ({e.message}): going on, as that is accepted")
-            self._undrained[worker.name] = NO_DRAIN
             return
-        drained = await_drained(
+        await_drained(
             context,
             worker.name,
             lambda: _left(read_server(worker, ASK_S)),
@@ -166,13 +164,11 @@ class TrinoActor(BaseActor):
             interval_s=LOOK_EVERY_S,
             pauses=False,
         )
-        if not drained:
-            self._undrained[worker.name] = DRAIN_DEADLINE
 
     def _how_it_stands(self, step: Step) -> str | None:
         assert step.instance
         worker = self._instances[step.instance]
-        now, start = read_server(worker, ASK_S), f"`bdops trino start {worker.name}`"
+        now, start = read_server(worker, ASK_S), f"`{command('bdops trino start', worker.name)}`"
         if now.state == "SHUTTING_DOWN":
             return f"{worker.name} still shuts down, and that cannot be taken back. Once it has ended: {start}"
         return f"{worker.name} has ended: {start}" if now.failure == "refused" else None

@@ -18,7 +18,7 @@ from bdops.core.units import plural
 
 STAY, ROOM, NO_DRAIN = "TRINO_WORKERS_STAY", "TRINO_MEMORY_ROOM", "TRINO_NO_DRAIN"
 OUTAGE, RUNNING, UNREAD = "TRINO_OUTAGE", "TRINO_QUERIES_RUNNING", "TRINO_UNREAD"
-MEMORY_TABLES = "TRINO_MEMORY_TABLES"
+MEMORY_TABLES, KILL_COMMIT = "TRINO_MEMORY_TABLES", "TRINO_KILL_COMMIT"
 RULES = {
     **SERVER_RUNS_RULE,
     STAY: "fewer workers than `restart.keep_percent` would take work",
@@ -28,6 +28,7 @@ RULES = {
     RUNNING: "queries run or wait; they would fail with the coordinator",
     UNREAD: "it is not known whether the worker takes work, and which others do",
     MEMORY_TABLES: "tables of the `memory` connector lose their rows when a server stops",
+    KILL_COMMIT: "the query is committing its write, and a kill can leave that half done",
     drain.DRAIN_DEADLINE: drain.RULES[drain.DRAIN_DEADLINE],
 }
 READINGS = frozenset({"servers", "nodes", "queries"})

@@ -7,15 +7,19 @@ from typing import Any
 
 from bdops.components.trino import parse
 from bdops.components.trino.client import Trino
-from bdops.components.trino.gates import MEMORY_TABLES, RUNNING, UNREAD
+from bdops.components.trino.gates import KILL_COMMIT, MEMORY_TABLES, RUNNING, UNREAD
 from bdops.components.trino.state import Server, TrinoState
 from bdops.core.loss import Loss
 from bdops.errors import StateUnknown
 
 
 def killed_query(state: TrinoState, query: str) -> Iterator[Loss]:
-    """Yield the query, unless it is known to have ended."""
-    if state.queries is None or state.hidden or any(running.id == query for running in state.queries):
+    """Yield the query, unless it is known to have ended, and the write that it is committing."""
+    running = next((running for running in state.queries or () if running.id == query), None)
+    if running and running.commits:
+        name = f"the rest of the write that query {query} is committing"
+        yield Loss(object=name, kind="deleted", amount=None, unit="rows", rule=KILL_COMMIT)
+    if running or state.queries is None or state.hidden:
         yield Loss(object=f"query {query}", kind="terminated", amount=1, unit="queries", announced_by=("kill",))
 
 
@@ -34,7 +38,7 @@ def coordinator_queries(state: TrinoState, coordinator: Server) -> Iterator[Loss
 
 
 def undrained_queries(worker: Server, rule: str) -> Iterator[Loss]:
-    """Yield the queries of a worker whose graceful shutdown failed or timed out. Only those with memory are listed."""
+    """Yield the queries of a worker that `rule` allows to stop undrained. Only those with memory can be counted."""
     amount = len(worker.memory.by_query) if worker.memory else 0
     yield Loss(object=f"queries on {worker.name}", kind="terminated", amount=amount or None, unit="queries", rule=rule)
 

@@ -196,7 +196,7 @@ def test_a_partition_that_is_dropped_after_the_plan_is_called_gone(
     owner.run("ALTER TABLE keyed DROP PARTITION (p=1)")
     try:
         done = optional_bdops(*start, *UNCHECKED, timeout_s=300)
-        assert (done.returncode > 0, "the partition p=1 is gone" in done.stderr) == (True, True), done.stderr
+        assert (done.returncode, "the partition p=1 is gone" in done.stderr) == (0, True), done.stderr
     finally:
         optional_bdops("jobs", "abort")
 

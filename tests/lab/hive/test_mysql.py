@@ -165,6 +165,30 @@ def test_a_dump_is_of_one_moment_while_others_write(owner: Database, reader: Dat
     assert seen - {0, 600}
 
 
+def test_no_dump_is_made_by_a_user_who_cannot_see_all_tables(owner: Database, snapshot: Hive, tmp_path: Path) -> None:
+    asked = "SELECT table_name AS name FROM information_schema.tables WHERE table_schema = database()"
+    tables = [row["name"] for row in client.rows(owner, asked, timeout_s=60) if row["name"] != "FUNCS"]
+    grants = "".join(f"GRANT SELECT ON `{table}` TO partly@'127.0.0.1';" for table in tables)
+    password = PASSWORD.replace("'", "''")
+    client.run(owner, f"CREATE USER partly@'127.0.0.1' IDENTIFIED BY '{password}'; {grants}", timeout_s=60)
+    done = snapshot("create", "--name", "one", *GO, user="partly")
+    assert (done.returncode != 0, "could leave tables out" in " ".join(done.stderr.split())) == (True, True)
+    assert list(tmp_path.glob("kept/*.gz")) == []
+
+
+def test_a_dump_fails_if_a_table_is_altered_meanwhile(owner: Database, reader: Database) -> None:
+    client.run(owner, "CREATE TABLE upgraded (id int);", timeout_s=60)
+    dump = mysql.dumped(reader, lambda what: None)
+    try:
+        next(dump)
+        client.run(owner, "ALTER TABLE upgraded ADD COLUMN name text;", timeout_s=60)
+        with pytest.raises(BdopsError, match=r"altered|definition has changed"):
+            list(dump)
+    finally:
+        dump.close()
+        client.run(owner, "DROP TABLE upgraded;", timeout_s=60)
+
+
 def test_the_password_is_in_no_command_line(reader: Database) -> None:
     lines: set[bytes] = set()
 

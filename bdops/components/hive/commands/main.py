@@ -83,6 +83,7 @@ def queries(
 def kill(
     ctx: typer.Context,
     query: Annotated[list[str], typer.Argument(metavar="QUERY...", help="The ids, as `queries` shows them.")],
+    accept_risk: AcceptRisk = None,
     cluster: ClusterOption = None,
 ) -> None:
     """Kill queries. Owner, age and text are shown first.
@@ -98,7 +99,7 @@ def kill(
         lambda actor, state, names: kill_targets(state, query),
         command="hive kill",
         # A restart that holds the cluster may be waiting for this very query.
-        options={"beside": True},
+        options={"beside": True, "accepted": accepted_risks(["hive"], accept_risk)},
     )
 
 

@@ -26,6 +26,7 @@ from bdops.components.hive.snapshots.dump import (
     dump_output,
 )
 from bdops.core.model import SecretRef
+from bdops.core.timeouts import request_timeout
 from bdops.errors import ConfigError, NotAuthorised, OperationFailed
 from bdops.snapshots import throwaway
 from bdops.snapshots.throwaway import LOCALHOST
@@ -38,6 +39,8 @@ DRIVERS = {
     "mariadb-java-client*.jar": ("org.mariadb.jdbc.Driver", "mariadb", "useMysqlMetadata=true"),
 }
 """By its jar: the class of a driver, and the scheme and an option of its URL."""
+ASK_S = 60.0
+_ABSENT_TABLE = "bdops_no_such_table"
 _GZIP = 16 + zlib.MAX_WBITS
 _TEXT = rb"'[^'\\]*(?:\\.[^'\\]*)*'"
 _TEXTS, _VALUES = re.compile(_TEXT), re.compile(_TEXT + rb"|[^,()';\s]+")
@@ -47,6 +50,9 @@ _INSERT = re.compile(rb"INSERT INTO `[^`]+` \((.*?)\) VALUES")
 
 
 def dumped(database: Database, waiting: Callable[[str], None]) -> Iterator[bytes]:
+    """Yield the gzipped dump. Raises instead of ending if the dump may lack tables, or mixes two schemas."""
+    _require_select_on_all_tables(database)
+    columns = _columns(database)
     argv = mysql.command(database, "mysqldump")
     argv += ["--single-transaction", "--quick", "--hex-blob", "--complete-insert", "--quote-names", "--no-tablespaces"]
     if not mysql.is_mariadb(argv[0]):
@@ -56,7 +62,42 @@ def dumped(database: Database, waiting: Callable[[str], None]) -> Iterator[bytes
     env, failed = mysql.environment(database), partial(mysql.failure, database, "mysqldump")
     for part in dump_output([*argv, "--", database.name], env, failed, waiting):
         yield packer.compress(part)
+    if _columns(database) != columns:
+        raise OperationFailed(
+            "tables were created, altered or dropped during the dump, which its transaction does not hide",
+            where=database.where,
+            hint="Take the snapshot again after the schema upgrade has finished",
+            code="HIVE_DATABASE_FAILED",
+        )
     yield packer.flush()
+
+
+def _require_select_on_all_tables(database: Database) -> None:
+    """mysqldump silently skips the tables that its user cannot see.
+
+    The server reports a table as missing only to a user with SELECT on the whole database, and denies access to any
+    other. Unlike parsing SHOW GRANTS, this covers roles and patterns.
+    """
+    try:
+        mysql.run(database, f"SELECT 1 FROM {_ABSENT_TABLE};", timeout_s=request_timeout(ASK_S))
+    except NotAuthorised as e:
+        if _ABSENT_TABLE not in e.message:
+            raise
+        raise NotAuthorised(
+            f"{database.user} lacks SELECT on the whole database {database.name}, so a dump could leave tables out",
+            where=database.where,
+            hint="Grant that user SELECT on the database (`ON NAME.*`), not on single tables",
+        ) from None
+    except OperationFailed as e:
+        if _ABSENT_TABLE not in e.message:
+            raise
+
+
+def _columns(database: Database) -> set[str]:
+    select = (
+        "SELECT table_name, column_name, column_type FROM information_schema.columns WHERE table_schema = database();"
+    )
+    return set(mysql.run(database, select, timeout_s=request_timeout(ASK_S)).splitlines())
 
 
 def read_contents(file: Path, database: Database) -> Contents | None:

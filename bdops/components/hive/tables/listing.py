@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import PurePosixPath
 
 from bdops.components.hive.tables.facts import Part
 from bdops.components.hive.tables.paths import path_of
 
-_LINE = re.compile(r"([-d])\S{9,10} +\S+ +.+? +(\d+) (\d{4}-\d\d-\d\d) \d\d:\d\d (.+)")
+_LINE = re.compile(r"([-d])\S{9,10} +\S+ +.+? +(\d+) ((\d{4}-\d\d-\d\d) \d\d:\d\d) (.+)")
 _WRITES = re.compile(r"(?:base|(?:delete_)?delta_(\d+))_(-?\d+)(_\d+)?")
 _WORK = (".hive-staging", ".spark-staging", "_temporary", "_tmp.", "_SCRATCH", "_DYN", ".distcp.tmp")
 """How Hive, Spark, MapReduce, HCatalog and DistCp begin the name of what they have not finished."""
@@ -18,12 +18,16 @@ _WORK = (".hive-staging", ".spark-staging", "_temporary", "_tmp.", "_SCRATCH", "
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Entry:
-    """A file or folder. `changed` is a date such as 2026-01-31, in the zone of HiveServer2."""
+    """A file or folder. `changed` is a date such as 2026-01-31, in the zone of HiveServer2.
+
+    `changed_at` is that date with the hour and minute.
+    """
 
     name: str
     is_folder: bool = False
     size_bytes: int = 0
     changed: str = ""
+    changed_at: str = field(default="", compare=False)
 
     @property
     def is_hidden(self) -> bool:
@@ -137,9 +141,11 @@ def entries_in(rows: Iterable[Sequence[str | None]], location: str, *, recursive
     """
     found, start = [], f"{path_of(location)}/"
     for line in filter(None, (_LINE.fullmatch(row[0] or "") for row in rows)):
-        before, _, name = path_of(line[4]).partition(start)
+        before, _, name = path_of(line[5]).partition(start)
         if not before and (recursive or "/" not in name):
-            found.append(Entry(name=name, is_folder=line[1] == "d", size_bytes=int(line[2]), changed=line[3]))
+            found.append(
+                Entry(name=name, is_folder=line[1] == "d", size_bytes=int(line[2]), changed=line[4], changed_at=line[3])
+            )
     return tuple(found)
 
 

@@ -145,10 +145,12 @@ def _inside_deltas(server: Server, table: Table, last: Folder) -> list[str]:
 
 def unknown_writes(metastore: Metastore, table: Table, folder: Folder) -> str | None:
     """`deltas.unknown_writes`, or why that is not told. Asked after the listing, so a new write is known by then."""
-    if not table.transactional or table.before_3 or not folder.writes:
+    if not table.transactional or not folder.writes:
         return None
     try:
-        said = deltas.unknown_writes(table, folder, metastore.last_write_id(table.full_name))
+        # Hive 2 names its deltas by the IDs of transactions.
+        last_id = metastore.newest_transaction() if table.before_3 else metastore.last_write_id(table.full_name)
+        said = deltas.unknown_writes(table, folder, last_id)
         if not said and (last := folder.last_compacted) and not metastore.has_had_transaction(last[0]):
             return deltas.unknown_compaction(table, folder, last[1])
         return said

@@ -8,7 +8,7 @@ import typer
 
 from bdops.cli.component import component_app
 from bdops.cli.options import SelectorArgument, StateOption
-from bdops.cli.rolling import carry_out
+from bdops.cli.rolling import AcceptRisk, accepted_risks, carry_out
 from bdops.cli.session import session_of
 
 app = component_app("trino")
@@ -82,6 +82,7 @@ def catalogs(
 def kill(
     ctx: typer.Context,
     query: Annotated[list[str], typer.Argument(metavar="QUERY...", help="The ids, as `queries` shows them.")],
+    accept_risk: AcceptRisk = None,
 ) -> None:
     """Kill queries. Owner, age and memory are shown first; the owner's client is told the --reason.
 
@@ -98,5 +99,5 @@ def kill(
         lambda actor, state, names: kill_targets(state, query, message),
         command=session.command,
         # A restart that holds the cluster may be waiting for this very query.
-        options={"beside": True},
+        options={"beside": True, "accepted": accepted_risks(["trino"], accept_risk)},
     )
