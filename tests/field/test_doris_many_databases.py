@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 from pathlib import Path
 
 from bdops.components.doris.gates import gate_facts
+from bdops.components.doris.read import read_state
+from bdops.components.doris.state import Loads
 from tests.unit.doris.answers import Answer, Cluster, Refusal, table
 from tests.unit.doris.stand_in import served
 from tests.unit.doris.test_doris_checks import judged, wrong
@@ -32,9 +35,9 @@ def test_a_database_that_is_dropped_meanwhile_costs_no_check_its_answer(tmp_path
 
 
 class WithMany(Cluster):
-    """500 empty databases are listed before `shop`."""
+    """Empty databases are listed before `shop`."""
 
-    of_empty = 0
+    empty_count, of_empty = 500, 0
 
     def _of_master(self, statement: str) -> Answer:
         if re.search(r"/[1-9]\d{3}\b|`empty", statement):
@@ -45,15 +48,33 @@ class WithMany(Cluster):
     def _loads(self, path: list[str], shop: Mapping[str, object]) -> Answer:
         if path != ["transactions"]:
             return super()._loads(path, shop)
-        empty = [{"DbId": 1000 + n, "DbName": f"empty{n}"} for n in range(500)]
+        empty = [{"DbId": 1000 + n, "DbName": f"empty{n}"} for n in range(self.empty_count)]
         return table(
             "DbId DbName RunningTransactionNum", [db | {"RunningTransactionNum": 0} for db in (*empty, {**shop})]
         )
 
 
+def test_a_failed_job_in_the_last_of_many_databases_is_found(tmp_path: Path) -> None:
+    cluster = WithMany("3.0", jobs={"BACKUP": [("CANCELLED", 600, "NoSuchBucket")]})
+    cluster.empty_count = 55
+    with served(cluster, tmp_path) as doris:
+        state = read_state(doris.deployment, timeout_s=120, readings=frozenset({"jobs"}))
+    assert [job for job in state.jobs or () if not job.state] == []
+    assert wrong(state)["JOBS"] == "warning"
+
+
+def test_checks_that_have_left_databases_out_are_unknown(tmp_path: Path) -> None:
+    cluster = WithMany("3.0")
+    cluster.empty_count = 2
+    with served(cluster, tmp_path, job_databases=1) as doris:
+        state = doris.state()
+    assert wrong(state) == {"JOBS": "unknown"}
+    assert wrong(replace(state, loads=(*(state.loads or ()), Loads(database="late"))))["LOADS_FAILING"] == "unknown"
+
+
 def test_of_many_databases_the_largest_are_asked_for_jobs_and_the_check_says_so(tmp_path: Path) -> None:
     cluster = WithMany("3.0", usage={"ReplicaCount": 960}, jobs={"BACKUP": [("CANCELLED", 600, "NoSuchBucket")]})
-    with served(cluster, tmp_path) as doris:
+    with served(cluster, tmp_path, job_databases=50) as doris:
         state = doris.state()
     jobs = judged(state)["JOBS"]
     assert "not told: the schema changes and backups of 451 databases" in repr(gate_facts(state))

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from bdops.components.doris import colocation, standing
+from bdops.components.doris.names import identifier
 from bdops.components.doris.state import Backend, DorisState, Frontend, Spread, short
 from bdops.components.doris.stop_notes import stop_notes
 from bdops.core.gate import Budget, GateFacts, Obstacle, Permission, with_objects
@@ -212,7 +213,8 @@ def _tablets(state: DorisState) -> Iterator[Obstacle]:
             yield Obstacle("DORIS_TABLETS_SHORT", db.name, harm, Permission.WAIT, alive, acceptable=True)
     for view in state.spreads or ():
         if view.unhealthy:
-            harm = f"{plural(view.unhealthy, 'tablet')} not healthy: see `SHOW REPLICA STATUS FROM {view.table}`"
+            statement = f"SHOW REPLICA STATUS FROM {identifier(view.table)}"
+            harm = f"{plural(view.unhealthy, 'tablet')} not healthy: see `{statement}`"
             yield Obstacle("DORIS_TABLETS_SHORT", view.table, harm, Permission.WAIT, alive, acceptable=True)
     if untold := [one for one in state.spreads or () if one.replicas is None]:
         tables, harm = listed(one.table for one in untold), untold[0].error or "not told"

@@ -8,8 +8,10 @@ from itertools import islice
 from typing import Any
 
 from bdops.components.doris import colocation, standing
+from bdops.components.doris.names import backend
 from bdops.components.doris.state import Backend, DorisState, Frontend, Member, short
 from bdops.core.result import Column, Report, Status, Table
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 from bdops.errors import StateUnknown
 
@@ -129,7 +131,7 @@ def tablets(state: DorisState, *, only_problems: bool = False) -> Report:
         raise StateUnknown(
             f"the health of tablets is not known: {state.unread.get('databases', 'not read')}",
             where=f"{state.cluster}/doris",
-            hint=f"bdops doctor connect {state.cluster}/doris",
+            hint=command("bdops doctor connect", f"{state.cluster}/doris"),
         )
     if state.shares_storage:
         return _shared_tablets(state, only_problems=only_problems)
@@ -245,11 +247,11 @@ def _remains(state: DorisState) -> Iterator[tuple[str, str, str, str]]:
             remedy = "take the line out of its fe.conf before it is started again"
         yield "setting", f"{short(name)}: {key} = true", standing.SWITCHES[key], remedy
     for be, key in standing.backends_switched(state):
-        remedy = f'ALTER SYSTEM MODIFY BACKEND "{be.address}" SET ("{key}" = "false")'
+        remedy = f'ALTER SYSTEM MODIFY BACKEND {backend(be.address)} SET ("{key}" = "false")'
         yield "setting", f"{be.name}: {key} = true", standing.BE_SWITCHES[key], remedy
     for be in state.backends or ():
         if be.draining:
-            cancel = f'CANCEL DECOMMISSION BACKEND "{be.address}" takes it back'
+            cancel = f"CANCEL DECOMMISSION BACKEND {backend(be.address)} takes it back"
             remedy = "wait for it: DORIS_DRAIN_STUCK says whether it gets on"
             remedy = remedy if be.tablets else f"drop it from the cluster, but look first: {standing.UNSENT_ROWS}"
             left = plural(be.tablets, "tablet")

@@ -8,7 +8,8 @@ from datetime import datetime, tzinfo
 from functools import partial
 
 from bdops.components.doris import parse, parse_work
-from bdops.components.doris.sql import Rejected, Row, Sql, quoted
+from bdops.components.doris.names import literal, quoted
+from bdops.components.doris.sql import Rejected, Row, Sql
 from bdops.components.doris.standing import RECENT, SAFE_REPLICAS
 from bdops.components.doris.state import (
     Backend,
@@ -32,6 +33,9 @@ from bdops.errors import StateUnknown
 HEALTH_PATHS = ("/cluster_health/tablet_health", "/statistic")
 LISTED_DATABASES = 20
 """The ids of tablets are asked of so many databases at most: the master walks through all of one for that."""
+LISTED_TRANSACTIONS = 2000
+FIRST_DATABASES = 50
+"""So many databases are asked for all their jobs before the others are asked for their restores."""
 OPEN = "RunningTransactionNum"
 NO_TABLETS = ("information_schema", "mysql")
 NO_TIME = "there was no time to ask"
@@ -188,11 +192,15 @@ def read_commits(sql: Sql, zone: tzinfo | None) -> tuple[Commit, ...]:
     """Each database is asked: the count in the list of them leaves routine loads out in some releases."""
     if zone is None:
         raise StateUnknown(NO_ZONE)
-    found = (
-        parse_work.oldest_commit(parse.database_name(db), _transactions(sql, db, "running"), zone)
-        for db in _databases(sql)
-    )
-    return tuple(filter(None, found))
+    return tuple(filter(None, (_oldest_commit(sql, db, zone) for db in _databases(sql))))
+
+
+def _oldest_commit(sql: Sql, db: Row, zone: tzinfo) -> Commit | None:
+    name, running = parse.database_name(db), _transactions(sql, db, "running")
+    commit = parse_work.oldest_commit(name, running, zone)
+    if commit is None and len(running) >= LISTED_TRANSACTIONS:
+        raise StateUnknown(f"the master lists only the newest {LISTED_TRANSACTIONS:,} running loads of {name}")
+    return commit
 
 
 def _databases(sql: Sql, *instead: str) -> list[Row]:
@@ -218,8 +226,7 @@ def _transactions(sql: Sql, db: Row, which: str) -> list[Row]:
 def read_routine_loads(sql: Sql, zone: tzinfo | None) -> tuple[RoutineLoad, ...]:
     """The list of all has no states: there is a question for each name, which covers all databases."""
     names = sorted({row["Name"] for row in sql.rows("SHOW PROC '/routine_loads'")})
-    escaped = (name.replace("\\", "\\\\").replace("'", "\\'") for name in names)
-    rows = [row for name in escaped for row in sql.rows(f"SHOW PROC '/routine_loads/{name}'")]
+    rows = [row for name in names for row in sql.rows(f"SHOW PROC {literal('/routine_loads/' + name)}")]
     return tuple(parse_work.routine_loads(rows, zone))
 
 
@@ -243,28 +250,40 @@ def read_loads(sql: Sql, zone: tzinfo | None, now: datetime) -> tuple[Loads, ...
     return tuple(found)
 
 
-def read_jobs(sql: Sql, zone: tzinfo | None, now: datetime, at_most: int) -> tuple[Job, ...]:
-    """Eight short questions for each of `at_most` databases: the busiest, then the largest.
+def read_jobs(sql: Sql, zone: tzinfo | None, now: datetime, at_most: int | None) -> tuple[Job, ...]:
+    """Eight short questions for each database, or for `at_most`: the busiest, then the largest, while there is time.
 
-    The others are asked only for their restores, which the gate needs.
+    The restores of all are asked for early, because the safety check needs them.
     """
     if zone is None:
         raise StateUnknown(NO_ZONE)
-    # A cluster with shared storage lists no transactions.
-    databases = [db for db in _databases(sql, "SHOW PROC '/dbs'") if parse.database_name(db) not in NO_TABLETS]
-    if len(databases) > at_most:
+    databases = _job_databases(sql)
+    first = min(FIRST_DATABASES, len(databases) if at_most is None else at_most)
+    if len(databases) > first:
         replicas = {db["DbId"]: _count(db, "ReplicaCount") for db in sql.rows("SHOW PROC '/dbs'")}
         databases.sort(key=lambda db: (not _count(db, OPEN), -replicas.get(db["DbId"], 0)))
-    why = f"only {at_most} of {len(databases)} databases are asked: see `job_databases` in the inventory"
     names = {db["DbId"]: parse.database_name(db) for db in databases}
     partitioners = partial(parse_work.partitioners, now=now, java_zone=_java_zone(sql))
-    asked = (job for number in [*names][:at_most] for job in _jobs(sql, number, names[number], zone, partitioners))
-    left = [*names.values()][at_most:]
-    untold = (Job(kind="schema change", database=name, name="*", state=None, error=why) for name in left)
-    restores = (
-        _asked(sql, "restore", name, f"SHOW RESTORE FROM {quoted(name)}", parse_work.copies, zone) for name in left
-    )
-    return (*asked, *untold, *(job for some in restores for job in some))
+    jobs = {number: _jobs(sql, number, names[number], zone, partitioners) for number in [*names][:first]}
+    capped = f"only {at_most} of {len(databases)} databases are asked: see `job_databases` in the inventory"
+    for place, (number, name) in [*enumerate(names.items())][first:]:
+        why = capped if at_most is not None and place >= at_most else NO_TIME
+        restores = _asked(sql, "restore", name, f"SHOW RESTORE FROM {quoted(name)}", parse_work.copies, zone)
+        jobs[number] = [Job(kind="schema change", database=name, name="*", state=None, error=why), *restores]
+    for number in [*names][first:at_most]:
+        found = _jobs(sql, number, names[number], zone, partitioners)
+        if sql.is_late:
+            break
+        jobs[number] = found
+    # A database that was dropped meanwhile has answered with errors.
+    if not sql.is_late and any(not job.state for found in jobs.values() for job in found):
+        jobs = {number: jobs[number] for number in jobs.keys() & {db["DbId"] for db in _job_databases(sql)}}
+    return tuple(job for number in names for job in jobs.get(number, ()))
+
+
+def _job_databases(sql: Sql) -> list[Row]:
+    """A cluster with shared storage lists no transactions."""
+    return [db for db in _databases(sql, "SHOW PROC '/dbs'") if parse.database_name(db) not in NO_TABLETS]
 
 
 def _java_zone(sql: Sql) -> tzinfo | None:

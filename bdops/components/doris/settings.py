@@ -35,8 +35,9 @@ class Settings:
     """TLS of `http_port`; null: plain text. An FE with `enable_https` has it on its `https_port`: name that port."""
     backup_repositories: tuple[str, ...] = ()
     """The repositories (`SHOW REPOSITORIES`) that must each have a recent backup; none: backups are not checked."""
-    job_databases: int = 50
-    """So many databases are asked for their jobs, with six questions each: those with open loads, then the largest."""
+    job_databases: int | None = None
+    """At most so many databases are asked for their jobs, with eight queries each; null: all. DORIS_JOBS is unknown
+    if any is left out."""
     data_dirs: tuple[str, ...] = ()
     """`meta_dir` of an FE, `storage_root_path` of a BE: whose disks are checked on the host."""
     LOGS: ClassVar = LogFiles(

@@ -13,6 +13,7 @@ from contextlib import contextmanager, suppress
 from itertools import zip_longest
 from typing import TYPE_CHECKING, Any
 
+from bdops.components.doris.names import literal
 from bdops.components.doris.settings import Settings
 from bdops.core.model import Instance
 from bdops.core.units import format_duration
@@ -73,9 +74,8 @@ class Sql:
 
     def _rows(self, statement: str) -> list[Row]:
         with _in_words(self._instance, statement, self._timeout_s):
-            if (left_s := self._until - time.monotonic()) <= 0:
+            if time.monotonic() >= self._until:
                 raise TimeoutError
-            self._connection._read_timeout = left_s  # type: ignore[attr-defined]  # PyMySQL has no setter.
             with self._connection.cursor() as cursor:
                 cursor.execute(statement)
                 names = [column[0] for column in cursor.description or ()]
@@ -91,11 +91,14 @@ def session(instance: Instance, *, until: float, of_master: bool) -> Iterator[Sq
     """
     import pymysql
 
+    from bdops.net.mysql import BoundedConnection
+
     s: Settings = instance.settings
     password = reveal(s.password).encode() if s.password else b""
     tls = tls_context(s.tls, where=_where(instance)) if s.tls else None
     timeout_s = max(0.05, until - time.monotonic())
-    connection = pymysql.Connection(
+    connection = BoundedConnection(
+        until=until,
         host=instance.host.address,
         port=s.query_port,
         user=s.user,
@@ -104,8 +107,6 @@ def session(instance: Instance, *, until: float, of_master: bool) -> Iterator[Sq
         ssl_disabled=tls is None,
         conv={},
         autocommit=None,
-        read_timeout=timeout_s,
-        write_timeout=timeout_s,
         defer_connect=True,
     )
     channel = connected(instance.host.address, s.query_port, timeout_s=timeout_s)
@@ -119,11 +120,6 @@ def session(instance: Instance, *, until: float, of_master: bool) -> Iterator[Sq
     finally:
         with suppress(pymysql.Error):
             connection.close()
-
-
-def quoted(*names: str) -> str:
-    """A name in a statement: `shop`.`orders`."""
-    return ".".join("`" + name.replace("`", "``") + "`" for name in names)
 
 
 def _text(value: Any) -> str:
@@ -146,10 +142,14 @@ def _in_words(instance: Instance, asked: str, timeout_s: float) -> Iterator[None
 def _error(error: Exception, instance: Instance, asked: str, timeout_s: float) -> BdopsError:
     import pymysql
 
+    from bdops.net.mysql import AnswerTooLarge
+
     where, user = _where(instance), instance.settings.user
     cause = getattr(error, "original_exception", None) or error.__context__ or error
     if isinstance(cause, ssl.SSLError):
         return no_answer(cause, asked, where=where, timeout_s=timeout_s)
+    if isinstance(cause, AnswerTooLarge):
+        return Unreachable(f"{asked}: {cause}", where=where)
     if isinstance(cause, TimeoutError):
         return Late(f"no answer to {asked} within {format_duration(timeout_s)}", where=where)
     number = error.args[0] if isinstance(error, pymysql.Error) and len(error.args) == 2 else None
@@ -164,6 +164,6 @@ def _error(error: Exception, instance: Instance, asked: str, timeout_s: float) -
     if asked == "the login" and re.search("denied|password|locked", said, re.IGNORECASE):
         return NotAuthorised(said, where=where, hint="see `user` and `password` in the inventory")
     if re.search(r"Access denied|command denied to user", said):
-        hint = f"as an administrator: GRANT ADMIN_PRIV ON *.*.* TO '{user}' (`ON *.*` before 1.2)"
+        hint = f"as an administrator: GRANT ADMIN_PRIV ON *.*.* TO {literal(user)} (`ON *.*` before 1.2)"
         return NotAuthorised(f"the user {user} needs ADMIN_PRIV for it", where=where, hint=hint)
     return Rejected(f"{asked}: {said}", where=where)

@@ -25,6 +25,7 @@ from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment
 from bdops.core.plan import Step, Target
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed
 from bdops.errors import OperationFailed, Refused, Unreachable
 from bdops.snapshots.effects import SNAPSHOT_EFFECTS
@@ -114,7 +115,7 @@ class FlinkActor(BaseActor):
         return restart.back(state, step.instance, act, baseline)
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
-        return tuple(planning.obstacles(self.read(timeout_s=READ_S), step))
+        return tuple(planning.obstacles(self.read(timeout_s=request_timeout(READ_S)), step))
 
     def actions(self, step: Step) -> ActTable:
         in_vault = {name: partial(self._vault_action, step, name) for name in (TRY_JAR, STOP, START, *SNAPSHOT_EFFECTS)}
@@ -154,11 +155,11 @@ class FlinkActor(BaseActor):
 
     def _recent_state(self) -> FlinkState:
         """Return the state that the plan or the safety check has just read."""
-        return self._state or self.read(timeout_s=READ_S)
+        return self._state or self.read(timeout_s=request_timeout(READ_S))
 
     def _checkpoint(self, step: Step, context: ActContext) -> None:
         """It only saves work: whether the last checkpoints are good enough is for the gate to say, after this."""
-        hit = gates.hit_by(self.read(timeout_s=READ_S), [step.name])
+        hit = gates.hit_by(self.read(timeout_s=request_timeout(READ_S)), [step.name])
         open_pages: dict[str, str] = {}
         without = []
 

@@ -108,15 +108,15 @@ class Rest:
             "Content-Length": str(len(first) + size + len(last)),
         }
         target = f"{self._path}/jars/upload"
-        with file, self._http.stream(target, method="POST", body=parts(), headers=headers) as answer:
-            answer.body = b"".join(answer.parts())
-            return str(self._json(answer, "/jars/upload")["filename"]).rpartition("/")[2]
+        with file:
+            answer = self._http.ask(target, method="POST", body=parts(), headers=headers)
+        return str(self._json(answer, "/jars/upload")["filename"]).rpartition("/")[2]
 
     def _json(self, answer: Response, target: str) -> Any:
         page = target.partition("?")[0]
         try:
             told = json.loads(answer.body)
-        except ValueError:
+        except (ValueError, RecursionError):
             told = None
         if isinstance(told, dict) and "errors" in told and answer.status not in (200, 202, 401, 403):
             raise _rejected(answer.status, "\n".join(map(str, told["errors"])), page, self.where)

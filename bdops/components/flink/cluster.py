@@ -18,6 +18,7 @@ from bdops.components.flink.settings import JOBMANAGER, Settings
 from bdops.components.flink.state import Checkpoints, Failure, Job
 from bdops.core.actor import ActContext
 from bdops.core.model import Deployment, Instance
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ConfigError, OperationFailed, StillGoing, Unreachable
 from bdops.net.failover import Failover
@@ -59,7 +60,7 @@ class FlinkCluster:
     @contextmanager
     def rest(self, timeout_s: float = ASK_S) -> Iterator[Rest]:
         """One JobManager that has a leader, for questions that belong together: a jar is on one of them alone."""
-        with Rest.of(self._way_in(), timeout_s=timeout_s) as rest:
+        with Rest.of(self._way_in(), timeout_s=request_timeout(timeout_s)) as rest:
             yield rest
 
     def _way_in(self) -> Instance:
@@ -68,7 +69,10 @@ class FlinkCluster:
         named, up = {one.name: one for one in self.jobmanagers}, []
         for instance in (named[name] for name in self._failover.order(named)):
             try:
-                with self._failover.trying(instance.name), Rest.of(instance, timeout_s=PROBE_S) as rest:
+                with (
+                    self._failover.trying(instance.name),
+                    Rest.of(instance, timeout_s=request_timeout(PROBE_S)) as rest,
+                ):
                     self.version = version_of(rest.get("/config").get("flink-version"))
                     up.append(instance)
                     # A standby that is cut off from the leader still tells its own configuration.
@@ -88,7 +92,7 @@ class FlinkCluster:
 
     def each(self) -> Sequence[Callable[[], AbstractContextManager[Rest]]]:
         """The way to each JobManager, whether it answers or not."""
-        return [partial(Rest.of, instance, timeout_s=PROBE_S) for instance in self.jobmanagers]
+        return [partial(Rest.of, instance, timeout_s=request_timeout(PROBE_S)) for instance in self.jobmanagers]
 
     def call(self, method: str, target: str, body: Mapping[str, Any] | None = None) -> Any:
         with self.rest() as rest:

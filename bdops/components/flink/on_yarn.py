@@ -17,6 +17,7 @@ from bdops.components.flink.read_jobs import overview, stuck_results, with_detai
 from bdops.components.flink.settings import RESOURCEMANAGER, Settings
 from bdops.components.flink.state import FlinkState, Job, JobManager
 from bdops.core.model import Deployment, Instance, Tls
+from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError
 from bdops.readings.reading import read_all, why_unread
 
@@ -128,7 +129,7 @@ def _read(
         way = partial(connect, url, settings, resourcemanagers, until=until)
         patience_s = until - time.monotonic()
         if url != app.urls[-1]:
-            patience_s = min(patience_s / 3, OWN_PORT_FOR_GATES_S if gates else OWN_PORT_S)
+            patience_s = min(patience_s / 3, request_timeout(OWN_PORT_FOR_GATES_S) if gates else OWN_PORT_S)
         found = read_jobmanager(app.name, partial(way, timeout_s=patience_s))
         if found.setup is None:
             if found.answers:  # it says that nobody leads

@@ -20,6 +20,7 @@ from bdops.components.flink.savepoints.catalogue import read_standings
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER, Settings
 from bdops.components.flink.state import NO_LEADER, ExpectedServer, FlinkState, JobManager, Setup, TaskManager
 from bdops.core.model import Deployment, Instance, is_ip
+from bdops.core.timeouts import request_timeout
 from bdops.readings.reading import addresses_of, read_all
 
 FOR_GATES = "leader"
@@ -132,7 +133,9 @@ def _read_through(
         up = [
             one for one in playing(deployment, JOBMANAGER) if any(j.setup and j.name == one.name for j in jobmanagers)
         ]
-        asked |= {"cut_off": partial(_cut_off, way_in, up, min(PROBE_S, left_s / 5))} if len(up) > 1 else {}
+        asked |= (
+            {"cut_off": partial(_cut_off, way_in, up, min(request_timeout(PROBE_S), left_s / 5))} if len(up) > 1 else {}
+        )
         found = read_all(asked, timeout_s=left_s / 2)
         marked = _marked(jobmanagers, found.values.get("cut_off", {}))
         state = replace(state, jvms=found.values.get("jvms"), jobmanagers=marked)

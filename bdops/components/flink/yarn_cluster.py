@@ -26,6 +26,7 @@ from bdops.components.flink.read_jobs import overview
 from bdops.components.flink.settings import RESOURCEMANAGER
 from bdops.components.flink.state import Job
 from bdops.core.model import Deployment
+from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, Unreachable
 from bdops.readings.reading import read_all, why_unread
 
@@ -61,7 +62,7 @@ class YarnCluster(FlinkCluster):
             yield rest
 
     def reading(self) -> AbstractContextManager[Rest]:
-        return self._first(self._applications(), ASK_S)
+        return self._first(self._applications(), request_timeout(ASK_S))
 
     def each(self) -> Sequence[Callable[[], AbstractContextManager[Rest]]]:
         return [self.rest]
@@ -69,13 +70,13 @@ class YarnCluster(FlinkCluster):
     def jobs(self) -> tuple[Job, ...]:
         """Raises Unreachable when one application does not tell its jobs: any job may run there."""
         asked = {app.name: partial(self._jobs_of, app) for app in self._applications()}
-        found = read_all(asked, timeout_s=2 * ASK_S, at_once=AT_ONCE)
+        found = read_all(asked, timeout_s=2 * request_timeout(ASK_S), at_once=AT_ONCE)
         for name, why in found.unread.items():
             raise Unreachable(f"the jobs of {name} are not known: {why}", hint="`bdops flink status` shows how it is")
         return tuple(job for name in asked for job in found.values[name])
 
     def _jobs_of(self, app: Application) -> list[Job]:
-        with self._first([app], ASK_S) as rest:
+        with self._first([app], request_timeout(ASK_S)) as rest:
             jobs = overview(rest)[0]
             if not jobs and parse.setup(rest.get("/jobmanager/config"), {}).dedicated:
                 raise Unreachable("it has not submitted its job yet")
@@ -96,7 +97,7 @@ class YarnCluster(FlinkCluster):
         errors = {}
         for instance in self._resourcemanagers:
             try:
-                found = applications_of(instance, self.settings, PROBE_S, which)
+                found = applications_of(instance, self.settings, request_timeout(PROBE_S), which)
             except Unreachable as e:
                 errors[instance.host.name] = why_unread(e)
                 continue
@@ -113,7 +114,7 @@ class YarnCluster(FlinkCluster):
             for url in sorted(app.urls, key=lambda url: url != self._answered):
                 way = partial(connect, url, self.settings, self._resourcemanagers)
                 try:
-                    with way(timeout_s=PROBE_S) as rest:
+                    with way(timeout_s=request_timeout(PROBE_S)) as rest:
                         self.version = version_of(rest.get("/config").get("flink-version"))
                 except Unreachable as e:
                     error = e

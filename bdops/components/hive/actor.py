@@ -21,13 +21,14 @@ from bdops.components.hive.read_sites import read_site_files
 from bdops.components.hive.read_web import read_web
 from bdops.components.hive.snapshots.vault import HiveVault
 from bdops.components.hive.state import HiveState, Server, SiteFile
-from bdops.components.hive.tables import mend
+from bdops.components.hive.tables import mend, statements
 from bdops.core.actor import Act, ActContext, ActTable, BaseActor, Progress
 from bdops.core.gate import GateFacts, Permission, Reason
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step, Target
 from bdops.core.shell import command
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed
 from bdops.drain import DRAIN_DEADLINE, Left, await_drained
 from bdops.errors import BdopsError, OperationFailed, StateUnknown
@@ -113,7 +114,7 @@ class HiveActor(BaseActor):
         if self._has_failed and (why := compaction_gate.after_failure(self._deployment)):
             return (Reason(rule=LOCAL_TEZ, verdict=Permission.REFUSE, objects=(step.name,), harm=why),)
         harms = self._compaction_risks(step)
-        if standing.compaction_workers(self.read(timeout_s=ASK_S)) == 0:
+        if standing.compaction_workers(self.read(timeout_s=request_timeout(ASK_S))) == 0:
             harms[NO_WORKER] = f"it would wait for ever: `{standing.WORKERS}` is 0 in all servers of the inventory"
         return tuple(
             Reason(rule=rule, verdict=Permission.REFUSE, objects=(step.name,), harm=harm, acceptable=True)
@@ -180,7 +181,7 @@ class HiveActor(BaseActor):
         A step that is not measured in time lists no loss, so the job refuses any loss that its safety check finds.
         """
         step = query.step
-        self._measure_until = self._measure_until or time.monotonic() + MEASURE_S
+        self._measure_until = self._measure_until or time.monotonic() + request_timeout(MEASURE_S)
         if step.name not in self._risks and time.monotonic() < self._measure_until:
             self._compaction_risks(step)
         return losses.compacted_rows(step.name, self._risks.get(step.name, ()))
@@ -195,7 +196,7 @@ class HiveActor(BaseActor):
 
     def _recent_state(self) -> HiveState:
         """Return the state that the plan or the safety check has just read."""
-        return self._state or self.read(timeout_s=ASK_S)
+        return self._state or self.read(timeout_s=request_timeout(ASK_S))
 
     def _drain(self, step: Step, context: ActContext) -> None:
         """Keep new clients away, and wait for those that are at work. Nothing takes that back, so it does not pause."""
@@ -203,7 +204,7 @@ class HiveActor(BaseActor):
         own, alike = _znodes(instance)
         if own:
             _deregister(instance, own, context)
-        elif alike and not is_refused(instance, ASK_S):
+        elif alike and not is_refused(instance, request_timeout(ASK_S)):
             _leave_alone(instance, alike, context)
         timeout_s = instance.settings.drain_timeout_s
         await_drained(context, instance.name, lambda: _left(instance), timeout_s=timeout_s, pauses=False)
@@ -216,7 +217,7 @@ class HiveActor(BaseActor):
     def _how_it_stands(self, step: Step) -> str | None:
         instance = self._instances[step.instance or ""]
         try:
-            out = read_discovery(instance.settings, ASK_S).removable and not self._is_registered(step)
+            out = read_discovery(instance.settings, request_timeout(ASK_S)).removable and not self._is_registered(step)
         except BdopsError:
             return f"{instance.name} may have left ZooKeeper: `bdops hive check` tells"
         closed = "Once its sessions end it closes its port, and may not exit: then add `--accept-risk SERVER_RUNS`"
@@ -227,19 +228,19 @@ class HiveActor(BaseActor):
         )
 
     def _run_query(self, step: Step, context: ActContext) -> None:
-        with Connection(self._instances[step.instance or ""], timeout_s=STATEMENT_S) as server:
-            rows = server.execute("SELECT 1", deadline_s=STATEMENT_S).rows
+        with Connection(self._instances[step.instance or ""], timeout_s=request_timeout(STATEMENT_S)) as server:
+            rows = server.execute("SELECT 1", deadline_s=request_timeout(STATEMENT_S)).rows
         if rows != ((1,),):
             raise OperationFailed(f"SELECT 1 gave {rows}", where=step.instance)
 
     def _kill(self, step: Step, context: ActContext) -> None:
         args = arguments_of(step, kills.Kill)
-        with Connection(self._instances[args.server], timeout_s=STATEMENT_S) as server:
+        with Connection(self._instances[args.server], timeout_s=request_timeout(STATEMENT_S)) as server:
             with suppress(StatementFailed):
-                if runs_tez_itself(server.execute("SET -v", deadline_s=ASK_S).rows):
+                if runs_tez_itself(server.execute("SET -v", deadline_s=request_timeout(ASK_S)).rows):
                     context.say(kills.IN_LOCAL_MODE)
             try:
-                server.execute(f"KILL QUERY '{args.query}'", deadline_s=ASK_S)
+                server.execute(f"KILL QUERY {statements.literal(args.query)}", deadline_s=request_timeout(ASK_S))
             except StatementFailed as e:
                 # Hive cancels the query, then waits for its tasks and for YARN. The list of queries tells.
                 if e.code == "HIVE_STATEMENT_LATE":
@@ -250,7 +251,7 @@ class HiveActor(BaseActor):
                 context.say(ended)
 
     def _ending(self, args: kills.Kill) -> str | None:
-        told = read_web(self._instances[args.server], ASK_S, ("queries", "history"))
+        told = read_web(self._instances[args.server], request_timeout(ASK_S), ("queries", "history"))
         return kills.ended_by_itself(args.query, told.get("queries"), told.get("history", ()))
 
     def _mend(self, step: Step, context: ActContext) -> None:
@@ -269,7 +270,7 @@ def _znodes(instance: Instance) -> tuple[list[str], list[str]]:
 
     Hive's `--deregister` is of no use: it takes all servers of a version out.
     """
-    found = read_discovery(instance.settings, ASK_S)
+    found = read_discovery(instance.settings, request_timeout(ASK_S))
     server = Server(name=instance.name, role="hiveserver2", names=names_of(instance))
     fitting = standing.znodes_of(server, found.znodes) if found.removable else []
     own = [znode for znode in fitting if standing.is_surely_its_own(server, znode, addresses_by_dns)]
@@ -292,22 +293,22 @@ def _deregister(instance: Instance, znodes: Sequence[str], context: ActContext) 
     """Without a znode and a session it ends at once. So one of ours keeps it for clients that have just found it."""
     session = None
     with suppress(BdopsError):  # a server that hangs or is full must leave all the same
-        session = Connection(instance, timeout_s=ASK_S)
+        session = Connection(instance, timeout_s=request_timeout(ASK_S))
     with session or nullcontext():
         for znode in znodes:
-            delete_znode(instance.settings, znode, ASK_S)
+            delete_znode(instance.settings, znode, request_timeout(ASK_S))
         if session:
             context.wait(ARRIVING_S)
 
 
 def _left(instance: Instance) -> Left:
     """By the web port: a session of ours would count itself. Out of ZooKeeper it ends after its last session."""
-    if is_refused(instance, ASK_S):
+    if is_refused(instance, request_timeout(ASK_S)):
         return Left(0)
-    told = read_web(instance, ASK_S, ("sessions",))
+    told = read_web(instance, request_timeout(ASK_S), ("sessions",))
     if "sessions" in told:
         return restart.left(told["sessions"], instance.settings.idle_session_s)
-    metrics = read_web(instance, ASK_S, ("metrics",)).get("metrics")
+    metrics = read_web(instance, request_timeout(ASK_S), ("metrics",)).get("metrics")
     if metrics and metrics.open_sessions is not None:
         return Left(metrics.open_sessions, f"{metrics.open_sessions} sessions, of which some may be idle")
     return Left(None, told["web_error"])

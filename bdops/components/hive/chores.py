@@ -25,6 +25,8 @@ from bdops.core.actor import ActContext
 from bdops.core.model import Deployment, Instance
 from bdops.core.pace import Pace
 from bdops.core.plan import GATE, INDEPENDENT, PAUSES, Target
+from bdops.core.shell import command
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration, listed, plural
 from bdops.errors import BdopsError, OperationFailed, StillGoing, Unreachable, UsageError
 from bdops.sight import Sight
@@ -69,7 +71,7 @@ class TableGone(OperationFailed):
 
 def compacting(deployment: Deployment, table: str, partitions: Sequence[str], *, minor: bool) -> list[Target]:
     """`compact_targets`, by any metastore that answers."""
-    with any_metastore(with_role(deployment, METASTORE), timeout_s=ASK_S) as metastore:
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore:
         return compact_targets(metastore, table, partitions, minor=minor)
 
 
@@ -86,7 +88,7 @@ def compact_targets(metastore: Metastore, table: str, partitions: Sequence[str],
         raise UsageError(f"{table} is insert-only: Hive 3 has no minor compaction for that", hint="leave out --minor")
     known = metastore.call("get_partition_names", database, name, -1) if found.partitionKeys else []
     if found.partitionKeys and not partitions:
-        hint = f"--partition {known[-1]}" if known else None
+        hint = command("--partition", known[-1]) if known else None
         raise UsageError(f"{table} has {len(known)} partitions: say which to compact", hint=hint)
     unescaped = {unquote(one): one for one in known} | {one: one for one in known}
     partitions = [unescaped.get(one, one) for one in partitions]
@@ -117,7 +119,7 @@ def compact_targets(metastore: Metastore, table: str, partitions: Sequence[str],
 def table_to_compact(metastores: Sequence[Instance], args: Compact) -> Table:
     """With the one part that is compacted. Raises TableGone, CallFailed and Unreachable."""
     database, _, name = args.table.partition(".")
-    with any_metastore(metastores, timeout_s=ASK_S) as metastore:
+    with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
         if not (table := next(catalog.tables(metastore, database, [name]), None)):
             raise TableGone("the table is gone", where=args.table)
         table = catalog.with_parts(metastore, table, [args.partition or ""])
@@ -179,7 +181,10 @@ def _compact(deployment: Deployment, table: Table, args: Compact, context: ActCo
 
 def _aborted_writes(deployment: Deployment, table: Table) -> set[int]:
     """None are known where no metastore tells. Their deltas then count as left behind."""
-    with suppress(BdopsError), any_metastore(with_role(deployment, METASTORE), timeout_s=ASK_S) as metastore:
+    with (
+        suppress(BdopsError),
+        any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore,
+    ):
         return metastore.aborted_write_ids(table.full_name)
     return set()
 
@@ -212,7 +217,10 @@ def _await_cleaner(deployment: Deployment, ended: Compaction, args: Compact, con
 
 
 def _listed(deployment: Deployment, table: Table) -> Folder | None:
-    with suppress(BdopsError), any_server(with_role(deployment, SERVER), timeout_s=read.ANSWER_S) as server:
+    with (
+        suppress(BdopsError),
+        any_server(with_role(deployment, SERVER), timeout_s=request_timeout(read.ANSWER_S)) as server,
+    ):
         return read.with_last_folder(server, table)[1]
     return None
 
@@ -237,12 +245,12 @@ def _recount(deployment: Deployment, table: Table, context: ActContext) -> None:
     """Only Hive 4 counts the files after a compaction."""
     for part in (part for part in table.parts if statements.can_name(table, part)):
         try:
-            with any_server(with_role(deployment, SERVER), timeout_s=read.ANSWER_S) as server:
+            with any_server(with_role(deployment, SERVER), timeout_s=request_timeout(read.ANSWER_S)) as server:
                 # NOSCAN marks the old number of rows as right, and a vendor's Hive 3 may answer count(*) with it.
                 if not re.fullmatch(r"\d\.\d\.\d\d?", server.version()):
                     context.say("bdops does not count its files anew on this build of Hive: run ANALYZE")
                     return
-                server.execute(statements.recount_files(table, part), deadline_s=read.ANSWER_S)
+                server.execute(statements.recount_files(table, part), deadline_s=request_timeout(read.ANSWER_S))
         except BdopsError as e:
             context.say(f"the metastore still has the old number of its files: {e.message}")
 
@@ -257,7 +265,7 @@ def _ask(deployment: Deployment, args: Compact, context: ActContext) -> int:
         )
     database, _, name = args.table.partition(".")
     request = shapes().CompactionRequest(database, name, args.partition, MINOR if args.minor else MAJOR)
-    with any_metastore(with_role(deployment, METASTORE), timeout_s=ASK_S) as metastore:
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore:
         answer = metastore.call("compact2", request)
     id: int = answer.id
     if earlier := re.search(r"already scheduled with state='([^']*)' and id=(\d+)", answer.errormessage or ""):
@@ -311,7 +319,7 @@ def _ended(deployment: Deployment, id: int, args: Compact, context: ActContext) 
 
 def _require_worker(metastores: Sequence[Instance], ours: Compaction, pace: Pace) -> None:
     """Raises StillGoing if its queue has stood still for UNTAKEN_S."""
-    with any_metastore(metastores, timeout_s=ASK_S) as metastore:
+    with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
         entries = metastore.call("show_compact", shapes().ShowCompactRequest()).compacts
     pool, taken, at_work = queue_of(entries, ours.id)
     if pace.stands_still(taken, at_work=at_work):
@@ -326,7 +334,7 @@ def _require_worker(metastores: Sequence[Instance], ours: Compaction, pace: Pace
 
 def _require_living_worker(deployment: Deployment, ours: Compaction, pace: Pace) -> None:
     """Raises OperationFailed if its worker has been gone for GONE_S. Hive calls it 'working' for a day more."""
-    state = read_state(deployment, timeout_s=ASK_S, readings=frozenset({"servers", "transactions"}))
+    state = read_state(deployment, timeout_s=request_timeout(ASK_S), readings=frozenset({"servers", "transactions"}))
     lost = waits.lost_worker(state, ours)
     oldest = state.transactions.oldest if state.transactions else ()
     # By a wrong clock each heartbeat looks old, but it still moves.
@@ -348,7 +356,7 @@ def queue_of(entries: Sequence[Any], id: int) -> tuple[str, int, bool]:
 
 
 def _compaction(metastores: Sequence[Instance], id: int, args: Compact) -> Compaction:
-    with any_metastore(metastores, timeout_s=ASK_S) as metastore:
+    with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
         # Before Hive 4 the answer has all of them.
         entries = metastore.call("show_compact", shapes().ShowCompactRequest(id)).compacts
     for found in parse.compactions(entry for entry in entries if entry.id == id):

@@ -41,13 +41,13 @@ _INSIDE = (
 
 def locations(deployment: Deployment, first: str) -> catalog.Locations:
     """`catalog.locations`, by any metastore that answers."""
-    with any_metastore(with_role(deployment, METASTORE), timeout_s=read.ANSWER_S) as metastore:
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(read.ANSWER_S)) as metastore:
         return catalog.locations(metastore, first)
 
 
 def locations_for(deployment: Deployment, found: catalog.Locations, table: str) -> catalog.Locations:
     """`catalog.with_all_parts`, by any metastore that answers."""
-    with any_metastore(with_role(deployment, METASTORE), timeout_s=read.ANSWER_S) as metastore:
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(read.ANSWER_S)) as metastore:
         return catalog.with_all_parts(metastore, found, table)
 
 
@@ -89,10 +89,10 @@ def _told_by_server(deployment: Deployment, table: Table, part: Part) -> tuple[d
     local = {} if deployment.settings.compact_in_local_mode else {LOCAL_TEZ: f"Tez may run {_INSIDE}"}
     files = None
     try:
-        with any_server(with_role(deployment, SERVER), timeout_s=read.ANSWER_S) as server:
+        with any_server(with_role(deployment, SERVER), timeout_s=request_timeout(read.ANSWER_S)) as server:
             unread = unread if unread and _may_insert_directly(server) else []
             files = _lost_files(deployment, server, table)
-            if local and runs_tez_itself(server.execute("SET -v", deadline_s=read.ANSWER_S).rows):
+            if local and runs_tez_itself(server.execute("SET -v", deadline_s=request_timeout(read.ANSWER_S)).rows):
                 return files | {LOCAL_TEZ: f"Tez runs {_INSIDE}"}, unread
             return files, unread
     except BdopsError as e:
@@ -101,8 +101,11 @@ def _told_by_server(deployment: Deployment, table: Table, part: Part) -> tuple[d
 
 def after_failure(deployment: Deployment) -> str | None:
     """Why no compaction may follow a failed step, whatever was accepted before. Raises Unreachable."""
-    with any_server(with_role(deployment, SERVER), timeout_s=read.ANSWER_S) as server, suppress(StatementFailed):
-        if not runs_tez_itself(server.execute("SET -v", deadline_s=read.ANSWER_S).rows):
+    with (
+        any_server(with_role(deployment, SERVER), timeout_s=request_timeout(read.ANSWER_S)) as server,
+        suppress(StatementFailed),
+    ):
+        if not runs_tez_itself(server.execute("SET -v", deadline_s=request_timeout(read.ANSWER_S)).rows):
             return None
     return f"a step of this job has just failed, and Tez may run {_INSIDE}. A resume does not check that"
 
@@ -147,7 +150,7 @@ def _lost_files(deployment: Deployment, server: Server, table: Table) -> dict[st
             "Was one copied there? Then Hive may delete rows. Copy the whole folder elsewhere first"
         )
     try:
-        with any_metastore(with_role(deployment, METASTORE), timeout_s=ASK_S) as metastore:
+        with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore:
             unknown = read.unknown_writes(metastore, table, folder)
     except BdopsError as e:
         unknown = f"no metastore told its last write id: {e.message}"
@@ -181,7 +184,7 @@ def _copied_delta(deployment: Deployment, server: Server, table: Table, folder: 
 def _is_cleaned(deployment: Deployment, table: Table) -> bool:
     """Whether the cleaner has removed all that earlier compactions of the table's one part have replaced."""
     part = table.parts[-1]
-    with any_metastore(with_role(deployment, METASTORE), timeout_s=ASK_S) as metastore:
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore:
         compactions = parse.compactions(metastore.call("show_compact", shapes().ShowCompactRequest()).compacts)
     own = (c for c in compactions if (c.table, c.partition or "") == (table.full_name, part.name))
     is_pending = any(c.uncleaned_since or c.failures or c.state in ("working", parse.UNCLEANED) for c in own)

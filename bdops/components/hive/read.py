@@ -26,6 +26,7 @@ from bdops.components.hive.standing import METASTORE_CONF, lock_namespaces
 from bdops.components.hive.state import ExpectedServer, HiveState, Server
 from bdops.components.hive.state_database import Blocker, DatabaseState, Failure, TableWaits
 from bdops.core.model import Deployment, Instance, is_ip
+from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, ConfigError, NotAuthorised
 from bdops.hosts.kerberos import host_names
 from bdops.net.failures import NoConnection, TimedOut, TlsFailed
@@ -188,7 +189,7 @@ def _state(
     if settings.zookeeper and (namespaces := lock_namespaces(state)):
         later["zookeeper_locks"] = partial(read_locks, settings, namespaces, left_s * 0.9)
     if state.database and state.database.rows:
-        limit_s = min(left_s * 0.9, TABLES_S)
+        limit_s = min(left_s * 0.9, request_timeout(TABLES_S))
         later["counters"] = partial(read_counters, settings.database, limit_s)
         later["schema_versions"] = partial(read_schema_versions, settings.database, limit_s)
     if serving[1:]:

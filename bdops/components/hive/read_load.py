@@ -17,6 +17,7 @@ from bdops.components.hive.settings import METASTORE, Database, with_role
 from bdops.components.hive.state import Heap, Process
 from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession
 from bdops.core.model import Deployment, Instance
+from bdops.core.timeouts import request_timeout
 from bdops.readings.reading import addresses_of, read_all
 
 if TYPE_CHECKING:
@@ -69,7 +70,7 @@ def read_processes(deployment: Deployment, timeout_s: float, pool: SshPool | Non
     if pool and asked:
         # A slow login goes on after SSH_S: other readings wait for the same connection.
         tasks = {one.name: partial(_process, pool, one, timeout_s) for one in asked}
-        found = read_all(tasks, timeout_s=min(timeout_s, SSH_S))
+        found = read_all(tasks, timeout_s=min(timeout_s, request_timeout(SSH_S)))
         values, unread = found.values, found.unread
     return tuple(
         values.get(one.name) or Process(name=one.name, error=unread.get(one.name, "the inventory says `ssh: none`"))

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from bdops.components.hive.settings import METASTORE, USUAL_PORTS, Database
 from bdops.components.hive.state import SiteFile
 from bdops.core.model import Deployment, Instance
+from bdops.core.timeouts import request_timeout
 from bdops.errors import ConfigError
 from bdops.hadoop.site_text import NotXml, has_includes, values_in
 from bdops.hosts.secrets import reveal
@@ -37,7 +38,7 @@ def read_site_files(deployment: Deployment, timeout_s: float, pool: SshPool | No
     """Of each server. Never raises for a host: `error` says why its file was not read."""
     files = {one.name: _unread(one) for one in deployment.instances}
     if pool and (asked := [one for one in deployment.instances if files[one.name].path]):
-        limit_s = min(timeout_s, READ_S)
+        limit_s = min(timeout_s, request_timeout(READ_S))
         addresses = {one.host.name.lower(): one.host.address.lower() for one in deployment.instances}
         tasks = {one.name: partial(_site_file, pool, one, addresses, limit_s) for one in asked}
         found = read_all(tasks, timeout_s=limit_s)

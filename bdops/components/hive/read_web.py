@@ -67,7 +67,7 @@ def read_web(
                     found[field] = read(front_page.with_stages(told) if read is parse.queries else told)
             except NotHttp as e:
                 found.setdefault("web_error", why_unread(e) + ("" if settings.web_tls else ": does it want `web_tls`?"))
-            except (BdopsError, ValueError, KeyError, TypeError) as e:
+            except (BdopsError, ValueError, KeyError, TypeError, RecursionError) as e:
                 found.setdefault("web_error", why_unread(e))
         if "metrics" in found and fields == tuple(PAGES):
             found["metrics"] = _with_gc_now(web, found["metrics"], began, began + timeout_s)

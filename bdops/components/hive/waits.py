@@ -8,6 +8,8 @@ from datetime import datetime
 from bdops.components.hive import stages, standing
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import Compaction, HiveState, Lock, Query, Server, Transaction, ZooKeeperLock
+from bdops.components.hive.tables.statements import quoted
+from bdops.core.shell import command
 from bdops.core.units import format_duration, listed
 
 FOR_A_LOCK, MAYBE_FOR_A_LOCK = "waiting for a lock", "may wait for a lock"
@@ -103,7 +105,8 @@ def whose_lock(lock: ZooKeeperLock) -> str:
 
 def show_locks(lock: ZooKeeperLock) -> str:
     """The statement that shows it. That for a table leaves out its partitions."""
-    of = f"DATABASE {lock.table.partition('.')[0]}" if _partition_of(lock) else lock.table
+    names = [name if re.fullmatch(r"\w+", name, re.ASCII) else quoted(name) for name in lock.table.split(".", 1)]
+    of = f"DATABASE {names[0]}" if _partition_of(lock) else ".".join(names)
     return f"SHOW LOCKS {of} EXTENDED"
 
 
@@ -209,7 +212,7 @@ def _statement_of(state: HiveState, transaction: Transaction) -> str | None:
     if found[1:]:
         return f"It may be of {listed((query.id for _, query in found), 2)}. `SHOW LOCKS` names its statement."
     server, query = found[0]
-    step = f"Let it end, or `bdops hive kill {query.id}`" if query.runs else "Have its client close it"
+    step = f"Let it end, or `{command('bdops hive kill', query.id)}`" if query.runs else "Have its client close it"
     said = f"{query.id} on {server.short}, which is {query.state}"
     return f"It is of {said}. {step}." if is_sure else f"It began with {said}. Does `SHOW LOCKS` agree? {step}."
 

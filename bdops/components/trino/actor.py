@@ -20,6 +20,7 @@ from bdops.core.loss import Destroys, Effect, Loss, LossQuery
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step, Target
 from bdops.core.shell import command
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed, plural
 from bdops.drain import DRAIN_DEADLINE, Left, await_drained
 from bdops.errors import BdopsError, Unreachable
@@ -113,7 +114,7 @@ class TrinoActor(BaseActor):
 
     def _recent_state(self) -> TrinoState:
         """Return the state that the plan or the safety check has just read."""
-        return self._state or self.read(timeout_s=ASK_S)
+        return self._state or self.read(timeout_s=request_timeout(ASK_S))
 
     def _recent_server(self, step: Step) -> Server:
         return next(server for server in self._recent_state().servers or () if server.name == step.instance)
@@ -126,30 +127,30 @@ class TrinoActor(BaseActor):
         ):
             return {}
         try:
-            with Trino(self._coordinator(), ASK_S) as trino:
+            with Trino(self._coordinator(), request_timeout(ASK_S)) as trino:
                 return losses.count_memory_tables(trino)
         except BdopsError:
             return None
 
     def _takes_work(self, step: Step) -> bool:
         """Its service manager may have started it again. For a restart that is all that was wanted."""
-        now = read_server(self._instances[step.instance or ""], ASK_S)
+        now = read_server(self._instances[step.instance or ""], request_timeout(ASK_S))
         return now.state == "ACTIVE" and not now.starting
 
     def _drain(self, step: Step, context: ActContext) -> None:
         """Tell a worker to shut down, and wait until it has ended by itself."""
         assert step.instance
         worker = self._instances[step.instance]
-        now = read_server(worker, ASK_S)
+        now = read_server(worker, request_timeout(ASK_S))
         # A killed job has told it, and its service manager has started it again since.
         is_new = "restart" in step.acts and now.uptime_s is not None and now.uptime_s < context.since_s - ASK_S
         if now.failure == "refused" or now.starting or is_new:
             return
         try:
-            with Trino(worker, ASK_S) as trino:
+            with Trino(worker, request_timeout(ASK_S)) as trino:
                 trino.set_state("SHUTTING_DOWN")
         except BdopsError as e:
-            if read_server(worker, ASK_S).failure == "refused":  # It was about to end.
+            if read_server(worker, request_timeout(ASK_S)).failure == "refused":  # It was about to end.
                 return
             if not context.accepts(NO_DRAIN):
                 e.hint = f"{e.hint + '. ' if e.hint else ''}With --accept-risk {NO_DRAIN} it is stopped at once"
@@ -159,7 +160,7 @@ class TrinoActor(BaseActor):
         await_drained(
             context,
             worker.name,
-            lambda: _left(read_server(worker, ASK_S)),
+            lambda: _left(read_server(worker, request_timeout(ASK_S))),
             timeout_s=2 * worker.settings.grace_period_s + worker.settings.restart.drain_timeout_s,
             interval_s=LOOK_EVERY_S,
             pauses=False,
@@ -168,20 +169,20 @@ class TrinoActor(BaseActor):
     def _how_it_stands(self, step: Step) -> str | None:
         assert step.instance
         worker = self._instances[step.instance]
-        now, start = read_server(worker, ASK_S), f"`{command('bdops trino start', worker.name)}`"
+        now, start = read_server(worker, request_timeout(ASK_S)), f"`{command('bdops trino start', worker.name)}`"
         if now.state == "SHUTTING_DOWN":
             return f"{worker.name} still shuts down, and that cannot be taken back. Once it has ended: {start}"
         return f"{worker.name} has ended: {start}" if now.failure == "refused" else None
 
     def _kill(self, step: Step, context: ActContext) -> None:
         args = arguments_of(step, Kill)
-        with Trino(self._coordinator(), ASK_S) as trino:
+        with Trino(self._coordinator(), request_timeout(ASK_S)) as trino:
             if not trino.kill(args.query, args.message):
                 context.say(f"{args.query} had ended already")
 
     def _coordinator(self) -> Instance:
         named = [i for i in self._deployment.instances if "coordinator" in i.roles]
-        found = serving_one(named, read_servers(named, ASK_S))
+        found = serving_one(named, read_servers(named, request_timeout(ASK_S)))
         if isinstance(found, str):
             raise Unreachable(found, hint="bdops trino status")
         return found

@@ -16,9 +16,10 @@ from typing import Any
 from urllib.parse import quote, urlsplit
 
 from bdops.core.model import Instance, SecretRef
+from bdops.core.units import format_size
 from bdops.errors import BdopsError, NotAuthorised
 from bdops.net.failures import LoginRefused, NotHttp, TimedOut
-from bdops.net.http import Http, Login, Response, basic
+from bdops.net.http import LARGEST_BYTES, Http, Login, Response, basic
 
 SOURCE = "bdops"
 """The source of our own queries: resource groups can select by it, and checks leave them out."""
@@ -86,7 +87,7 @@ class Trino:
         """The JSON of an answer that must have the status 200."""
         try:
             return json.loads(self._expect(answer).body)
-        except ValueError:
+        except (ValueError, RecursionError):
             raise NotHttp("the answer is no JSON: is this Trino's port?", where=self._http.where) from None
 
     def bean(self, name: str) -> dict[str, Any]:
@@ -108,10 +109,14 @@ class Trino:
         began = time.monotonic()
         page = self.submit(sql)
         data: list[list[Any]] = []
+        size = 0
         try:
             while page.get("nextUri"):
                 page = self.following(page)
                 data += page.get("data") or ()
+                if (size := size + len(str(page.get("data")))) > LARGEST_BYTES:
+                    self._give_up(page)
+                    raise NotHttp(f"the result is larger than {format_size(LARGEST_BYTES)}", where=self._http.where)
         except TimedOut:
             return Result(seconds=time.monotonic() - began, unfinished=self._give_up(page))
         names = [column["name"] for column in page.get("columns") or ()]
@@ -126,7 +131,7 @@ class Trino:
         with self._connect(timeout_s=LAST_WORDS_S) as http:
             with suppress(BdopsError, KeyError):
                 state = self.json_of(http.ask(f"/v1/query/{page['id']}?pruned=true", headers=self._headers))["state"]
-            with suppress(BdopsError):
+            with suppress(BdopsError, KeyError):
                 http.ask(urlsplit(page["nextUri"]).path, method="DELETE", headers=self._headers)
         return state
 

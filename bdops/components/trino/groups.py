@@ -5,6 +5,7 @@ from __future__ import annotations
 from bdops.components.trino.load import cpu_is_full
 from bdops.components.trino.queries import SETTLED_S, running_s
 from bdops.components.trino.state import WAITING, Group, Query, TrinoState
+from bdops.core.shell import command
 from bdops.core.units import format_size
 
 BY_NUMBER = (
@@ -28,7 +29,7 @@ BY_NONE = (
     "not wake a group that was at its `hardCpuLimit`.\nIf that does not help, `jstack PID` on the coordinator shows "
     "whether the thread ResourceGroupManager waits, and for whom"
 )
-BY_PLANNING = "a query that hangs in its planning may hold all groups up: `bdops why {query}`"
+BY_PLANNING = "a query that hangs in its planning may hold all groups up: `{why}`"
 FAR_ABOVE = 2
 """The last query that is let in mostly takes a group somewhat above its memory."""
 ONLY_ADMITS = (
@@ -59,7 +60,7 @@ def overdrawn(state: TrinoState) -> tuple[str, str] | None:
 def _below_limits(state: TrinoState) -> str:
     planning = (q for q in state.queries or () if q.state == "PLANNING" and (running_s(q) or 0) >= SETTLED_S)
     oldest = max(planning, key=lambda q: running_s(q) or 0, default=None)
-    return f"{BY_PLANNING.format(query=oldest.id)}\nElse {BY_NONE}" if oldest else BY_NONE
+    return f"{BY_PLANNING.format(why=command('bdops why', oldest.id))}\nElse {BY_NONE}" if oldest else BY_NONE
 
 
 def holders(state: TrinoState, name: str) -> list[Query]:

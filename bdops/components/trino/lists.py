@@ -14,6 +14,7 @@ from bdops.components.trino.standing import Member, Standing, coordinator, membe
 from bdops.components.trino.state import WAITING, Ended, Query, TrinoState
 from bdops.core.checks import Severity, worst
 from bdops.core.result import Column, Report, Status, Table
+from bdops.core.shell import command
 from bdops.core.units import format_duration, plural
 from bdops.errors import StateUnknown
 
@@ -26,7 +27,7 @@ def _required(state: TrinoState, reading: str) -> Any:
         raise StateUnknown(
             f"the {reading} are not known: {state.unread.get(reading, 'they are absent from the state')}",
             where=f"{state.cluster}/trino",
-            hint=f"bdops doctor connect {state.cluster}/trino",
+            hint=command("bdops doctor connect", f"{state.cluster}/trino"),
         )
     return found
 

@@ -13,6 +13,7 @@ from bdops.components.trino.standing import members
 from bdops.components.trino.state import WAITING, Query, TrinoState
 from bdops.core.checks import with_step
 from bdops.core.listing import Listing, Values
+from bdops.core.shell import command
 from bdops.core.traces import Traces, Traits
 from bdops.core.units import format_duration, format_size, plural
 from bdops.core.why import Work
@@ -100,9 +101,9 @@ def _of_many(state: TrinoState, word: str) -> list[Work]:
         counted = f"{plural(len(those) - len(waiting), 'query', 'queries')} running, {len(waiting)} waiting"
         said = f"the {kind} {word}: {'its queries are not known' if state.queries is None else counted}"
         if oldest := max(waiting or those, key=lambda q: q.elapsed_s or 0, default=None):
-            said += f". `bdops why {oldest.id}` tells of the oldest: {described(oldest)}"
+            said += f". `{command('bdops why', oldest.id)}` tells of the oldest: {described(oldest)}"
         if word in _SYSTEMS:
-            said += f". For the system of that name: `bdops why CLUSTER/{word}`"
+            said += f". For the system of that name: `{command('bdops why', 'CLUSTER/' + word)}`"
         found.append(Work(names=(word,), said=said, is_well=True))
     return found
 

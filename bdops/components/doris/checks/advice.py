@@ -6,6 +6,7 @@ from collections.abc import Iterable, Sequence
 
 from bdops.components.doris import standing
 from bdops.components.doris.log_lines import MESSAGES
+from bdops.components.doris.names import identifier
 from bdops.components.doris.state import DorisState, OpenLoad, short
 from bdops.core.checks import WORTH_A_LOOK
 from bdops.core.log_messages import reading, told_by
@@ -104,7 +105,7 @@ def wait_for_each_other(state: DorisState, database: str) -> str | None:
                 f"does the load {commit.label} write to {table}? Then it and the {job.kind} may wait for each other.\n"
                 "In older releases a new master wants the load on the job's new replicas too, which stay empty until "
                 f"the load is visible. Another restart does not help. Try `CANCEL ALTER TABLE {CANCELLED_AS[job.kind]} "
-                f"FROM {table}`: the table stays as it was. Run the change anew once the load is visible"
+                f"FROM {identifier(table)}`: the table stays as it was. Run the change anew once the load is visible"
             )
     return None
 

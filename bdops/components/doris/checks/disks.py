@@ -13,6 +13,7 @@ from bdops.components.doris.checks.balance import (
     ignores_disks,
 )
 from bdops.components.doris.checks.looks import of_data
+from bdops.components.doris.names import backend
 from bdops.components.doris.state import Backend, Disk, DorisState
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, with_step
 from bdops.core.units import format_size, listed, plural
@@ -160,7 +161,7 @@ def _for_disks(state: DorisState, backends: list[Backend], limit: Threshold) -> 
         for advice in _for_disks_of(state, be, limit):
             advised.setdefault(advice, []).append(be)
     for advice, those in advised.items():
-        addresses = ", ".join(f'"{be.address}"' for be in those)
+        addresses = ", ".join(backend(be.address) for be in those)
         if advice == TRASH:
             size = format_size(sum(be.trash_bytes or 0 for be in those))
             text = KEEP_TRASH if _may_have_lost_tablets(state) else TRASH

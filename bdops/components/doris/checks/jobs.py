@@ -15,6 +15,7 @@ from bdops.components.doris.checks.advice import (
     wait_for_each_other,
     with_looks,
 )
+from bdops.components.doris.names import identifier
 from bdops.components.doris.state import LATE, DorisState, Job
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, with_step
 from bdops.core.units import format_duration, listed, plural
@@ -120,6 +121,7 @@ OUT_OF_TIME = (
 )
 BACKUP_OUT_OF_TIME = "it ran out of time. If it got on until then, run it anew with a higher property `timeout`"
 IN_PARTS = "Only slow? Many tablets and versions cost more than bytes: copy large tables by partition"
+READ_THE_REST = "Run the check with a longer --timeout, and without `job_databases` in the inventory"
 WRITES = ("RUNNING", "DOWNLOADING")
 COPIES = ("UPLOADING", "DOWNLOADING")
 
@@ -133,7 +135,14 @@ def _jobs(state: DorisState, limits: Limits) -> Verdict:
     if untold := {job.database: job.error for job in state.jobs or () if not job.state}:
         summary += f"; not told: some of {listed(untold, 3)} ({next(iter(untold.values()))})"
     summary = with_looks(summary, first_looks([described(state, job) for job in jobs if job not in wrong]))
+    if not findings and any(not job.state and not _has_no_such_jobs(state, job) for job in state.jobs or ()):
+        return Verdict(summary, severity=Severity.UNKNOWN, hint=READ_THE_REST)
     return Verdict(summary, findings, hint=in_lines(_step(state, job) for job in wrong))
+
+
+def _has_no_such_jobs(state: DorisState, unread: Job) -> bool:
+    """A cluster with shared storage rejects the statements about backups."""
+    return bool(state.shares_storage) and unread.kind in ("backup", "restore")
 
 
 def _step(state: DorisState, job: Job) -> str:
@@ -200,7 +209,7 @@ def _detail(state: DorisState, job: Job) -> str:
 
 def _advice(state: DorisState, job: Job) -> str:
     if job.kind == "table state":
-        step = LEFT_STATE.format(table=_name(job))
+        step = LEFT_STATE.format(table=identifier(_name(job)))
         return f"{step}.\n{HALF_RESTORED}" if "RESTORE" in (job.state or "") else step
     if job.state == "ERROR":
         return NO_PARTITION
@@ -215,14 +224,14 @@ def _advice(state: DorisState, job: Job) -> str:
     if job.kind == "broker load" and job.state == "PENDING":
         return FOR_THREADS
     if job.kind in NOT_BEGUN and job.state == "PENDING":
-        return NOT_BEGUN[job.kind].format(database=job.database)
+        return NOT_BEGUN[job.kind].format(database=identifier(job.database))
     if job.state in OF_THE_MASTER:
         return OF_THE_MASTER[job.state]
     if job.state != "CANCELLED" and (dead := listed((be.name for be in standing.dead_holders(state)), 3)):
         return f"it may wait for a BE that is down: start {dead} first. `SHOW PROC '/tasks'` shows whose tasks are left"
     if _waits_for_tablets(job):
         return in_lines((FOR_TABLETS, _keeps_it_unstable(state, job.database))) or FOR_TABLETS
-    shown = f"`{SHOWN_BY[job.kind]} FROM {job.database}`"
+    shown = f"`{SHOWN_BY[job.kind]} FROM {identifier(job.database)}`"
     if job.state == "CANCELLED":
         step = f"{shown} has its id. Look for that in the master's fe.log, and for a tablet that it names in be.WARNING"
         if job.kind in ("schema change", "rollup") and (job.error or "").lower() == "timeout":
@@ -235,7 +244,7 @@ def _advice(state: DorisState, job: Job) -> str:
     if job.error and job.kind in NOT_BEGUN:
         step = f"{TASK_FAILS.format(shown=shown)}.\n{TO_REPOSITORY}"
     if job.kind == "backup":
-        step = f"{step}.\n{CANCEL_BACKUP.format(database=job.database)}"
+        step = f"{step}.\n{CANCEL_BACKUP.format(database=identifier(job.database))}"
     full = listed((be.name for be in state.backends or () if (be.fullest_percent or 0) >= standing.FLOODED), 3)
     if full and job.state in WRITES:
         return f"a disk of {full} is nearly full, and this job needs room: mend DORIS_DISK first.\n{step}"
@@ -265,7 +274,7 @@ def _without_an_old_load(state: DorisState, job: Job) -> str:
     is_read = state.commits is not None and any(loads.database == job.database for loads in state.loads or ())
     if is_read and standing.age_s(state, job.began_at) >= LONG_OPEN_S:
         step = INDEX_WAITS if job.kind == "index build" else FOR_NO_LOAD
-        return step.format(database=job.database, table=_name(job))
+        return step.format(database=identifier(job.database), table=identifier(_name(job)))
     return FOR_LOADS
 
 

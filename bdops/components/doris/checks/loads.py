@@ -20,6 +20,7 @@ from bdops.components.doris.checks.advice import (
     with_looks,
 )
 from bdops.components.doris.checks.looks import still_heartbeats
+from bdops.components.doris.names import identifier, literal
 from bdops.components.doris.state import DorisState, Loads, OpenLoad, RoutineLoad
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
 from bdops.core.units import format_duration, format_size, listed, plural
@@ -195,7 +196,10 @@ def _failing(state: DorisState, limits: Limits) -> Verdict:
     if moved and any(MISSES_A_REPLICA.search(one.reason or "") for one in wrong):
         steps.insert(0, MOVED_AWAY)
     hint = in_lines(steps if dead else (*filter(None, (_timed_out_tasks(state, one) for one in wrong)), *steps))
-    return Verdict(summary, findings, (limits["failed"].metric(round(max(shares.values(), default=0))),), hint=hint)
+    metrics = (limits["failed"].metric(round(max(shares.values(), default=0))),)
+    if unread and not findings:
+        return Verdict(summary, (), metrics, severity=Severity.UNKNOWN, hint="Run the check with a longer --timeout")
+    return Verdict(summary, findings, metrics, hint=hint)
 
 
 def _missed(state: DorisState, loads: Loads) -> tuple[str, ...]:
@@ -227,7 +231,8 @@ def still_open(state: DorisState, database: str, load: OpenLoad) -> str:
     """Of a load that is not committed."""
     age = format_duration(standing.age_s(state, load.began_at))
     said = f"the load {load.label} of {database} is {load.status} for {age}"
-    look = UNKNOWN_FAILURE.replace("database WHERE label = 'label'", f"{database} WHERE label = '{load.label}'")
+    which = f"{identifier(database)} WHERE label = {literal(load.label)}"
+    look = UNKNOWN_FAILURE.replace("database WHERE label = 'label'", which)
     return with_step(said, SECOND_PHASE if load.status == "PRECOMMITTED" else f"{look}. {IF_A_BROKER_LOAD}")
 
 
@@ -317,7 +322,7 @@ def _routine_loads(state: DorisState, limits: Limits) -> Verdict | None:
     found = list(filter(None, (_of_routine_load(state, job, limits["lag"]) for job in jobs if job.name not in by_hand)))
     metrics = (Metric("paused", len(paused)), limits["lag"].metric(last.lag or 0))
     # With several jobs, each step is said once for all of them.
-    name = found[0][0].object if len(found) == 1 else "database.job"
+    name = identifier(found[0][0].object) if len(found) == 1 else "database.job"
     hint = in_lines(step.replace("FOR database.job", f"FOR {name}") for _, step in found)
     return Verdict(summary, tuple(one for one, _ in found), metrics, hint=hint)
 

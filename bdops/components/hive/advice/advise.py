@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
@@ -35,6 +34,7 @@ from bdops.components.hive.advice.sql import Statement
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.tables import sample
 from bdops.components.hive.tables.problems import MIB, Problem, copy_notes, is_outgrown
+from bdops.core.shell import command
 
 
 @dataclass(frozen=True, slots=True)
@@ -249,7 +249,7 @@ def _where_else(each: Sequence[Explained], *, has_leads: bool, is_doubted: bool)
         if name := next((table.full_name for table in scanned if sample.parts_to_read(table)), None):
             yield (
                 "does it fail, or give odd values? Then the files may not fit their table: "
-                f"`bdops hive tables {shlex.quote(name)} --problems --sample` reads some rows"
+                f"`{command('bdops hive tables', name, '--problems', '--sample')}` reads some rows"
             )
     if any(seen.plan.scans and not rules.is_export(seen) for seen in each):
         has_leads = has_leads or any(any(facts.of_fetch(seen)) or any(facts.of_tables(seen)) for seen in each)

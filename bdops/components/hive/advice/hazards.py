@@ -15,6 +15,7 @@ from bdops.components.hive.advice.explained import INDEX_FILTER, Explained, Flaw
 from bdops.components.hive.advice.lineage import Select
 from bdops.components.hive.advice.optimizer import CBO
 from bdops.components.hive.advice.plan import Plan
+from bdops.core.shell import command
 
 ANTI_JOIN = "hive.auto.convert.anti.join"
 _MICROSECONDS = re.compile(r":\d\d\.\d{3}0*[1-9]")
@@ -73,7 +74,7 @@ def of_query(seen: Explained) -> Iterator[str]:
     for table in (table for table in seen.tables.values() if table.sharing):
         yield (
             f"Partitions of {table.full_name} share files, which Hive can read twice. "
-            f"First see `bdops hive tables {table.full_name} --problems`"
+            f"First see `{command('bdops hive tables', table.full_name, '--problems')}`"
         )
     if any(one.this for tree in trees for one in tree.find_all(exp.Rand)):
         yield "rand() with a seed gives a row another number when fewer are read. First take a hash of an id instead"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import shlex
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import islice
@@ -18,6 +17,7 @@ from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import Compaction, HiveState
 from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
 from bdops.core.log_messages import Trouble, meaning
+from bdops.core.shell import command
 from bdops.core.units import format_duration, listed, plural
 
 HOUR_S, DAY_S = 3600, 24 * 3600
@@ -324,7 +324,7 @@ def judge_failed(state: HiveState, limits: Limits) -> Verdict:
         hint = f"{own}\n{THEN_COMPACT}"
     hint = hint or (f"{said}.\n{THEN_COMPACT}" if said else None)
     if hint and worst and worst.partition:
-        hint = hint.replace("compact TABLE`", f"compact {worst.table} --partition {shlex.quote(worst.partition)}`")
+        hint = hint.replace("compact TABLE`", command("compact", worst.table, "--partition", worst.partition) + "`")
     return replace(found, hint=hint)
 
 

@@ -38,7 +38,7 @@ def shapes() -> Any:
 
 
 class Metastore:
-    """One connection, closed at the end of `with`; for one thread. `timeout_s` is for each wait.
+    """One connection, closed at the end of `with`; for one thread. `timeout_s` is for each whole call.
 
     Raises Unreachable, NotAuthorised and ConfigError.
     """

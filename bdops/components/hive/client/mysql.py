@@ -6,6 +6,7 @@ import os
 import re
 import shutil
 import subprocess
+import time
 from collections.abc import Sequence
 from functools import cache
 from pathlib import Path
@@ -131,9 +132,12 @@ def _selected(database: Database, password: str, select: str, timeout_s: float) 
     """The names of the columns and then the rows, as the program prints them."""
     import pymysql
 
+    from bdops.net.mysql import BoundedConnection
+
     try:
         with (
-            pymysql.Connection(
+            BoundedConnection(
+                until=time.monotonic() + timeout_s,
                 host=database.address,
                 port=database.tcp_port,
                 user=database.user,
@@ -143,9 +147,6 @@ def _selected(database: Database, password: str, select: str, timeout_s: float) 
                 conv={},
                 autocommit=None,
                 init_command=_setup(timeout_s),
-                connect_timeout=timeout_s,
-                read_timeout=timeout_s,
-                write_timeout=timeout_s,
             ) as connection,
             connection.cursor() as cursor,
         ):

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any, Self
 
 from bdops.components.hive.client import mismatch
-from bdops.components.hive.client.wire import first_that_answers, wire_to
+from bdops.components.hive.client.wire import LARGEST_BYTES, AnswerTooLarge, first_that_answers, wire_to
 from bdops.core.model import Instance
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
@@ -115,27 +115,35 @@ class Server:
                     raise StatementFailed(
                         _without_stack(status.errorMessage or "the statement was cancelled"), where=self._wire.where
                     )
-                if deadline_s is not None and time.monotonic() - started > deadline_s:
-                    late = f"the statement did not end within {format_duration(deadline_s)}, and is cancelled"
-                    raise StatementFailed(late, where=self._wire.where, code="HIVE_STATEMENT_LATE")
+                self._require_time(started, deadline_s)
                 waiting()
                 time.sleep(0.02)
             has_rows = handle.hasResultSet if status.hasResultSet is None else status.hasResultSet
             schema = self._call("GetResultSetMetadata", operationHandle=handle).schema if has_rows else None
-            rows = self._fetch(handle, ROWS, most_rows) if has_rows else ()
+            rows = self._fetch(handle, ROWS, most_rows, deadline_s) if has_rows else ()
             return Answer(
                 seconds=time.monotonic() - started,
                 columns=tuple(column.columnName for column in schema.columns) if schema else (),
                 rows=rows,
-                log=tuple(row[0] for row in self._fetch(handle, LOG, None)) if log else (),
+                log=tuple(row[0] for row in self._fetch(handle, LOG, None, deadline_s)) if log else (),
             )
         finally:
             with suppress(BdopsError):
                 self._call("CloseOperation", operationHandle=handle)
 
-    def _fetch(self, handle: Any, kind: int, most: int | None) -> tuple[tuple[Any, ...], ...]:
+    def _require_time(self, started: float, deadline_s: float | None) -> None:
+        if deadline_s is not None and time.monotonic() - started > deadline_s:
+            late = f"the statement did not end within {format_duration(deadline_s)}, and is cancelled"
+            raise StatementFailed(late, where=self._wire.where, code="HIVE_STATEMENT_LATE")
+
+    def _fetch(self, handle: Any, kind: int, most: int | None, deadline_s: float | None) -> tuple[tuple[Any, ...], ...]:
+        """Fetch a result. A statement without a job does its work now, so it gets `deadline_s` again."""
         rows: list[tuple[Any, ...]] = []
+        started, bytes_before = time.monotonic(), self._wire.received_bytes
         while most is None or len(rows) < most:
+            self._require_time(started, deadline_s)
+            if self._wire.received_bytes - bytes_before > LARGEST_BYTES:
+                raise AnswerTooLarge(self._wire.where)
             got = self._call("FetchResults", operationHandle=handle, maxRows=ROWS_AT_ONCE, fetchType=kind).results
             more = list(zip(*map(_values, got.columns or ()), strict=True))
             if not more:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import socket
 import ssl
 import struct
@@ -17,6 +18,7 @@ from bdops.components.hive.client import mismatch
 from bdops.components.hive.settings import METASTORE, Settings
 from bdops.core.extras import install_hint
 from bdops.core.model import Instance, Kerberos
+from bdops.core.units import format_size
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
 from bdops.hosts.kerberos import BY_THE_SERVER, KerberosLogin, host_name, host_names
 from bdops.hosts.secrets import reveal
@@ -33,6 +35,8 @@ EXTRA = {"impala": "impyla", "thriftpy2": "thriftpy2", "sqlglot": "sqlglot", "se
 START, OK, COMPLETE = 1, 2, 5
 """What a message of a login is (Thrift, "thrift-sasl-spec.txt"). 3 and 4 are refusals."""
 LARGEST_LOGIN_BYTES = 1 << 20
+LARGEST_BYTES = 256 << 20
+"""Of the answer to one call. A million partition names take about a fifth of it."""
 CHUNK_BYTES = 1 << 16
 OUR_LOGIN = "see `auth`, `user`, `password` and `kerberos` of Hive in the inventory"
 BUSY = "HIVE_SERVER_BUSY"
@@ -83,17 +87,26 @@ def first_that_answers(
     raise Unreachable(f"no {what} {does}: {said}", hint=errors[instances[0].name].hint or "bdops hive check")
 
 
+class AnswerTooLarge(Unreachable):
+    """A server's answer exceeds the size limit, or announces that it will."""
+
+    def __init__(self, where: str) -> None:
+        super().__init__(f"the answer is larger than {format_size(LARGEST_BYTES)}", where=where, hint=mismatch.HINT)
+
+
 class Wire:
-    """A transport as both Thrift libraries want one. Use it inside `in_words`."""
+    """A transport as both Thrift libraries want one. Use it inside `in_words`, which starts the limits of a call."""
 
     def __init__(self, instance: Instance, timeout_s: float) -> None:
         self.where = f"{instance.host.address}:{instance.settings.port}"
         self.timeout_s = timeout_s
         self._in, self._out = BytesIO(), bytearray()
         self._instance, self._understood = instance, False
+        self._until = 0.0
+        self.received_bytes = self._bytes_before_call = 0
 
     def set_timeout(self, timeout_s: float) -> None:
-        raise NotImplementedError
+        self.timeout_s = timeout_s
 
     def write(self, data: bytes) -> None:
         self._out += data
@@ -104,9 +117,15 @@ class Wire:
 
     def read(self, size: int) -> bytes:
         """At least one byte, and at most so many."""
+        self._require_room(size)
         while size and not (data := self._in.read(size)):
             self._in = BytesIO(self._more())
+        self.received_bytes += len(data) if size else 0
         return data if size else b""
+
+    def _require_room(self, size: int) -> None:
+        if not 0 <= size <= LARGEST_BYTES - (self.received_bytes - self._bytes_before_call):
+            raise AnswerTooLarge(self.where)
 
     def readAll(self, size: int) -> bytes:
         data = bytearray()
@@ -117,8 +136,12 @@ class Wire:
     @contextmanager
     def in_words(self, call: str) -> Iterator[None]:
         """Makes errors of ours of what the socket raises. The wire is closed then: a late answer would be misread."""
+        self._until, self._bytes_before_call = time.monotonic() + self.timeout_s, self.received_bytes
         try:
             yield
+        except (AnswerTooLarge, MemoryError):  # thriftpy2 allocates the length that a string announces.
+            self.close()
+            raise AnswerTooLarge(self.where) from None
         except (OSError, EOFError) as e:
             self.close()
             if self._understood and isinstance(e, ConnectionError):
@@ -174,10 +197,6 @@ class _Socket(Wire):
     def close(self) -> None:
         self._socket.close()
 
-    def set_timeout(self, timeout_s: float) -> None:
-        self.timeout_s = timeout_s
-        self._socket.settimeout(timeout_s)
-
     def _log_in(self, name: bytes, mechanism: Mechanism) -> None:
         self._socket.sendall(struct.pack(">BI", START, len(name)) + name)
         status = OK
@@ -198,17 +217,11 @@ class _Socket(Wire):
 
     def _first_byte(self) -> bytes:
         """A server without SASL takes a login for the start of a long message, and is silent like one that hangs."""
-        began = time.monotonic()
-        try:
-            self._socket.settimeout(self.timeout_s * LOOK_SHARE)
-            with suppress(TimeoutError):
-                return self._some(1)
-            if other := self._mismatch():
-                raise other
-            self._socket.settimeout(max(0.01, began + self.timeout_s - time.monotonic()))
-            return self._some(1)
-        finally:
-            self._socket.settimeout(self.timeout_s)
+        with suppress(TimeoutError):
+            return self._some(1, at_most_s=self.timeout_s * LOOK_SHARE)
+        if other := self._mismatch():
+            raise other
+        return self._some(1)
 
     def _strange(self, what: str) -> Unreachable:
         return self._mismatch() or Unreachable(what, where=self.where, hint=mismatch.HINT, code=mismatch.CODE)
@@ -225,6 +238,7 @@ class _Socket(Wire):
     def _send(self, message: bytes) -> None:
         if self._seal:
             message = self._seal.sealed(message)
+        self._socket.settimeout(self.timeout_s)
         self._socket.sendall(struct.pack(">I", len(message)) + message if self._framed else message)
 
     def _more(self) -> bytes:
@@ -234,10 +248,15 @@ class _Socket(Wire):
                 raise self._strange("the answer is not Thrift")
             self._understood = True
             return data
-        frame = self._exactly(struct.unpack(">I", self._exactly(4))[0])
+        (size,) = struct.unpack(">I", self._exactly(4))
+        self._require_room(size)
+        frame = self._exactly(size)
         return self._seal.opened(frame) if self._seal else frame
 
-    def _some(self, size: int) -> bytes:
+    def _some(self, size: int, at_most_s: float = math.inf) -> bytes:
+        if (left_s := min(at_most_s, self._until - time.monotonic())) <= 0:
+            raise TimeoutError
+        self._socket.settimeout(left_s)
         if data := self._socket.recv(min(size, CHUNK_BYTES)):
             return data
         raise ConnectionResetError
@@ -322,7 +341,7 @@ class _Plain:
 
 
 def wire_to(instance: Instance, timeout_s: float) -> Wire:
-    """A connection, logged in. `timeout_s` is for each wait. Raises Unreachable, NotAuthorised and ConfigError."""
+    """A connection, logged in. `timeout_s` is for each call. Raises Unreachable, NotAuthorised and ConfigError."""
     require_extra()
     by_http = instance.settings.http_path and METASTORE not in instance.roles
     return _Posts(instance, timeout_s) if by_http else _Socket(instance, timeout_s)

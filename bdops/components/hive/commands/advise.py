@@ -120,7 +120,8 @@ def _show(session: Session, found: Advised, *, detailed_exitcode: bool) -> None:
     from dataclasses import replace
 
     from bdops.components.hive.advice import reports
-    from bdops.core.shown import shown
+    from bdops.core.redaction import Verbatim
+    from bdops.core.shown import escaped, shown
     from bdops.render.page import Page
 
     report = reports.report(found)
@@ -128,7 +129,10 @@ def _show(session: Session, found: Advised, *, detailed_exitcode: bool) -> None:
         session.doing(None)
         page = Page(sys.stdout)
         for line, is_sql in (*reports.lines(*found.advices), *reports.change_lines(found.changes)):
-            (print if is_sql else page.line)(shown(line, lines=True))
+            if is_sql:
+                print(Verbatim(escaped(line, lines=True)))  # The user runs this text, so no literal may be hidden.
+            else:
+                page.line(shown(line, lines=True))
         if found.old is None and any(one.tips or one.has_leads or one.is_doubted for one in found.advices):
             page.line(reports.NOT_PROVED)
         report = replace(report, tables=report.tables[-1:] if found.failed else ())

@@ -7,7 +7,6 @@ only one bucket (`hive.tez.bucket.pruning`), and misses rows without an error.
 from __future__ import annotations
 
 import re
-import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import PurePosixPath
 from typing import Any
@@ -15,6 +14,7 @@ from typing import Any
 from bdops.components.hive.tables import statements
 from bdops.components.hive.tables.facts import Part, Table
 from bdops.components.hive.tables.listing import Entry, Folder
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 
 NO_DELETES = "Run no UPDATE, DELETE or MERGE: reads can fail after those, or show deleted rows"
@@ -62,8 +62,8 @@ def surplus_files(table: Table, folder: Folder, below: Iterable[Entry]) -> Itera
 
 
 def _minor(table: Table) -> str:
-    partition = f" --partition {shlex.quote(table.parts[-1].name)}" if table.keys else ""
-    return f"bdops hive compact {shlex.quote(table.full_name)}{partition} --minor"
+    partition = ("--partition", table.parts[-1].name) if table.keys else ()
+    return command("bdops hive compact", table.full_name, *partition, "--minor")
 
 
 def first_rows(table: Table, part: Part, count: int) -> str:

@@ -10,6 +10,7 @@ from bdops.components.hive.settings import METASTORE, with_role
 from bdops.components.hive.tables import catalog
 from bdops.components.hive.tables.read import ANSWER_S
 from bdops.core.model import Deployment
+from bdops.core.timeouts import request_timeout
 
 
 def fingerprint(told: Any) -> str | None:
@@ -27,7 +28,7 @@ def change(deployment: Deployment, table: str, planned: str | None) -> str | Non
     """In words, if its fingerprint is not the `planned` one. An older bdops saved none. Raises as `told_table`."""
     if planned is None:
         return None
-    with any_metastore(with_role(deployment, METASTORE), timeout_s=ANSWER_S) as metastore:
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ANSWER_S)) as metastore:
         now = fingerprint(catalog.told_table(metastore, table))
     how = "altered or replaced" if now else "dropped or renamed"
     return None if now == planned else f"{table} was {how} after the plan was made"

@@ -23,6 +23,7 @@ from bdops.components.hive.tables.statements import analyze as analyze_statement
 from bdops.core.actor import ActContext
 from bdops.core.model import Deployment
 from bdops.core.plan import INDEPENDENT, PAUSES, Step, Target
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed, plural
 from bdops.errors import BdopsError
 
@@ -69,7 +70,7 @@ def planned(deployment: Deployment, problems: Sequence[Problem], top: int, exclu
     problems = [one for one in problems if one.table not in out]
     fixable = [one for one in problems if one.rule in FIXABLE and one.parts and not one.by_hand]
     chosen, passed_over = _chosen(deployment, fixable, top)
-    with any_metastore(with_role(deployment, METASTORE), timeout_s=ANSWER_S) as metastore:
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ANSWER_S)) as metastore:
         return Mending(targets(metastore, chosen), [*said, *passed_over, *left_alone(problems, top)])
 
 
@@ -102,7 +103,7 @@ def _miscounted(deployment: Deployment, table: str, partitions: Sequence[str]) -
     if not any(partitions):
         return []
     database, _, name = table.partition(".")
-    with any_metastore(with_role(deployment, METASTORE), timeout_s=ANSWER_S) as metastore:
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ANSWER_S)) as metastore:
         if not (found := next(catalog.tables(metastore, database, [name]), None)) or found.format not in COMPRESSION:
             return []
         found = catalog.with_parts(metastore, found, partitions, compared=len(partitions) + 1)
@@ -119,7 +120,7 @@ def _without_work(deployment: Deployment, problem: Problem, until: float) -> dic
     if time.monotonic() > until:
         return found
     metastores = with_role(deployment, METASTORE)
-    with suppress(BdopsError), any_server(with_role(deployment, SERVER), timeout_s=ANSWER_S) as server:
+    with suppress(BdopsError), any_server(with_role(deployment, SERVER), timeout_s=request_timeout(ANSWER_S)) as server:
         for part in problem.parts:
             table = chores.table_to_compact(metastores, chores.Compact(table=problem.table, partition=part))
             table, folder = read.with_last_folder(server, table)
@@ -135,7 +136,7 @@ def _refused(deployment: Deployment, problem: Problem, idle: Container[str], unt
     if not problem.is_minor or time.monotonic() > until:
         return
     metastores = with_role(deployment, METASTORE)
-    with suppress(BdopsError), any_server(with_role(deployment, SERVER), timeout_s=ANSWER_S) as server:
+    with suppress(BdopsError), any_server(with_role(deployment, SERVER), timeout_s=request_timeout(ANSWER_S)) as server:
         for part in (part for part in problem.parts if part not in idle):
             table = chores.table_to_compact(metastores, chores.Compact(table=problem.table, partition=part))
             if table.insert_only or time.monotonic() > until:
@@ -210,7 +211,7 @@ def analyze(deployment: Deployment, step: Step, context: ActContext) -> None:
         context.say(f"it is not analyzed. {OTHER_FORMAT}")
         return
     context.waiting(args.statement)
-    with any_server(with_role(deployment, SERVER), timeout_s=ANSWER_S) as server:
+    with any_server(with_role(deployment, SERVER), timeout_s=request_timeout(ANSWER_S)) as server:
         try:
             server.execute(args.statement, waiting=context.pause_if_due)
         except StatementFailed as e:

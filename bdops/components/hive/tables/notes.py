@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import shlex
 from collections.abc import Iterator, Sequence
 from itertools import islice
 from statistics import mean
@@ -11,6 +10,7 @@ from statistics import mean
 from bdops.components.hive.tables import compaction, definition, deltas, iceberg, problems, room, statements
 from bdops.components.hive.tables.facts import Part, Table
 from bdops.components.hive.tables.paths import is_hdfs
+from bdops.core.shell import command
 from bdops.core.units import format_size, listed, plural
 
 TINY_FROM_PARTITIONS, TINY_FROM_READ = 1000, 100
@@ -84,7 +84,7 @@ def of_uncounted_columns(found: Sequence[problems.Problem]) -> Iterator[str]:
             f"Hive lacks current statistics of the columns of {listed((one.table for one in found), 3)}, so it guesses "
             "their joins. Other programs often write none. Nor does Hive's INSERT, if a column is a struct, an array "
             "or a map. For those that are joined, run this after each load: "
-            f"bdops hive tables {shlex.quote(found[0].table)} --problems --column-statistics --fix"
+            + command("bdops hive tables", found[0].table, "--problems", "--column-statistics", "--fix")
         )
 
 
@@ -163,7 +163,7 @@ def called_empty(table: Table) -> Iterator[str]:
     if unseen and table.is_countable and not table.keys and not table.transactional:
         yield (
             f"the metastore calls {table.full_name} empty, as it also does where other programs write the files. "
-            f"`bdops hive tables {table.full_name} --problems --files` counts them"
+            f"`{command('bdops hive tables', table.full_name, '--problems', '--files')}` counts them"
         )
 
 

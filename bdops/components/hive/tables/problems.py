@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import math
 import re
-import shlex
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -13,6 +12,7 @@ from statistics import median
 from bdops.components.hive.tables import compaction, statements
 from bdops.components.hive.tables.facts import COMPRESSION, COPY, NULL_PARTITION, Part, Table
 from bdops.components.hive.tables.paths import is_snapshot
+from bdops.core.shell import command
 from bdops.core.units import format_size, listed, plural
 
 MIB = 1 << 20
@@ -102,8 +102,8 @@ class Problem:
     def commands(self) -> tuple[str, ...]:
         """For a shell, in place of `statements`: Hive's own ALTER would compact without a look at what is lost."""
         parts = self.parts if self.rule == "NOT_COMPACTED" else ()
-        command = f"bdops hive compact {shlex.quote(self.table)}{' --minor' * self.is_minor}"
-        return tuple(f"{command} --partition {shlex.quote(part)}" if part else command for part in parts)
+        words = [self.table, "--minor"] if self.is_minor else [self.table]
+        return tuple(command("bdops hive compact", *words, *(("--partition", part) if part else ())) for part in parts)
 
     @property
     def gain(self) -> str:
@@ -144,8 +144,8 @@ def with_reason(remedy: str, table: Table, keys: Sequence[str] | None = None) ->
     if cased := statements.cased_columns(table):
         remedy += f" The fields of {listed(cased, 3)} can get small letters in the copy, and so in what clients read."
     if len(table.parts) < len(table.partitions):
-        command = f"bdops hive tables {shlex.quote(table.full_name)} --problems"
-        return f"{remedy} The copy also reads partitions that bdops did not look at. Run `{command}` first."
+        look = command("bdops hive tables", table.full_name, "--problems")
+        return f"{remedy} The copy also reads partitions that bdops did not look at. Run `{look}` first."
     if table.partly_compared and table.table_options and table.format not in COMPRESSION:
         return (
             f"{remedy} Does a partition have its own value for {listed(table.table_options, 3)}? Then a copy can "

@@ -18,6 +18,7 @@ from bdops.components.hive.tables.facts import (
 from bdops.components.hive.tables.listing import Entry, Folder
 from bdops.components.hive.tables.paths import is_hdfs
 from bdops.core.log_text import shortened
+from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, Unreachable
 
 MOST_LISTED, MOST_MEASURED, MOST_ABSENT = 20_000, 1000, 5
@@ -375,6 +376,6 @@ def _folder(server: Server, location: str) -> Folder | None:
 def _rows(server: Server, *some: str) -> tuple[tuple[Any, ...], ...] | None:
     """The answer to the last of these statements; None where one fails."""
     try:
-        return [server.execute(statement, deadline_s=ANSWER_S) for statement in some][-1].rows
+        return [server.execute(statement, deadline_s=request_timeout(ANSWER_S)) for statement in some][-1].rows
     except StatementFailed:
         return None

@@ -35,6 +35,7 @@ from bdops.core.checks import (
     with_step,
     worst,
 )
+from bdops.core.shell import command
 from bdops.core.units import format_duration, listed, plural
 
 FEW_FAILURES = 3
@@ -436,7 +437,8 @@ def _announced(failure: Failure, everybody: tuple[Member, ...]) -> str:
         if re.fullmatch(r"[\d.]+", host) and host not in (one.expected.address, *one.server.addresses):
             return (
                 f"\n{one.short} announces {one.node.uri}, and bdops reaches it at {one.expected.address}. Try "
-                f"`curl {one.node.uri}/v1/info` from the other servers. If that fails, set its `node.internal-address`"
+                f"`{command('curl', one.node.uri + '/v1/info')}` from the other servers. "
+                "If that fails, set its `node.internal-address`"
             )
     return ""
 
