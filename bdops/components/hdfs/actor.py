@@ -421,6 +421,8 @@ class HdfsActor(BaseActor):
         self.service().on_active(lambda n: trash_root.provision(n, directory))
 
     def _disallow(self, directory: str, step: Step) -> None:
+        if not self.service().on_active(lambda n: n.exists(directory)):
+            return
         self.service().on_active(lambda n: trash_root.require_empty(n, directory))
         self.service().on_active(lambda n: disallow_snapshots(n, directory))
 

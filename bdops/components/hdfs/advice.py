@@ -23,8 +23,8 @@ REPORTS = timedelta(minutes=30)
 FULL_HEAP = 0.9
 SLOW_JOURNAL_S = 1.0
 RESTORE = (
-    "Create `current` in the directory if it is missing, owned by the NameNode's user. Run `hdfs dfsadmin "
-    f"-restoreFailedStorage true`, then {CHECKPOINT_NOW}"
+    "Run `hdfs dfsadmin -restoreFailedStorage true`, then `hdfs dfsadmin -rollEdits`. A new, empty disk needs more "
+    "steps: see `bdops docs HDFS_NAME_DIR_FAILED`"
 )
 """FSEditLog.startLogSegment and FSImage.saveNamespace bring back what works again (NNStorage.restoreFailedStorage)."""
 

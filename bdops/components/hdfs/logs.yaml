@@ -555,8 +555,8 @@ not_serving:
 - means: the NameNode gave up one of its directories for image and edits
   marks: Error reported on storage directory
   advice: >-
-    Repair or replace the disk. Create `current` in the directory if it is missing, owned by the NameNode's user. Run
-    `hdfs dfsadmin -restoreFailedStorage true`, then `hdfs dfsadmin -safemode enter`, `-saveNamespace`, `-safemode leave`
+    Repair the disk, then run `hdfs dfsadmin -restoreFailedStorage true` and `hdfs dfsadmin -rollEdits`. A new, empty
+    disk needs more steps: see `bdops docs HDFS_NAME_DIR_FAILED`
 - means: 'a JournalNode has no edits: its directory is new, or its disk is not mounted'
   marks: [not formatted, JournalNotFormattedException]
   pattern: Journal [^\n]*not formatted|JournalNotFormattedException

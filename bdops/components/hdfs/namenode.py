@@ -26,6 +26,8 @@ ADMIN_STATES: tuple[AdminState, ...] = (
     "normal", "decommissioning", "decommissioned", "entering_maintenance", "in_maintenance",
 )  # fmt: skip
 ReportType = Literal["all", "live", "dead", "decommissioning", "entering_maintenance", "in_maintenance"]
+NOT_A_DIRECTORY = "(is not a directory)"
+"""In the AccessControlException for a path below a file (FSDirectory.resolvePath)."""
 ROOT_START = b""
 """`startAfter` of the first page of a listing."""
 
@@ -233,8 +235,7 @@ class NameNode:
         try:
             answer = self.connection.call(CLIENT, "getListing", request, pb.GetListingResponseProto)
         except NotAuthorised as e:
-            # FSDirectory.resolvePath reports a ParentNotDirectoryException as an AccessControlException.
-            if "(is not a directory)" in e.message:
+            if NOT_A_DIRECTORY in e.message:
                 return None
             raise
         return answer.dirList if answer.HasField("dirList") else None

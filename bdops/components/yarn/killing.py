@@ -56,6 +56,10 @@ def targets(state: YarnState, ids: Sequence[str], reason: str) -> Iterator[Targe
 def kill(managers: Sequence[Instance], state: YarnState, step: Step, context: ActContext) -> None:
     """Ask until it has ended: the answer tells its state, and to ask again does no harm."""
     wish = arguments_of(step, Killing)
+    if state.apps is not None and all(app.id != wish.application for app in state.apps):
+        # A ResourceManager answers 404 once it has forgotten an application.
+        context.say(f"{wish.application} has ended already")
+        return
     active = {m.instance for m in standing.actives(state)}
     manager = next((i for i in managers if i.name in active), None)
     if manager is None:

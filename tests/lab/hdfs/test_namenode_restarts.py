@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs.advice import RESTORE
+from bdops.components.hdfs.advice import CHECKPOINT_NOW, RESTORE
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab.config import USER
 from bdops.components.hdfs.lab.faults import active_host, heal_exclude
@@ -95,10 +95,10 @@ def test_the_advice_brings_back_a_directory_on_a_new_disk(lab: Lab, bdops: Bdops
         assert bdops("hdfs", "failover", "--to", host, "--yes", timeout_s=120).returncode == 0
         shutil.rmtree(directory / "current")
         # Without `current`, the NameNode gives the directory up again at once.
-        dfsadmin("-restoreFailedStorage true", "-rollEdits", "-rollEdits")
+        dfsadmin("-rollEdits", "-restoreFailedStorage true", "-rollEdits")
         assert check(lab, "HDFS_NAME_DIR_FAILED").severity.value == "critical"
         (directory / "current").mkdir()
-        dfsadmin(*re.findall(r"`(?:hdfs dfsadmin )?(-[^`]*)`", RESTORE))
+        dfsadmin(*re.findall(r"`(?:hdfs dfsadmin )?(-[^`]*)`", RESTORE + CHECKPOINT_NOW))
         assert check(lab, "HDFS_NAME_DIR_FAILED").severity.value == "ok"
         assert (directory / "current" / "VERSION").exists()
         assert list(directory.glob("current/fsimage_*"))

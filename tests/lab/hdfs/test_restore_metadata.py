@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 import yaml
 
+from bdops.components.hdfs.decommission.replication import set_copies
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab import web as hdfs_web
 from bdops.components.hdfs.lab.faults import active as on_active
@@ -135,6 +136,8 @@ def test_the_printed_commands_restore_access_too(lab: Lab, bdops: Bdops, tmp_pat
     assert not (tmp_path / "X").exists()
 
 
-def test_a_directory_that_becomes_a_file_ends_only_its_own_listing(lab: Lab) -> None:
+def test_paths_that_have_vanished_are_skipped(lab: Lab) -> None:
+    set_copies(lab.deployment("hdfs"), {f"{ROOT}/gone": 2, f"{PLAIN}/below": 2, PLAIN: 2})
+    assert webhdfs(lab, "GET", PLAIN, "GETFILESTATUS")["FileStatus"]["replication"] == 2
     assert on_active(lab, lambda n: list(n.listing(f"{PLAIN}/below"))) == []
     assert on_active(lab, lambda n: list(calls.entries_of(n, f"{PLAIN}/below"))) == []

@@ -397,5 +397,10 @@ CHECKS: tuple[Check[HdfsState], ...] = (
         thresholds=(Threshold("wait", "s", 1, 10),),
         words={"who_asks": WHO_ASKS},
     ),
-    Check("HDFS_NAME_DIR_FAILED", _name_dirs, needs=("namenodes",), words={"restore": RESTORE}),
+    Check(
+        "HDFS_NAME_DIR_FAILED",
+        _name_dirs,
+        needs=("namenodes",),
+        words={"restore": RESTORE, "checkpoint_now": CHECKPOINT_NOW},
+    ),
 )

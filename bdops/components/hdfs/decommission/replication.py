@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 
 from bdops.components.hdfs.blocks import Scanned, blocks_under
 from bdops.components.hdfs.decommission.proof import staying
+from bdops.components.hdfs.namenode import NOT_A_DIRECTORY
 from bdops.components.hdfs.snapshots.calls import snapshot_roots
 from bdops.components.hdfs.source import nameservice
 from bdops.components.hdfs.state import BlockState, HdfsState
@@ -14,7 +15,7 @@ from bdops.components.hdfs.web_files import WebFiles
 from bdops.core.model import Deployment
 from bdops.core.shell import command
 from bdops.core.units import listed, plural
-from bdops.errors import Refused
+from bdops.errors import OperationFailed, Refused
 
 OBJECT, KEY = "files", "replication"
 """In the ledger. The previous value is JSON: the copies of each file, by its path."""
@@ -92,4 +93,8 @@ def set_copies(deployment: Deployment, files: Mapping[str, int]) -> None:
     """Give files (by path) so many copies; one that is gone is passed over. Raises OperationFailed, StateUnknown."""
     web = WebFiles.of(deployment)
     for path, copies in files.items():
-        web.on_active("PUT", path, {"op": "SETREPLICATION", "replication": copies})
+        try:
+            web.on_active("PUT", path, {"op": "SETREPLICATION", "replication": copies})
+        except OperationFailed as e:
+            if NOT_A_DIRECTORY not in e.message:
+                raise

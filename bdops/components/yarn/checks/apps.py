@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from datetime import timedelta
 
 from bdops.components.yarn.checks.crowds import of_killed, of_running
 from bdops.components.yarn.checks.looks import look, one_line, worth_a_look
@@ -62,6 +63,7 @@ def apps_waiting(state: YarnState, limits: Limits) -> Verdict:
             limit.severity(_weight_s(apps[0])),
             f"{why}: {listed((a.id for a in apps), 2)}, for up to {format_duration(waited_s(apps[0]) or 0)}",
             _their_node(state, apps) if reasons.of(apps[0]) in (LAUNCHING, STARTING) else (),
+            since=state.taken_at - timedelta(seconds=waited) if (waited := waited_s(apps[0])) else None,
         )
         for (queue, why), apps in groups.items()
     )
