@@ -107,7 +107,7 @@ def test_allocation_that_is_switched_on_again_says_how_many_copies_are_built() -
 def test_a_restart_by_hand_that_is_under_way_is_told() -> None:
     settings = ClusterSettings(defaults=WATERMARKS, persistent={PREFIX + "enable": "primaries"})
     found = only(cluster({"node1": UP, "node2": UP, "node3": GONE}, settings=settings))
-    assert "node3 is away: if it is being restarted, wait for it first" in found.harm
+    assert "node3 is away: if a node is being restarted, wait for it first" in found.harm
 
 
 def test_a_master_that_is_being_taken_away_keeps_its_exclusion() -> None:

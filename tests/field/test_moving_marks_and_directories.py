@@ -91,7 +91,7 @@ def test_the_data_of_a_node_that_is_down_with_the_only_copy_must_be_kept(state: 
     save_state(state, tmp_path / "state.json")
     answer = bdops("es", "can-stop", "n4", "--state", str(tmp_path / "state.json"), home=tmp_path)
     said = answer.stdout
-    assert answer.returncode == (3 if state.shards is None else 5)
+    assert answer.returncode == (3 if state.shards is None else 2)
     assert "its data must be kept" in " ".join(said.split())
     assert "nothing speaks against it" not in said
 

@@ -18,7 +18,7 @@ from bdops.components.es.refusals import trust_hint
 from bdops.components.es.repositories import NEWEST_FIRST, described
 from bdops.components.es.snapshots import parse as snapshots
 from bdops.components.es.snapshots.indices import LiveIndex
-from bdops.components.es.snapshots.replacement import Replacement, lifecycle_goes_on
+from bdops.components.es.snapshots.replacement import Replacement, policy_notes
 from bdops.components.es.snapshots.repository import asked_again
 from bdops.components.es.snapshots.restore import requests_over, without_aliases
 from bdops.components.es.state import Breaker, EsState, Repository, RunningSnapshot, SnapshotPolicy
@@ -215,15 +215,16 @@ def test_a_filter_that_came_with_the_snapshot_is_told() -> None:
     assert "filter came with the snapshot" in restored(["filter", "restore_in_progress"])
 
 
-def test_an_index_that_its_policy_deleted_would_be_deleted_again() -> None:
+def test_an_index_that_its_policy_deleted_is_restored_without_that_policy() -> None:
     """It was restored, and gone a moment later: its age counts from when it was first made.
 
     https://github.com/elastic/elasticsearch/issues/35561
     """
-    found = Replacement(indices=("foo",), live={}, documents={}, red=frozenset(), wanted={})
-    assert "`POST _ilm/stop` first" in lifecycle_goes_on(found)
-    there = {"foo": LiveIndex(uuid="u", history=None, closed=False, shards=1)}
-    assert "may delete it" in lifecycle_goes_on(replace(found, live=there)), "it may have left its policy since"
+    (request,) = requests_over(["foo"], alive=[], kept={})
+    assert "index.lifecycle.name" in request["ignore_index_settings"]
+    there = {"foo": LiveIndex(uuid="u", history=None, closed=False, shards=1, policy="7-days")}
+    found = Replacement(indices=("foo",), live=there, documents={}, red=frozenset(), wanted={})
+    assert "7-days stops managing foo" in policy_notes(found)[-1]
 
 
 # What goes on by itself

@@ -89,7 +89,7 @@ def test_a_red_index_is_replaced_only_with_consent_and_its_available_shards_are_
     readable = count(lab, "loss-red")
     assert 30 < readable < 330
 
-    assert bdops("es", "can-stop", victim).returncode == 5
+    assert bdops("es", "can-stop", victim).returncode == 2
     refused = bdops(*RESTORE, "--yes", timeout_s=120)
     assert (refused.returncode, count(lab, "loss-red")) == (5, readable), refused.stderr
     assert "ES_RESTORE_UNAVAILABLE_SHARDS" in refused.stderr
@@ -159,7 +159,7 @@ def test_a_read_only_cluster_refuses_a_stop_and_names_its_block(lab: Lab, bdops:
             moving.set_settings(lab, {"cluster.routing.allocation.enable": "primaries"})
     finally:
         moving.set_settings(lab, {"cluster.blocks.read_only": None})
-    assert (answer.returncode, [row["rule"] for row in answer.json["data"]["reasons"]]) == (5, ["ES_READ_ONLY"])
+    assert (answer.returncode, [row["rule"] for row in answer.json["data"]["reasons"]]) == (2, ["ES_READ_ONLY"])
     assert rejected.value.code == "ES_BLOCKED"
 
 

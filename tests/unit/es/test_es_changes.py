@@ -43,7 +43,11 @@ ODD = "a+b%c ä"
 STATE = {
     "master_node": "m",
     "nodes": {"x1": {"name": "node1"}},
-    "routing_table": {"indices": {name: {"shards": {"0": [{"node": "x1"}]}} for name in ("orders", ODD)}},
+    "routing_table": {
+        "indices": {
+            name: {"shards": {"0": [{"node": "x1", "primary": True, "state": "STARTED"}]}} for name in ("orders", ODD)
+        }
+    },
     "metadata": {
         "indices": {
             name: {"state": state, "settings": {"index": {"uuid": name, "number_of_shards": "1"}}}
@@ -156,7 +160,7 @@ SETTINGS: dict[str, tuple[Callable[[EsActor], object], list[Sent]]] = {
     ),
     "an index's setting is removed": (
         lambda a: a.clear(left("a+b", "index.x")),
-        [("PUT", "/a%2Bb/_settings", WAITS, {"index.x": None})],
+        [("PUT", "/a%2Bb/_settings", {**WAITS, "ignore_unavailable": "true"}, {"index.x": None})],
     ),
     "votes are given back": (
         lambda a: a.clear(left("cluster", "voting_config_exclusions")),
@@ -225,6 +229,8 @@ BESIDE = {
     "ignore_index_settings": list(restore.NOT_RESTORED),
 }
 OVER = {"indices": f"orders,{ODD}", "include_global_state": False, "feature_states": ["none"], "include_aliases": False}
+POLICIES = ["index.lifecycle.name", "index.*.index_state_management.policy_id"]
+NOTHING_TO_SAVE: Any = SimpleNamespace(save_closed=lambda primaries, context: None)
 SNAPSHOTS: dict[str, tuple[Callable[[Node], object], list[Sent]]] = {
     "a repository is registered": (
         lambda n: repository.act(lambda: n, repository.REGISTER).perform(step(wanted=WANTED, before=None), CONTEXT),
@@ -235,11 +241,11 @@ SNAPSHOTS: dict[str, tuple[Callable[[Node], object], list[Sent]]] = {
         [("POST", f"{REPOSITORY}/_cleanup", {}, None)],
     ),
     "a restore beside what lives": (
-        lambda n: restore._begin_beside(n, beside("new-")),
+        lambda n: restore.begin_beside(n, beside("new-")),
         [("POST", f"{REPOSITORY}/n%2F1/_restore", {}, BESIDE)],
     ),
     "a restore over what lives": (
-        lambda n: restore._begin_over(
+        lambda n: restore.begin_over(
             n,
             restore.Over(
                 id="n/1",
@@ -248,15 +254,16 @@ SNAPSHOTS: dict[str, tuple[Callable[[Node], object], list[Sent]]] = {
                 replaced={"orders": "orders/", ODD: f"{ODD}/"},
                 deleted_first=(),
             ),
+            NOTHING_TO_SAVE,
             CONTEXT,
         ),
         [
-            ("POST", "/orders/_close", {"wait_for_active_shards": "0"}, None),
+            ("POST", "/orders/_close", {"ignore_unavailable": "true", "wait_for_active_shards": "0"}, None),
             (
                 "POST",
                 f"{REPOSITORY}/n%2F1/_restore",
                 {},
-                {**OVER, "ignore_index_settings": ["index.routing.allocation.*"], "index_settings": {}},
+                {**OVER, "ignore_index_settings": [*POLICIES, "index.routing.allocation.*"], "index_settings": {}},
             ),
         ],
     ),
@@ -273,7 +280,7 @@ SNAPSHOTS: dict[str, tuple[Callable[[Node], object], list[Sent]]] = {
     ),
     "indices are opened again": (
         lambda n: restore.reopen(n, ["orders", ODD]),
-        [("POST", "/a%2Bb%25c%20%C3%A4/_open", {"wait_for_active_shards": "0"}, None)],
+        [("POST", "/a%2Bb%25c%20%C3%A4/_open", {"ignore_unavailable": "true", "wait_for_active_shards": "0"}, None)],
     ),
     "a drill is cleaned up": (
         lambda n: drill.clean_up(n, beside("drill-")),
@@ -299,7 +306,7 @@ def test_snapshots(name: str, server: Server, node: Node) -> None:
 
 def test_a_restore_of_opensearch_leaves_out_what_it_does_not_know(server: Server, node: Node) -> None:
     server.unknown = "feature_states"
-    restore._begin_beside(node, beside("new-"))
+    restore.begin_beside(node, beside("new-"))
     first, second = (body for *_, body in server.sent)
     assert (first, second) == (BESIDE, {key: value for key, value in BESIDE.items() if key != "feature_states"})
 

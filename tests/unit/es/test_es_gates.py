@@ -232,6 +232,7 @@ TABLE: dict[str, tuple[EsState, tuple[str, ...], str, set[str]]] = {
         "ok",
         set(),
     ),
+    "read_only": (cluster(cluster_blocks=("cluster read-only (api)",)), ("node1",), "refuse", {"ES_READ_ONLY"}),
     "flooded": (with_server(cluster(), "node2", disks=FULL), ("node1",), "refuse", {"ES_FLOOD"}),
     "flooded_but_nobody_looks": (
         with_server(
@@ -310,7 +311,8 @@ def test_a_missing_reading_is_unknown_for_whoever_is_not_known_to_be_down(readin
 
 def test_every_rule_is_shown_by_a_state_and_documented() -> None:
     shown = {rule for *_, rules in TABLE.values() for rule in rules} - {"INSTANCE_UNKNOWN"}
-    assert shown | {"ES_READING"} == set(RULES)
+    # ES_DOWN_WITH_DATA is a rule of `can-stop` alone, which test_es_safe_defaults.py shows.
+    assert shown | {"ES_READING", "ES_DOWN_WITH_DATA"} == set(RULES)
     page = (Path(__file__).parents[3] / "docs/es.md").read_text()
     assert {rule for rule in RULES if f"| {rule} |" not in page} == set()
 
@@ -323,7 +325,7 @@ def test_what_an_operator_may_accept_is_narrow() -> None:
     assert accepted == {
         *("ES_NO_REPLICA", "ES_WRITE_WAIT", "ES_ONLY_MASTER", "ES_SILENT", "ES_STRANGER", "ES_SNAPSHOT"),
         *("ES_RECOVERING", "ES_DRAIN", "ES_FLOOD", "ES_RED", "ES_CLIENT_NODES", "ES_INDEX_ALLOCATION"),
-        "ES_DRAIN_LOST",
+        *("ES_DRAIN_LOST", "ES_READ_ONLY"),
     }
 
 
