@@ -64,8 +64,6 @@ def session(instances: Sequence[Instance], *, timeout_s: float) -> Iterator[Kazo
     """
     from kazoo.exceptions import AuthFailedError, SessionClosedRequireSaslError
 
-    from bdops.net.zookeeper_connection import limit_connection
-
     settings: Settings = instances[0].settings
     login = None
     if settings.sasl:
@@ -77,8 +75,6 @@ def session(instances: Sequence[Instance], *, timeout_s: float) -> Iterator[Kazo
     client = zookeeper_client(_hosts(instances), timeout_s=timeout_s, tls=tls, auth_data=_identity(settings))
     if login:
         login.take_over(client)
-    else:
-        limit_connection(client, timeout_s=timeout_s)
     try:
         connected = client.start_async()
         if not (login.wait(timeout_s) if login else connected.wait(timeout_s)):
