@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 import time
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 from types import MappingProxyType
@@ -14,13 +15,13 @@ from bdops.arguments import arguments_of
 from bdops.components.flink import gates, losses, restart, standing
 from bdops.components.flink.read import read_state
 from bdops.components.flink.savepoints import planning, running
-from bdops.components.flink.savepoints.arguments import START, STOP, TRY_JAR, OfList, Starting
+from bdops.components.flink.savepoints.arguments import START, STOP, TRY_JAR, OfList, Saving, Starting
 from bdops.components.flink.savepoints.vault import FlinkVault
 from bdops.components.flink.savepoints.writing import failure_of
 from bdops.components.flink.settings import TASKMANAGER
 from bdops.components.flink.state import FlinkState
 from bdops.components.flink.yarn_cluster import cluster_of
-from bdops.core.actor import Act, ActContext, ActTable, BaseActor, Leftover, Progress
+from bdops.core.actor import DONE, Act, ActContext, ActTable, BaseActor, Leftover, Progress
 from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment
@@ -59,6 +60,7 @@ class FlinkActor(BaseActor):
         self.cluster = cluster_of(deployment)
         self.rules = self.cluster.settings.restart
         self._state: FlinkState | None = None
+        self._passed_over: set[str] = set()
         self._seen: object = None
         self._changed_at = -math.inf
 
@@ -119,7 +121,26 @@ class FlinkActor(BaseActor):
 
     def actions(self, step: Step) -> ActTable:
         in_vault = {name: partial(self._vault_action, step, name) for name in (TRY_JAR, STOP, START, *SNAPSHOT_EFFECTS)}
-        return {restart.CHECKPOINT: lambda: Act(self._checkpoint), **in_vault}
+        return {restart.CHECKPOINT: lambda: Act(self._checkpoint), **in_vault, CREATE: partial(self._creation, step)}
+
+    def _creation(self, step: Step) -> Act:
+        """Return the vault's action, which passes over a job that somebody has ended since the plan."""
+        create = self._vault_action(step, CREATE)
+
+        def perform(step: Step, context: ActContext) -> None:
+            saving = arguments_of(step, Saving)
+            if planning.has_ended_on_purpose(self._recent_state(), saving):
+                context.say(f"{saving.job} has finished or was cancelled, so it gets no savepoint")
+                self._passed_over.add(step.id)
+            else:
+                create.perform(step, context)
+
+        def progress(state: FlinkState, step: Step, baseline: Mapping[str, Any]) -> Progress:
+            return (
+                create.progress(state, step, baseline) if create.progress and step.id not in self._passed_over else DONE
+            )
+
+        return replace(create, perform=perform, progress=progress)
 
     def _vault_action(self, step: Step, name: str) -> Act:
         return self.vault(arguments_of(step, OfList).destination).act(step, name)

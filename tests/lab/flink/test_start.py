@@ -10,7 +10,7 @@ from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.faults import jobs
 from tests.lab.flink.tally import counting
-from tests.lab.flink.test_jobs import START, UPGRADE, error_of, flink_lab, ok, with_job
+from tests.lab.flink.test_jobs import START, UPGRADE, error_of, flink_lab, ok, savepoints, with_job
 
 __all__ = ["flink_lab"]
 
@@ -35,6 +35,24 @@ def test_a_password_in_the_arguments_reaches_no_plan_or_journal(
     written = [plan, *(file for file in jobs.job_folders(flink_lab)[0].rglob("*") if file.is_file())]
     assert [file for file in written if CANARY.encode() in file.read_bytes()] == []
     assert [run for run in runs if CANARY in run.stdout + run.stderr] == []
+
+
+def test_a_job_that_is_cancelled_after_the_plan_is_passed_over(
+    flink_lab: Lab, optional_bdops: Bdops, tmp_path: Path
+) -> None:
+    lab, plan = flink_lab, tmp_path / "plan.json"
+    brief = flink.submit(lab, ["brief", str(flink.shared(lab, "brief"))], parallelism=1)
+    create = ("flink", "savepoint", "create", "--job", "brief", "--job", flink.JOB)
+    try:
+        lab.wait("both jobs", lambda: [job["state"] for job in flink.live_jobs(lab)] == ["RUNNING"] * 2, 120)
+        ok(optional_bdops(*create, "--dry-run", "--plan-out", str(plan)))
+    finally:
+        with flink.rest(lab) as jobmanager:
+            jobmanager.call("PATCH", f"/jobs/{brief}")
+        lab.wait("its end", lambda: len(flink.live_jobs(lab)) == 1, 120)
+    before = savepoints(lab)
+    done = ok(optional_bdops("jobs", "start", str(plan), "--yes"))
+    assert ("gets no savepoint" in " ".join(done.stderr.split()), len(savepoints(lab) - before)) == (True, 1)
 
 
 def test_a_job_keeps_its_parallelism_and_needs_consent_once_flink_has_forgotten_it(

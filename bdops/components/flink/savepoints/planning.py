@@ -367,8 +367,15 @@ def obstacles(state: FlinkState, step: Step) -> Iterator[Reason]:
         yield from _before_savepoint(state, arguments_of(step, Saving), stops=STOP in step.acts)
 
 
+def has_ended_on_purpose(state: FlinkState, saving: Saving) -> bool:
+    """Whether the job has finished or was cancelled. A job that failed still needs its savepoint."""
+    return any(job.id == saving.job_id and job.state in ("FINISHED", "CANCELED") for job in state.jobs or ())
+
+
 def _before_savepoint(state: FlinkState, saving: Saving, *, stops: bool) -> Iterator[Reason]:
     job = next((j for j in standing.live(state) if (j.id, j.jobmanager) == (saving.job_id, saving.application)), None)
+    if not stops and has_ended_on_purpose(state, saving):
+        return
     if job is None:
         yield from _untold(state, only=saving.application)
         yield from _replaced(state, saving)

@@ -6,6 +6,7 @@ compactor keeps only one of several rows with the same ROW__ID.
 
 from __future__ import annotations
 
+import secrets
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from typing import Any
@@ -51,11 +52,15 @@ def needs_row_ids(table: Table, folder: Folder) -> bool:
 
 
 def row_id_query(table: Table, part: Part) -> str:
-    """Return a query for the write IDs and the first bucket ID in each file. It reads no column of the table."""
+    """Return a query for the write IDs and the first bucket ID in each file. It reads no column of the table.
+
+    The random alias keeps the query out of Hive's result cache, which does not notice copied files.
+    """
     is_selectable = part.name and NULL_PARTITION not in part.name
     where = f" WHERE {statements.condition(table, part)}" if is_selectable else ""
     return (
-        "SELECT INPUT__FILE__NAME, min(ROW__ID.writeid), max(ROW__ID.writeid), min(ROW__ID.bucketid) "
+        f"SELECT INPUT__FILE__NAME AS file_{secrets.token_hex(8)}, "
+        "min(ROW__ID.writeid), max(ROW__ID.writeid), min(ROW__ID.bucketid) "
         f"FROM {statements.name_of(table)}{where} GROUP BY INPUT__FILE__NAME"
     )
 
