@@ -130,4 +130,4 @@ def _decreased(series: Series) -> Iterator[Drop]:
         yield drop(peak, run[-1], definite=False)
     if measure.amount is None:
         reason = f"the {measure.unit} of {measure.object} in {newest} are unknown"
-        yield Drop(run[-1][0], newest, measure.object, reason, definite=False, forgettable=measure.part)
+        yield Drop(run[-1][0], newest, measure.object, reason, definite=False, forgettable=True)

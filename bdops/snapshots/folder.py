@@ -50,16 +50,6 @@ def checked_name(name: str) -> str:
     return name
 
 
-def default_folder(cluster: str, component: str) -> Path:
-    """Where snapshots go that no setting gives a place: this user's state folder, on this machine alone."""
-    base = os.environ.get("BDOPS_STATE_DIR")
-    if base:
-        return Path(base).expanduser().absolute() / "backups" / cluster / component
-    from platformdirs import user_state_path
-
-    return user_state_path("bdops") / "backups" / cluster / component
-
-
 class Hashed:
     """A file that is hashed as it is read."""
 

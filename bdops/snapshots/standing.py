@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
@@ -10,6 +11,8 @@ from typing import TYPE_CHECKING, Any, ClassVar, Protocol
 
 from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
 from bdops.core.model import Deployment
+from bdops.errors import BdopsError
+from bdops.folders import snapshots_dir
 from bdops.readings.reading import read_all
 from bdops.snapshots.checks import AGE, PROVED_AGE, age_limit, judge_newest, judge_proof
 
@@ -62,7 +65,7 @@ def read_snapshots(deployment: Deployment, *, timeout_s: float) -> SnapshotStand
 def read_folder(given: str | None, max_age_h: float, deployment: Deployment, *, timeout_s: float) -> SnapshotStanding:
     """Never raises: why they cannot be read is in the answer. A mounted folder may hang: it gets a few seconds."""
     if given is None:
-        return SnapshotStanding()
+        return SnapshotStanding(failed=failed_drill_in_default_folder(deployment))
     folder = Path(given).expanduser()
     read = partial(_standing, folder, max_age_h, deployment)
     found = read_all({"backups": read}, timeout_s=min(timeout_s, READ_S))
@@ -70,6 +73,18 @@ def read_folder(given: str | None, max_age_h: float, deployment: Deployment, *, 
         standing: SnapshotStanding = found.values["backups"]
         return standing
     return SnapshotStanding(folder=str(folder), error=found.unread["backups"])
+
+
+def failed_drill_in_default_folder(deployment: Deployment) -> str | None:
+    """The inventory asks nothing of these snapshots, so only a failed restore test is reported."""
+    folder = snapshots_dir(deployment.cluster, deployment.component)
+    with suppress(OSError, BdopsError):
+        if folder.is_dir():
+            from bdops.snapshots.folder import SnapshotFolder
+            from bdops.snapshots.restore_tests import open_failure
+
+            return open_failure(SnapshotFolder(folder, deployment.component, deployment.cluster).records())
+    return None
 
 
 def _standing(folder: Path, max_age_h: float, deployment: Deployment) -> SnapshotStanding:
@@ -143,10 +158,11 @@ def age_of(
 
 def failed_of(snapshots: SnapshotStanding, *, none_asked: str = NONE_ASKED) -> Verdict:
     """The verdict on the last one."""
+    if snapshots.failed:
+        where = snapshots.folder or "the default folder"
+        return Verdict(snapshots.failed, (Finding(where, Severity.WARNING, snapshots.failed),))
     if snapshots.error or snapshots.folder is None:
         return _nothing_to_judge(snapshots, none_asked)
-    if snapshots.failed:
-        return Verdict(snapshots.failed, (Finding(snapshots.folder, Severity.WARNING, snapshots.failed),))
     return Verdict("no snapshot has failed since the newest good one")
 
 

@@ -87,3 +87,13 @@ def test_snapshots_of_others_are_listed_in_pages_and_one_from_before_a_recreatio
     assert [record.id for record in vault.EsVault(REPOSITORY, lambda: node).records()] == ["a", "b", "c", "d"]
     snapshots.run("prune", "--keep", "1y", "--min-good", "1", "--match", "*")
     assert names(node) == {"b", "d"}
+
+
+def test_the_documents_of_a_closed_index_are_counted(lab: Lab, snapshots: Snapshots) -> None:
+    node = any_node(lab)
+    write(node, range(30))
+    node.post(f"{INDEX}/_close", None, timeout_s=60)
+    snapshots.create("closed", options=ONLY)
+    repository = vault.EsVault(REPOSITORY, lambda: node)
+    (measure,) = repository.census(repository.records())["closed"].measures
+    assert (measure.unit, measure.amount) == ("documents", 30)

@@ -18,6 +18,7 @@ from tests.hdfs_trees import read, remove
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(900)]
 
 ROOT = "/retention"
+LOST = b"the only copy of this file" * 40
 FILES = [f"{ROOT}/ledger/part-{n}" for n in range(3)]
 
 
@@ -49,3 +50,18 @@ def test_a_wipe_and_renames_cost_no_last_copy(lab: Lab, snapshots: Snapshots) ->
     snapshots.run("release", "full")
     snapshots.prune()
     assert names(lab) == {"newest"}
+
+
+@pytest.mark.thorough  # the NameNode reports corrupt blocks for a while after it
+def test_a_snapshot_that_fails_its_restore_test_replaces_no_other(lab: Lab, bdops: Bdops, snapshots: Snapshots) -> None:
+    snapshots.create("intact")
+    hdfs_web.write(lab, f"{ROOT}/later", LOST)
+    snapshots.create("damaged")
+    for block in lab.folder.rglob("blk_*[0-9]"):
+        if block.stat().st_size == len(LOST) and block.read_bytes() == LOST:
+            block.write_bytes(LOST[::-1])
+    snapshots.fail_restore_test("damaged")
+    assert not on_active(lab, lambda n: list(n.listing("/.bdops/drills")))
+    assert "the drill of damaged failed" in bdops("hdfs", "check", "-o", "json", timeout_s=120).stdout
+    snapshots.prune()
+    assert names(lab) == {"intact", "damaged"}

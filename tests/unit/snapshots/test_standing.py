@@ -12,12 +12,14 @@ import pytest
 from bdops.components.hdfs.snapshots.health import image_snapshots
 from bdops.components.kafka.state import KafkaState
 from bdops.components.zk.state import ZkState
-from bdops.core.checks import run_checks
+from bdops.core.checks import Severity, run_checks
 from bdops.core.model import Deployment
+from bdops.folders import snapshots_dir
 from bdops.registry import component, settings
 from bdops.snapshots.folder import FILE, SHA256, SnapshotFolder
 from bdops.snapshots.record import IN_PART, SnapshotRecord
-from bdops.snapshots.standing import MADE_AT, SnapshotStanding, read_snapshots
+from bdops.snapshots.standing import MADE_AT, SnapshotStanding, failed_of, read_snapshots
+from tests.unit.snapshots.shelf import Shelf
 
 AT = datetime(2026, 3, 1, 2, 0, tzinfo=UTC)
 STATES: dict[str, Any] = {"kafka": KafkaState, "zk": ZkState}
@@ -126,3 +128,18 @@ def test_images_stand_as_old_as_their_checkpoints_and_the_last_is_the_one_that_w
     assert (found.max_age_h, found.proved_max_age_d) == (5, 7)
     write("good", checkpoint_h=9, fetched_h=3)
     assert standing().failed == "bad: refused"
+
+
+def test_a_failed_restore_test_in_the_default_folder_is_reported(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("BDOPS_STATE_DIR", str(tmp_path))
+    shelf = Shelf(snapshots_dir("prod", "kafka"))
+    shelf.create("one", {})
+    shelf.fail_restore_test("one")
+    deployment = Deployment(cluster="prod", component="kafka", instances=(), settings=settings("kafka").type())
+    (finding,) = failed_of(read_snapshots(deployment, timeout_s=20)).findings
+    assert (finding.severity, finding.detail) == (
+        Severity.WARNING,
+        "the drill of one failed: the restored copy differs",
+    )

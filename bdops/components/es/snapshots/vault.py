@@ -61,6 +61,7 @@ from bdops.snapshots.targets import is_as_planned, require_as_planned
 
 BUSY_S = 1800.0
 """How long a snapshot that somebody else is making is waited for."""
+_DOCUMENTS = {"filter_path": "_shards.failed,indices.*.primaries.docs.count", "forbid_closed_indices": "false"}
 PAGE = 500
 SKIPPED = "skipped"
 """The key of a listing that says whether snapshots that cannot be read were left out."""
@@ -357,7 +358,8 @@ class EsVault:
             # A snapshot has the global state of its end.
             self._note_state(id)
         self._note_contents(record, context)
-        hold_before_losses(self, context.say)
+        if not new.hold:  # A restore may be waiting with closed indices.
+            hold_before_losses(self, context.say)
 
     def _note_contents(self, record: SnapshotRecord, context: ActContext) -> None:
         """Count after the snapshot, which has flushed each shard. If that fails, prune goes by sizes."""
@@ -365,9 +367,8 @@ class EsVault:
         documents: dict[str, int] = {}
         try:
             live = self.live(parse.indices_of(record))
-            for names in name_lists(name for name, index in live.items() if not index.closed):
-                only = {"filter_path": "_shards.failed,indices.*.primaries.docs.count"}
-                stats = self.entry().get(f"{names}/_stats/docs", only, timeout_s=request_timeout(CALL_S))
+            for names in name_lists(live):
+                stats = self.entry().get(f"{names}/_stats/docs", _DOCUMENTS, timeout_s=request_timeout(CALL_S))
                 if not stats["_shards"]["failed"]:
                     found = stats.get("indices", {}).items()
                     documents |= {name: body["primaries"]["docs"]["count"] for name, body in found}

@@ -16,7 +16,10 @@ NONE_ASKED = "the inventory asks for no savepoints (`snapshot_dir` and `jobs`)"
 
 def _of_each(state: FlinkState, judge: Callable[[SnapshotStanding], list[Verdict]]) -> Verdict:
     """The verdicts on each job as one, with the job as the object."""
-    verdicts = {job: judge(replace(standing, folder=job)) for job, standing in (state.savepoints or {}).items()}
+    verdicts = {
+        job: judge(replace(standing, folder=standing.folder and job))
+        for job, standing in (state.savepoints or {}).items()
+    }
     if not verdicts:
         return Verdict(NONE_ASKED)
     findings = [finding for its in verdicts.values() for verdict in its for finding in verdict.findings]

@@ -15,7 +15,7 @@ from bdops.readings.reading import read_all
 from bdops.snapshots.folder import SnapshotFolder
 from bdops.snapshots.record import SnapshotRecord, in_order, newest_proved, newest_trusted
 from bdops.snapshots.restore_tests import open_failure
-from bdops.snapshots.standing import READ_S, SnapshotStanding
+from bdops.snapshots.standing import READ_S, SnapshotStanding, failed_drill_in_default_folder
 
 JOB, JOB_ID, PATH = "job", "job_id", "path"
 PARALLELISM = "parallelism"
@@ -33,10 +33,11 @@ def of_job(records: Iterable[SnapshotRecord], job: str) -> list[SnapshotRecord]:
 
 
 def read_standings(deployment: Deployment, *, timeout_s: float) -> dict[str, SnapshotStanding]:
-    """How the savepoints of each declared job stand; of none without a `snapshot_dir`. Never raises."""
+    """How the savepoints of each declared job stand; without a `snapshot_dir`, only a failed drill. Never raises."""
     settings: Settings = deployment.settings
     if settings.snapshot_dir is None:
-        return {}
+        failed = failed_drill_in_default_folder(deployment)
+        return {"the default folder": SnapshotStanding(failed=failed)} if failed else {}
     folder = SnapshotFolder(Path(settings.snapshot_dir).expanduser(), deployment.component, deployment.cluster)
     found = read_all({"records": folder.records}, timeout_s=min(timeout_s, READ_S))  # a mounted folder may hang
     if found.unread:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 
 from bdops.components.hdfs.namenode import NameNode
@@ -10,7 +11,8 @@ from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import Catalogue, records
 from bdops.components.hdfs.state import DirectorySnapshots, SnapshotsWanted
 from bdops.core.model import Deployment
-from bdops.snapshots.record import newest_proved, newest_trusted
+from bdops.errors import NotAuthorised
+from bdops.snapshots.record import SnapshotRecord, newest_proved, newest_trusted
 from bdops.snapshots.restore_tests import open_failure
 from bdops.snapshots.standing import SnapshotStanding, read_folder
 
@@ -33,8 +35,7 @@ def directory_snapshots(namenode: NameNode, settings: Settings) -> tuple[Directo
         if root is None:
             found[path] = DirectorySnapshots(path=path)
             continue
-        notes = Catalogue(settings.snapshot_catalogue, root).read(namenode)
-        known = records(root, calls.snapshots_of(namenode, path), notes)
+        known = _read(namenode, settings, root)
         newest, proved = newest_trusted(known), newest_proved(known)
         found[path] = replace(
             found[path],
@@ -44,7 +45,19 @@ def directory_snapshots(namenode: NameNode, settings: Settings) -> tuple[Directo
             gone=tuple(sorted(r.id for r in known if r.status == "failed")),
             failed_drill=open_failure(known),
         )
+    if not roots:
+        return tuple(found.values())
+    with suppress(NotAuthorised):  # The notes are the superuser's, and the inventory asks for none of these.
+        noted = {entry.name for entry in namenode.listing(f"{settings.snapshot_catalogue}/snapshots")}
+        for root in roots.values():
+            if str(root.inode) in noted and root.path not in settings.snapshot_dirs:
+                found[root.path] = replace(found[root.path], failed_drill=open_failure(_read(namenode, settings, root)))
     return tuple(found.values())
+
+
+def _read(namenode: NameNode, settings: Settings, root: calls.SnapshotRoot) -> tuple[SnapshotRecord, ...]:
+    notes = Catalogue(settings.snapshot_catalogue, root).read(namenode)
+    return records(root, calls.snapshots_of(namenode, root.path), notes)
 
 
 def image_snapshots(deployment: Deployment, *, timeout_s: float) -> SnapshotStanding:
