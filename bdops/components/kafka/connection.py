@@ -25,7 +25,7 @@ from bdops import __version__
 from bdops.components.kafka.client_properties import security_of
 from bdops.components.kafka.versions import METADATA_VERSION, release_of_requests
 from bdops.core.checks import NO_SUCH_QUESTION
-from bdops.core.units import format_duration
+from bdops.core.units import format_duration, format_size
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, OperationFailed, Unreachable
 from bdops.net.failures import (
     TLS_NOT_AGREED,
@@ -40,8 +40,11 @@ from bdops.net.tls import tls_context
 if TYPE_CHECKING:
     from bdops.components.kafka.settings import Sasl, Security
 
-MAX_FRAME_BYTES = 512 * 1024 * 1024
-"""A longer answer is taken for something that is not Kafka: the first four bytes of most other protocols are one."""
+MAX_FRAME_BYTES = 128 * 1024 * 1024
+"""The size limit of a response. The metadata of a million partitions take about 50 MiB."""
+MAX_FIRST_FRAME_BYTES = 1024 * 1024
+"""The size limit of the ApiVersions response. The first four bytes of most other protocols announce more."""
+_CHUNK_BYTES = 1024 * 1024
 
 _UNSUPPORTED_VERSION = 35
 _UNSUPPORTED_MECHANISM = 33
@@ -194,14 +197,17 @@ class Connection:
         self.metadata_version, self.metadata_newest = in_force.get(METADATA_VERSION), known.get(METADATA_VERSION)
 
     def _exchange(self, request: Any, version: int, deadline: float) -> Any:
-        with self._lock:
+        if not self._lock.acquire(timeout=max(0.0, deadline - time.monotonic())):
+            raise Unreachable("connected, but no answer to an earlier request", where=str(self.endpoint))
+        try:
             if self._broken:
                 raise self._broken
-            try:
-                return self._exchange_once(request, version, deadline)
-            except BdopsError as e:
-                self._broken = e
-                raise
+            return self._exchange_once(request, version, deadline)
+        except BdopsError as e:
+            self._broken = e
+            raise
+        finally:
+            self._lock.release()
 
     def _exchange_once(self, request: Any, version: int, deadline: float) -> Any:
         self._correlation += 1
@@ -248,21 +254,26 @@ class Connection:
                 hint="set security.protocol to SSL or SASL_SSL in the inventory",
                 code=TLS_NOT_AGREED,
             )
-        if not 0 < size <= MAX_FRAME_BYTES:
+        if size <= 0 or (size > MAX_FIRST_FRAME_BYTES and not self._answered):
             raise _not_kafka(self.endpoint, head)
+        if size > MAX_FRAME_BYTES:
+            raise Unreachable(
+                f"the response of {format_size(size)} exceeds the limit of {format_size(MAX_FRAME_BYTES)}",
+                where=str(self.endpoint),
+            )
         return self._receive(size, deadline)
 
     def _receive(self, size: int, deadline: float) -> bytes:
-        buffer = bytearray(size)
-        view = memoryview(buffer)
-        filled = 0
-        while filled < size:
+        """Read so many bytes. Memory is used for what arrives, not for what the server announces."""
+        chunks = []
+        while size:
             self._socket.settimeout(_remaining(deadline))
-            count = self._socket.recv_into(view[filled:])
-            if not count:
+            chunk = self._socket.recv(min(size, _CHUNK_BYTES))
+            if not chunk:
                 raise self._closed_by_peer()
-            filled += count
-        return bytes(buffer)
+            chunks.append(chunk)
+            size -= len(chunk)
+        return b"".join(chunks)
 
     def _closed_by_peer(self, broke: str | None = None) -> BdopsError:
         """`broke`: what the system says, where the connection was not closed in order."""
