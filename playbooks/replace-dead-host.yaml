@@ -9,6 +9,9 @@ help: |
   What bdops cannot do for you is asked: a NameNode and a JournalNode need their data first (bootstrapStandby, or a copy of
   another JournalNode's folder), Kafka's log directories need to be formatted, ZooKeeper needs its myid. `prepare` runs
   before anything starts.
+  A broker does not start while a partition has no leader: with its empty disk it could lead, and empty the other replicas.
+  A KRaft controller with an empty disk has no vote. The playbook fails until you give it one with kafka-metadata-quorum.sh
+  (remove-controller, then add-controller); resume the job after that.
 parameters:
   host: {help: The host's name.}
   prepare: {help: "What a shell runs on the new machine before anything starts; nothing if absent.", default: ""}
@@ -53,6 +56,10 @@ steps:
     do: hdfs recommission
     with: {datanode: ["{{ item.name }}"]}
     plan_late: it has to be registered first
+  - name: every Kafka partition has a leader
+    for_each: {instances: "{{ host }}"}
+    when: item.component == 'kafka' and 'broker' in item.roles
+    wait_for: {check: kafka, codes: [KAFKA_OFFLINE_PARTITIONS], at_most: ok, timeout: 1m, interval: 5s}
   - name: start
     for_each: {instances: "{{ host }}"}
     when: item.component == 'kafka'
@@ -72,6 +79,10 @@ steps:
     plan_late: the new machine is only there then
   - name: it is whole again
     wait_for: {check: "{{ host }}", at_most: warning, timeout: 12h, interval: 30s}
+  - name: all KRaft voters vote
+    for_each: {instances: "{{ host }}"}
+    when: item.component == 'kafka' and 'controller' in item.roles
+    wait_for: {check: kafka, codes: [KAFKA_QUORUM], at_most: ok, timeout: 1m, interval: 5s}
   - name: give leadership back
     when: "'kafka' in cluster.components"
     do: kafka leaders elect
