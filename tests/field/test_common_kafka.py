@@ -61,7 +61,7 @@ def said(state: KafkaState, code: str) -> str:
 # Observers of Confluent Server
 
 MULTI_REGION = (
-    "Topic: async\tPartitionCount: 2\tReplicationFactor: 4\tConfigs: min.insync.replicas=1,"
+    "Topic: async\tPartitionCount: 1\tReplicationFactor: 4\tConfigs: min.insync.replicas=1,"
     'confluent.placement.constraints={"version":1,"replicas":[{"count":2,"constraints":{"rack":"west"}}],'
     '"observers":[{"count":2,"constraints":{"rack":"east"}}]}\n'
 )
@@ -76,6 +76,7 @@ def test_observers_are_not_to_be_in_sync(header: str, column: str) -> None:
     https://docs.confluent.io/platform/current/multi-dc-deployments/multi-region.html
     """
     rows = f"\tTopic: async\tPartition: 0\tLeader: 2\tReplicas: 2,1,3,4\tIsr: 2,1\tOffline: {column}\n"
+    header = header or "Topic: async\tPartitionCount: 1\n"
     state = KafkaState.from_text(header + rows, "topics.txt", datetime(2026, 12, 1, tzinfo=UTC))
     assert state is not None
     assert check(state, "KAFKA_UNDER_REPLICATED").severity is Severity.OK
@@ -228,6 +229,7 @@ def test_a_topic_that_is_marked_for_deletion_is_not_to_be_led_again() -> None:
     text = (
         "Topic: old\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: \tMarkedForDeletion: true\n"
         "\tTopic: old\tPartition: 0\tLeader: none\tReplicas: 3\tIsr: 3\tMarkedForDeletion: true\n"
+        "Topic: new\tPartitionCount: 1\n"
         "\tTopic: new\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\n"
     )
     state = KafkaState.from_text(text, "topics.txt", datetime(2026, 12, 1, tzinfo=UTC))

@@ -33,7 +33,7 @@ from bdops.core.log_messages import explain, why_ended
 from bdops.core.why import Causes, problems_of
 from tests.field.test_common_kafka import GIB, OFFSETS, check, disk, large_log, said
 from tests.servers import serving
-from tests.unit.kafka.kit import cluster, partition, topic
+from tests.unit.kafka.kit import cluster, partition, running, topic
 
 TRANSACTIONS = "__transaction_state"
 
@@ -369,9 +369,9 @@ def test_two_replicas_are_enough_where_one_may_be_missing() -> None:
 
 
 def test_one_broker_cannot_have_two_replicas_in_sync() -> None:
-    state = cluster(1, topic("t", (1,)), controllers=(1,))
+    state = running(cluster(1, topic("t", (1,)), controllers=(1,)), "3.6")
     assert "--add-config min.insync.replicas=1`" in said(state, "KAFKA_UNDER_MIN_ISR")
-    three = cluster(3, topic("t", (1,)))
+    three = running(cluster(3, topic("t", (1,))), "3.6")
     assert "Give it more" in said(three, "KAFKA_UNDER_MIN_ISR")
 
 

@@ -140,7 +140,7 @@ def test_the_text_of_kafka_topics_tells_who_is_offline_and_who_lags(tmp_path: Pa
     text = (
         line.format(0, 1, "4,1,2", "1", "4") + line.format(1, 2, "2,3,4", "2,3", "4") + line.format(2, 3, "3", "3", "")
     )
-    (tmp_path / "topics.txt").write_text(text)
+    (tmp_path / "topics.txt").write_text(f"Topic: t\tPartitionCount: 3\n{text}")
     found = read_layout(tmp_path / "topics.txt").layout
     assert found.nodes.live.tolist() == [True, True, True, False]
     assert found.late is not None

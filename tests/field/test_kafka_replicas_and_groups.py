@@ -19,7 +19,7 @@ from bdops.core.checks import Severity
 from bdops.core.gate import Answer, judge
 from bdops.errors import ConfigError
 from tests.answers import check_of
-from tests.unit.kafka.kit import cluster, name, partition, topic
+from tests.unit.kafka.kit import cluster, name, partition, running, topic
 
 GIB = 1 << 30
 
@@ -215,7 +215,8 @@ def test_a_topic_that_will_take_no_writes_is_told_before_it_is_made(
     factor = {"offsets.topic.replication.factor": "3"}
 
     def of(values: dict[str, str]) -> KafkaState:
-        return cluster(3, topic("t", (1, 2, 3)), broker_configs={str(n): {**factor, **values} for n in (1, 2, 3)})
+        configs = {str(n): {**factor, **values} for n in (1, 2, 3)}
+        return running(cluster(3, topic("t", (1, 2, 3)), broker_configs=configs), "3.6")
 
     found = check_of(of(settings), "KAFKA_OFFSETS_TOPIC")
     assert found.objects[0].object == topic_name

@@ -39,7 +39,7 @@ from bdops.core.checks import CheckResult, Severity, run_checks
 from bdops.core.gate import Answer, Permission, judge
 from bdops.core.model import Deployment, Host, Instance
 from tests.servers import Handler, serving
-from tests.unit.kafka.kit import cluster, name, partition, topic
+from tests.unit.kafka.kit import cluster, name, partition, running, topic
 
 
 def check(state: KafkaState, code: str) -> CheckResult:
@@ -389,7 +389,7 @@ def test_writes_are_not_said_to_be_taken_where_the_minimum_is_not_told() -> None
     found = check(state, "KAFKA_UNDER_MIN_ISR")
     assert (found.severity, "takes writes" in found.summary) == (Severity.UNKNOWN, False)
     assert "--entity-name test-str-01" in (found.hint or "")
-    told = cluster(6, topic("test-str-01", (3,), (5,)))
+    told = running(cluster(6, topic("test-str-01", (3,), (5,))), "3.6")
     assert "lower its minimum" in (check(told, "KAFKA_UNDER_MIN_ISR").hint or "")
     assert "are refused" in check(told, "KAFKA_RF_LOW").objects[0].detail
 

@@ -54,6 +54,7 @@ from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Effect
 from bdops.core.model import Deployment
 from bdops.core.plan import EMPTY, Step, Target
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, StateUnknown, Unreachable
 from bdops.snapshots.arguments import OfSnapshot
@@ -113,7 +114,7 @@ class KafkaActor(BaseActor):
     def ticket(self) -> Ticket | None:
         from bdops.components.kafka.sasl import ticket_of
 
-        return ticket_of(self._deployment.settings.security, timeout_s=CONNECT_S)
+        return ticket_of(self._deployment.settings.security, timeout_s=request_timeout(CONNECT_S))
 
     def identity(self, state: KafkaState) -> str | None:
         return state.cluster_id
@@ -295,7 +296,7 @@ class KafkaActor(BaseActor):
         if not borrowed.key.startswith(ORDERS):
             return self._reassigner.restore(borrowed)
         before = {p: tuple(replicas) for p, replicas in json.loads(borrowed.previous or "{}").items()}
-        deadline = time.monotonic() + ALTER_TIMEOUT_S
+        deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
         cluster = self._leaders()
         orders = leaders.to_put_back(cluster, before)
         if moving := leaders.in_flight(cluster) & orders.keys():
@@ -319,13 +320,13 @@ class KafkaActor(BaseActor):
 
     def leftovers(self, state: KafkaState) -> tuple[Leftover, ...]:
         """Throttles of replication. Reads what `read` leaves out, as a job does not need it each second."""
-        found = read_state(self._deployment, timeout_s=READ_TIMEOUT_S, readings=LEFTOVER_READINGS)
+        found = read_state(self._deployment, timeout_s=request_timeout(READ_TIMEOUT_S), readings=LEFTOVER_READINGS)
         return leftovers_in(found)
 
     def clear(self, leftover: Leftover) -> None:
         """Delete the dynamic configuration. Raises OperationFailed when it is set in the broker's own file."""
         kind, name = resource_of(leftover.object)
-        deadline = time.monotonic() + ALTER_TIMEOUT_S
+        deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
         # A broker's own configuration is taken by that broker alone.
         only = int(name) if kind == BROKER and name else None
         self._with_connection(
@@ -356,7 +357,7 @@ class KafkaActor(BaseActor):
 
         Raises StateUnknown when it cannot be read for long.
         """
-        deadline = time.monotonic() + READ_TIMEOUT_S
+        deadline = time.monotonic() + request_timeout(READ_TIMEOUT_S)
         while True:
             left_s = max(1.0, deadline - time.monotonic())
             state = read_state(self._deployment, timeout_s=left_s, readings=LEADER_READINGS)
@@ -380,7 +381,7 @@ class KafkaActor(BaseActor):
             if "broker" not in instance.roles or (only is not None and self._numbers.get(instance.name) != only):
                 continue
             try:
-                connection = connected(instance, min(deadline, time.monotonic() + CONNECT_S))
+                connection = connected(instance, min(deadline, time.monotonic() + request_timeout(CONNECT_S)))
             except Unreachable as e:
                 error = e
                 continue
@@ -399,7 +400,9 @@ class KafkaActor(BaseActor):
         for instance in self._deployment.instances:
             if "controller" in instance.roles:
                 try:
-                    with closing(connected(instance, min(deadline, time.monotonic() + CONNECT_S), True)) as connection:
+                    with closing(
+                        connected(instance, min(deadline, time.monotonic() + request_timeout(CONNECT_S)), True)
+                    ) as connection:
                         return call(connection)
                 except BdopsError as e:
                     errors.append(e)

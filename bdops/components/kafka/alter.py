@@ -187,6 +187,7 @@ def set_configs(
     """Set dynamic configurations, or (None) take them away. `kind` is the protocol's: 2 a topic, 4 a broker.
 
     A broker's name is its number; "" are all brokers' defaults. `trial`: they are only judged, and not set.
+    A topic that was deleted is skipped.
     """
     resource = IncrementalAlterConfigsRequest.AlterConfigsResource
     request = IncrementalAlterConfigsRequest(
@@ -204,6 +205,8 @@ def set_configs(
     )
     response = connection.call(request, deadline=deadline)
     for answer in response.responses:
+        if kind == _TOPIC and answer.error_code == _UNKNOWN_TOPIC:
+            continue
         what = f"set {', '.join(configs)} of {name or 'all brokers'}"
         needs = f"AlterConfigs on {f'topic {name}' if kind == _TOPIC else 'the cluster'}"
         raise_for(answer.error_code, answer.error_message, what, needs=needs)

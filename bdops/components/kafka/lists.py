@@ -7,12 +7,20 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from bdops.components.kafka.checks.balance import leaders_by_broker, replicas_by_broker
-from bdops.components.kafka.checks.common import adding_replicas, instance_names, min_isr, name_of, short
+from bdops.components.kafka.checks.common import (
+    adding_replicas,
+    instance_names,
+    min_isr,
+    name_of,
+    required_in_sync,
+    short,
+)
 from bdops.components.kafka.checks.disks import size_bytes, used_percent
 from bdops.components.kafka.checks.groups import group_lags
 from bdops.components.kafka.checks.partitions import leaderless, under_replicated
+from bdops.components.kafka.described import WHOLE_OUTPUT
 from bdops.components.kafka.lag import Condition, GroupLag, Rules
-from bdops.components.kafka.state import KafkaState, Partition, Server, Topic, Voter
+from bdops.components.kafka.state import PARTIAL_TOPICS, KafkaState, Partition, Server, Topic, Voter
 from bdops.core.checks import file_hint
 from bdops.core.patterns import matcher
 from bdops.core.result import Column, Report, Table
@@ -30,6 +38,8 @@ LOG_DIR_READINGS = frozenset({"servers", "brokers", "log_dirs"})
 
 def require(state: KafkaState, *readings: str) -> None:
     """Raise when a reading that a list is made of is not there: Unreachable or NotAuthorised if no server answered."""
+    if "topics" in readings and PARTIAL_TOPICS in state.unread:
+        raise StateUnknown(state.unread[PARTIAL_TOPICS], hint=WHOLE_OUTPUT)
     for name in readings:
         if getattr(state, name) is not None:
             continue
@@ -174,14 +184,14 @@ def _partition_rows(state: KafkaState, found: Iterator[tuple[Topic, Partition]])
     moving = {r.partition for r in state.reassignments or ()}
     for topic, p in found:
         name = name_of(topic, p)
-        minimum = min_isr(state, topic.name)
+        minimum = required_in_sync(state, topic.name, len(p.replicas))
         yield {
             "partition": name,
             "leader": p.leader,
             "replicas": list(p.replicas),
             "isr": list(p.isr),
             "missing": [b for b in p.to_sync if b not in p.isr],
-            "min_isr": minimum,
+            "min_isr": min_isr(state, topic.name),
             "size_bytes": sizes.get(name),
             "state": _partition_state(p, minimum, name in moving, len(adding.get(name, ()))),
             "adding": sorted(adding.get(name, ())),
@@ -211,7 +221,7 @@ def _is_reassigning(state: KafkaState) -> Filter:
 
 def _compares(state: KafkaState, test: Callable[[int, int], bool]) -> Filter:
     def compare(t: Topic, p: Partition) -> bool:
-        minimum = min_isr(state, t.name)
+        minimum = required_in_sync(state, t.name, len(p.replicas))
         return p.is_led and minimum is not None and test(len(p.isr), minimum)
 
     return compare
@@ -360,7 +370,7 @@ def log_dirs(state: KafkaState, *, offline: bool = False) -> Report:
         {
             "broker": short(d.broker, names),
             "path": d.path,
-            "state": d.error or "online",
+            "state": d.error or ("cordoned" if d.cordoned else "online"),
             "replicas": len(d.replicas),
             "size_bytes": size_bytes(d),
             "used": used_percent(d),

@@ -25,6 +25,7 @@ from bdops.components.kafka.transactions.plan import ABORT, Abort
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment
 from bdops.core.plan import EMPTY
+from bdops.core.timeouts import request_timeout
 from bdops.snapshots.effects import SNAPSHOT_EFFECTS
 from bdops.snapshots.record import RESTORE
 
@@ -89,7 +90,9 @@ def _unclean_election(deployment: Deployment, query: LossQuery) -> list[Loss]:
     partition = arguments_of(query.step, Election).partition
     topic, number = split_partition(partition)
     with opened_brokers(deployment, MEASURE_S) as brokers:
-        described = brokers.any(lambda c, d: questions.named_topics(c, [topic], d), time.monotonic() + MEASURE_S)
+        described = brokers.any(
+            lambda c, d: questions.named_topics(c, [topic], d), time.monotonic() + request_timeout(MEASURE_S)
+        )
     if all(p.is_led for t in questions.topics_of(described) for p in t.partitions if p.id == number):
         return []
     announced_by = (ELECT_STALE, ELECT_EMPTY)
@@ -102,7 +105,7 @@ def _aborted_transaction(deployment: Deployment, query: LossQuery) -> list[Loss]
     """Count the transaction itself: Kafka does not report how many records are its own."""
     abort = arguments_of(query.step, Abort)
     topic = split_partition(abort.partition)[0]
-    deadline = time.monotonic() + MEASURE_S
+    deadline = time.monotonic() + request_timeout(MEASURE_S)
     with opened_brokers(deployment, MEASURE_S) as brokers:
         described = brokers.any(lambda c, d: questions.named_topics(c, [topic], d), deadline)
         search = Search(brokers.connections, questions.topics_of(described), deadline)

@@ -209,8 +209,8 @@ def _metadata_request(topics: Iterable[str] | None, *, operations: bool = False)
 
 
 def topic_configs(connection: Connection, topics: Iterable[str], deadline: float) -> dict[str, dict[str, str]]:
-    """The effective values of TOPIC_KEYS by topic; a key without a value is left out."""
-    return _configs(connection, _TOPIC, topics, TOPIC_KEYS, deadline)
+    """The effective values of TOPIC_KEYS by topic, without deleted topics and keys that have no value."""
+    return _configs(connection, _TOPIC, topics, TOPIC_KEYS, deadline, may_be_gone=True)
 
 
 def storage_configs(connection: Connection, topics: Iterable[str], deadline: float) -> dict[str, dict[str, str]]:
@@ -269,6 +269,7 @@ def described_log_dirs(
                 usable_bytes=_known(entry.usable_bytes),
                 replicas=replicas,
                 moving_in=moving,
+                cordoned=bool(entry.is_cordoned),
             )
         )
     return tuple(sorted(found, key=lambda d: d.path))
@@ -431,7 +432,8 @@ def _configs(
 
 
 def _values(configs: Iterable[Any]) -> dict[str, str]:
-    return {c.name: c.value for c in configs if c.value is not None and c.value != ""}
+    """Return the values that are set. An empty cleanup.policy is a value: it keeps all records (Kafka 4.2)."""
+    return {c.name: c.value for c in configs if c.value or (c.value == "" and c.name == "cleanup.policy")}
 
 
 def error_name(error_code: int) -> str | None:

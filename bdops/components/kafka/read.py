@@ -59,8 +59,9 @@ _NEEDS = {
 }
 """What must be read to read another thing."""
 
-MAX_CONNECT_S = 3.0
-MAX_CONTROLLER_S = 2.0
+CONNECT_S = 3.0
+CONTROLLER_S = 2.0
+"""How long a connection and the active controller are waited for: this, or a fifth of a longer timeout."""
 MAX_LOGS_S = 6.0
 """A host that is gone must not hold up every check."""
 
@@ -145,7 +146,7 @@ class _Reader:
         )
 
     def _connect_all(self) -> None:
-        limit = min(MAX_CONNECT_S, self._left() / 2)
+        limit = self._share(CONNECT_S)
         deadline = time.monotonic() + limit
         tasks = {i.name: partial(_answer, i, deadline) for i in self.deployment.instances}
         answers = read_all(tasks, timeout_s=limit + 0.1)
@@ -226,9 +227,11 @@ class _Reader:
         if not topics:
             return topics, {}
         try:
-            return topics, self._any(lambda c, d: questions.topic_configs(c, [t.name for t in topics], d))
+            configs = self._any(lambda c, d: questions.topic_configs(c, [t.name for t in topics], d))
         except BdopsError as e:
             return topics, e
+        # A topic without a configuration was deleted between the two requests.
+        return tuple(t for t in topics if t.name in configs), configs
 
     def _take_topics(self, answer: Any, why: str | None) -> None:
         if answer is None:
@@ -248,7 +251,7 @@ class _Reader:
     def _controller(self) -> tuple[MetadataQuorum | BdopsError | None, tuple[Reassignment, ...] | BdopsError]:
         """The quorum and the reassignments, through a broker to the active controller."""
         first = self._brokers()[0]
-        deadline = min(self.deadline, time.monotonic() + min(MAX_CONTROLLER_S, self._left() / 2))
+        deadline = min(self.deadline, time.monotonic() + self._share(CONTROLLER_S))
         try:
             connection = connected(first, deadline)
         except BdopsError as e:
@@ -430,6 +433,11 @@ class _Reader:
         if len(errors) > 1:
             why += f" (and {len(errors) - 1} more)"
         self.unread |= dict.fromkeys(sorted(self.wanted - {"servers", "logs"}), why)
+
+    def _share(self, usual_s: float) -> float:
+        """Return the time for a step that may hang. It grows with the timeout, and leaves half for later steps."""
+        left_s = self._left()
+        return min(max(usual_s, left_s / 5), left_s / 2)
 
     def _left(self) -> float:
         return max(0.0, self.deadline - time.monotonic())

@@ -23,8 +23,12 @@ _STRICT = {"extra": "forbid"}
 
 OFFSETS_TOPIC = "__consumer_offsets"
 TRANSACTIONS_TOPIC = "__transaction_state"
+SHARE_STATE_TOPIC = "__share_group_state"
 KAFKAS_OWN = (OFFSETS_TOPIC, TRANSACTIONS_TOPIC)
 """Kafka's own topics with a state in them: compacted, never cut by age."""
+
+PARTIAL_TOPICS = "topics/others"
+"""The key of `unread` in a state that has only some of the partitions."""
 
 SAMPLED_READINGS = ("group_samples", "reassignment_samples", "terms")
 """The readings that a window of several observations is kept of."""
@@ -201,6 +205,8 @@ class LogDir:
     moving_in: dict[str, int] = field(default_factory=dict)
     size_untold: bool = False
     """The broker does not tell the volume's size, and its host takes no logins: nobody ever will."""
+    cordoned: bool = False
+    """The directory is being retired, and must get no new replica (KIP-1066, Kafka 4.3)."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -402,6 +408,7 @@ class KafkaState:
         return cls(
             cluster="described",
             taken_at=taken_at,
+            unread={PARTIAL_TOPICS: found.partial} if found.partial else {},
             topics=topics,
             deleting=tuple(found.deleting) or None,
             topic_configs={name: {"min.insync.replicas": str(n)} for name, n in found.min_in_sync.items()},

@@ -11,6 +11,8 @@ METADATA_VERSION = "metadata.version"
 PROTOCOL = "inter.broker.protocol.version"
 """As which release a broker speaks to the others, where there is no metadata.version yet: by default as its own."""
 
+FIRST_LEVEL_OF_4_0 = 22
+
 _FIRST_LEVELS = {
     1: "3.0",
     2: "3.1",
@@ -22,11 +24,13 @@ _FIRST_LEVELS = {
     15: "3.7",
     20: "3.8",
     21: "3.9",
-    22: "4.0",
+    FIRST_LEVEL_OF_4_0: "4.0",
     26: "4.1",
+    28: "4.2",
+    30: "4.3",
 }
 """The first level of each release, from Kafka's MetadataVersion; those of later ones are not known here."""
-_LAST_KNOWN = 27
+_LAST_KNOWN = 30
 
 _FORKS_FROM = 1000
 """Forks add requests of their own with such keys. They also take over newer versions of Apache's requests."""

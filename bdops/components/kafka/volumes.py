@@ -48,7 +48,8 @@ class Volume:
 def volumes(dirs: Sequence[LogDir], held: Sequence[Mapping[str, int]], copies: Iterable[Copy]) -> list[Volume]:
     """The volumes of all brokers that tell their sizes. `held` is what each directory has: partition -> bytes.
 
-    Offline directories are none. A broker of which one size is not known has no volumes here: its room is not known.
+    Offline directories are none, nor are cordoned ones beside an open one. A broker of which one size is not known
+    has no volumes here: its room is not known.
     """
     by_broker: dict[int, list[int]] = {}
     for n, d in enumerate(dirs):
@@ -56,7 +57,8 @@ def volumes(dirs: Sequence[LogDir], held: Sequence[Mapping[str, int]], copies: I
             by_broker.setdefault(d.broker, []).append(n)
     to_come = _to_come(by_broker, held, copies)
     found = []
-    for broker, mine in by_broker.items():
+    for broker, online in by_broker.items():
+        mine = [n for n in online if not dirs[n].cordoned] or online
         if any(not dirs[n].total_bytes or dirs[n].usable_bytes is None for n in mine):
             continue
         figures = {n: (dirs[n].total_bytes or 0, dirs[n].usable_bytes or 0, sum(held[n].values())) for n in mine}
@@ -74,6 +76,11 @@ def volumes(dirs: Sequence[LogDir], held: Sequence[Mapping[str, int]], copies: I
                 )
             )
     return found
+
+
+def cordoned_brokers(dirs: Sequence[LogDir]) -> frozenset[int]:
+    """Return the brokers that must get no new replica, because all their online directories are cordoned."""
+    return frozenset(d.broker for d in dirs if d.cordoned) - {d.broker for d in dirs if not d.cordoned and not d.error}
 
 
 def volumes_of(state: KafkaState) -> list[Volume]:

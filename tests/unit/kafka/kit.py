@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
 
@@ -109,3 +110,8 @@ def cluster(
         "reassignments": tuple(reassignments),
     }
     return KafkaState(**{**state, **fields})
+
+
+def running(state: KafkaState, release: str | None, **fields: Any) -> KafkaState:
+    """Return the state with all servers on this Kafka release."""
+    return replace(state, servers=tuple(replace(s, release=release, **fields) for s in state.servers or ()))

@@ -22,7 +22,7 @@ from bdops.components.kafka.reassign.moves import Batch, PartitionMove, next_rep
 from bdops.components.kafka.reassign.obstacles import RULES, obstacles
 from bdops.components.kafka.reassign.outdated import outdated_dirs, outdated_moves
 from bdops.components.kafka.reassign.targets import MoveLimits, batch_progress, move_targets, way_back
-from bdops.components.kafka.state import Broker, KafkaState, LogDir, Partition, Reassignment, Topic
+from bdops.components.kafka.state import Broker, KafkaState, LogDir, Partition, Reassignment, Server, Topic
 from bdops.core.moves import batches, startable
 from bdops.core.plan import Step, Target
 from bdops.errors import OperationFailed, StateUnknown
@@ -155,7 +155,7 @@ def test_everything_throttled_stays_so() -> None:
     assert throttle.without_entries("*", "0:1", None) == "*"
 
 
-def test_what_others_have_set_is_not_set() -> None:
+def test_a_star_stays_and_a_default_rate_is_overridden() -> None:
     found = throttle.settings(state(), [MOVE], 10)
     assert {(s.object, s.key.split(".")[0], s.previous, s.value) for s in found} == {
         ("topic t", "leader", None, "0:1,0:2,0:3"),
@@ -171,6 +171,7 @@ def test_what_others_have_set_is_not_set() -> None:
     assert {(s.object, s.key) for s in throttle.settings(theirs, [MOVE], 10)} == {
         ("topic t", throttle.FOLLOWER_REPLICAS),
         *((f"broker {b}", throttle.LEADER_RATE) for b in (1, 2, 3)),
+        ("broker 4", throttle.FOLLOWER_RATE),
     }
     reordered = replace(MOVE, new=(2, 1, 3))
     assert throttle.settings(state(), [reordered], 10) == ()
@@ -354,7 +355,7 @@ def test_saved_moves_between_directories_are_held_against_the_cluster() -> None:
 )
 def test_an_undo_drops_no_replica_that_is_needed(old: tuple[int, ...], new: tuple[int, ...], why: str | None) -> None:
     steps = [step_of(t) for t in move_targets("prod", [replace(MOVE, old=old, new=new)], MoveLimits())]
-    back = way_back(state(topics=at((3, 2, 1))), steps)
+    back = way_back(state(topics=at((3, 2, 1)), servers=(Server(name="node1", release="3.6"),)), steps)
     assert any(one.acts for one in back) == (why is None)
     assert (why or "") in str(back[-1].note)
 

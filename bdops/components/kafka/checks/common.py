@@ -7,7 +7,16 @@ from collections.abc import Collection, Iterable
 from functools import lru_cache
 from itertools import pairwise, takewhile
 
-from bdops.components.kafka.state import OFFSETS_TOPIC, TRANSACTIONS_TOPIC, KafkaState, Partition, Topic, partition_name
+from bdops.components.kafka.min_isr import effective_min_isr, is_capped
+from bdops.components.kafka.state import (
+    OFFSETS_TOPIC,
+    SHARE_STATE_TOPIC,
+    TRANSACTIONS_TOPIC,
+    KafkaState,
+    Partition,
+    Topic,
+    partition_name,
+)
 from bdops.core.checks import Finding, Severity
 from bdops.core.units import format_duration
 
@@ -21,6 +30,7 @@ RESTLESS = 5
 _HARM = {
     OFFSETS_TOPIC: "groups that are kept in it cannot join or commit",
     TRANSACTIONS_TOPIC: "producers with transactions that are kept in it fail",
+    SHARE_STATE_TOPIC: "share groups that are kept in it cannot acknowledge records",
 }
 """Of Kafka's own topics: what stops with a partition."""
 
@@ -156,11 +166,29 @@ def adding_replicas(state: KafkaState) -> dict[str, frozenset[int]]:
 
 
 def min_isr(state: KafkaState, topic: str) -> int | None:
-    """The topic's effective min.insync.replicas; None when the state does not have it."""
+    """The min.insync.replicas that is configured for the topic; None when the state does not have it."""
     value = (state.topic_configs or {}).get(topic, {}).get("min.insync.replicas")
     if value is None:
         value = (state.broker_configs or {}).get("", {}).get("min.insync.replicas")
     return int(value) if value is not None else None
+
+
+def required_in_sync(state: KafkaState, topic: str, replicas: int) -> int | None:
+    """Return how many of so many replicas must be in sync for a write with acks=all; None if that is unknown."""
+    configured = min_isr(state, topic)
+    if configured is None or configured <= replicas:
+        return configured
+    return effective_min_isr(configured, replicas, capped=caps_min_isr(state))
+
+
+def caps_min_isr(state: KafkaState) -> bool:
+    """Return whether the brokers cap min.insync.replicas at the replica count."""
+    return _caps_min_isr(Same(state))
+
+
+@lru_cache(maxsize=1)
+def _caps_min_isr(of: Same) -> bool:
+    return is_capped(server.release for server in of.state.servers or ())
 
 
 def name_of(topic: Topic, partition: Partition) -> str:

@@ -8,15 +8,19 @@ from collections.abc import Mapping, Sequence
 from bdops.components.kafka.checks.common import (
     adding_replicas,
     brokers_meant,
+    caps_min_isr,
     harm_of,
     instance_names,
     min_isr,
     name_of,
     named,
     not_of,
+    required_in_sync,
     short,
 )
+from bdops.components.kafka.min_isr import effective_min_isr
 from bdops.components.kafka.state import KAFKAS_OWN, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, KafkaState
+from bdops.components.kafka.tool_commands import alter_topic, set_replication
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.units import format_duration, listed, plural
 
@@ -67,7 +71,8 @@ def _judge_replication_factor(state: KafkaState, limits: Limits) -> Verdict | No
         severity = limit.severity(lowest)
         problems = [plural(lowest, "replica")]
         if minimum is not None and lowest <= minimum:
-            what = "writes with acks=all are refused" if lowest < minimum else "one broker down stops its writes"
+            is_refused = lowest < (required_in_sync(state, topic.name, lowest) or 0)
+            what = "writes with acks=all are refused" if is_refused else "one broker down stops its writes"
             problems.append(f"min.insync.replicas {minimum}: {what}{harm_of(topic)}")
             if severity is Severity.OK:
                 severity = Severity.WARNING
@@ -94,8 +99,8 @@ def _hint_of_low(state: KafkaState, found: Sequence[str], enough: Mapping[str, i
     if enough and len(found) == len(enough):
         topic, replicas = next(iter(enough.items()))
         return (
-            "there are enough replicas, and each write needs them all. Lower the minimum: `kafka-configs.sh --alter "
-            f"--entity-type topics --entity-name {topic} --add-config min.insync.replicas={replicas - 1}`"
+            "there are enough replicas, and each write needs them all. Lower the minimum: "
+            f"`{alter_topic(topic, f'{MINIMUM}={replicas - 1}')}`"
         )
     if not found:
         return None
@@ -113,9 +118,8 @@ def _hint_of_low(state: KafkaState, found: Sequence[str], enough: Mapping[str, i
     low = [t for t in found if least[t] < wanted]
     first = [t for t in low if t in KAFKAS_OWN] or low[:1]
     if first:
-        these = " ".join(f"--topic {t}" for t in first)
-        return f"`bdops kafka set-replication {wanted} {these}` gives {'it' if len(first) == 1 else 'them'} more"
-    more = f"`bdops kafka set-replication {least[found[0]] + 1} --topic {found[0]}`"
+        return f"`{set_replication(wanted, *first)}` gives {'it' if len(first) == 1 else 'them'} more"
+    more = f"`{set_replication(least[found[0]] + 1, found[0])}`"
     return f"they have a replica on each broker that is told. Where there is another broker, {more} gives it more"
 
 
@@ -146,7 +150,7 @@ def _judge_uneven_factor(state: KafkaState, limits: Limits) -> Verdict:
 
 
 def _hint_of_uneven(topic: str, wanted: int, least: int) -> str:
-    hint = f"`bdops kafka set-replication {wanted} --topic {topic}` evens that out."
+    hint = f"`{set_replication(wanted, topic)}` evens that out."
     if SAFE_REPLICAS <= least < wanted:
         # A move that was broken off leaves more copies, never fewer.
         hint += f" If {least} were meant, and a move was broken off, set {least}."
@@ -189,7 +193,7 @@ def _judge_offsets_topic(state: KafkaState, limits: Limits) -> Verdict | None:
 def _judge_unwritable(state: KafkaState, topic: str, factor: int, key: str) -> Verdict | None:
     """The trap of a topic of Kafka's own that can be made, and never written: `key` asks for more than its replicas."""
     told = [int(c[key]) for b, c in (state.broker_configs or {}).items() if b and c.get(key)]
-    if not told or max(told) <= factor:
+    if not told or effective_min_isr(max(told), factor, capped=caps_min_isr(state)) <= factor:
         return None
     of = OFFSETS_FACTOR if topic == OFFSETS_TOPIC else TRANSACTIONS_FACTOR
     wanted = min(SAFE_REPLICAS, brokers_meant(state))
@@ -201,7 +205,7 @@ def _judge_unwritable(state: KafkaState, topic: str, factor: int, key: str) -> V
         (Finding(topic, Severity.WARNING, detail),),
         hint=f"set {of}={wanted} in server.properties of every broker, and `bdops kafka restart`, "
         "before the first one comes. "
-        f"Is that too late? Then `bdops kafka set-replication {wanted} --topic {topic}`"
+        f"Is that too late? Then `{set_replication(wanted, topic)}`"
         if wanted >= max(told)
         else f"set {key}={max(1, wanted - 1)} in server.properties of every broker, then `bdops kafka restart`",
     )
@@ -260,10 +264,10 @@ CHECKS: tuple[Check[KafkaState], ...] = (
         "KAFKA_RF_LOW",
         _judge_replication_factor,
         needs=("topics",),
-        uses=("topic_configs", "brokers", "reassignments", "broker_configs"),
+        uses=("topic_configs", "brokers", "reassignments", "broker_configs", "servers"),
         thresholds=(Threshold("replicas", "", 1, None, bad="below"),),
     ),
     Check("KAFKA_RF_UNEVEN", _judge_uneven_factor, needs=("topics", "reassignments")),
-    Check("KAFKA_OFFSETS_TOPIC", _judge_offsets_topic, needs=("topics", "brokers"), uses=("broker_configs",)),
+    Check("KAFKA_OFFSETS_TOPIC", _judge_offsets_topic, needs=("topics", "brokers"), uses=("broker_configs", "servers")),
     Check("KAFKA_UNCLEAN_ELECTION", _judge_unclean, needs=("topic_configs", "broker_configs")),
 )

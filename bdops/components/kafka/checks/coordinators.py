@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from bdops.components.kafka.checks.common import min_isr, name_of
+from bdops.components.kafka.checks.common import name_of, required_in_sync
 from bdops.components.kafka.state import Group, KafkaState
 
 _NO_CHANCE = 3
@@ -34,8 +34,11 @@ def refused(state: KafkaState, topic: str, names: Iterable[str]) -> Mapping[str,
     own = next((t for t in state.topics or () if t.name == topic), None)
     if own is None:
         return {}
-    minimum = min_isr(state, topic) or 0
-    bad = {p.id: name_of(own, p) for p in own.partitions if not p.is_led or len(p.isr) < minimum}
+    bad = {
+        p.id: name_of(own, p)
+        for p in own.partitions
+        if not p.is_led or len(p.isr) < (required_in_sync(state, topic, len(p.replicas)) or 0)
+    }
     if not bad:
         return {}
     kept = {name: keeper(name, len(own.partitions)) for name in names}

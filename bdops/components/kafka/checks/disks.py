@@ -13,7 +13,9 @@ from bdops.components.kafka.checks.late import catching_up
 from bdops.components.kafka.checks.logs import SEGMENT_BYTES, kept_by, overgrown
 from bdops.components.kafka.checks.partitions import hint_of_failed_disks
 from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, LogDir, split_partition
+from bdops.components.kafka.tool_commands import alter_topic
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.core.shell import command
 from bdops.core.units import format_size, listed, plural
 
 K = TypeVar("K")
@@ -111,10 +113,10 @@ def _hint_of_full(state: KafkaState, full: LogDir, limit: Threshold) -> str | No
     topic, _ = _largest(full)
     if not _is_kafkas(state, full):
         return (
-            f"most of what fills it is not Kafka's: `df {full.path}` on that host tells the mount, and `du -xh MOUNT | "
-            f"sort -h | tail` what is there. Free that, and delete nothing in {full.path}. Does `du` find less than "
-            "`df`? Then deleted files are still open: `lsof +L1` names the process, and its restart frees them. Is it "
-            "a broker? Ask `bdops kafka can-stop` first. Shorter retention frees little"
+            f"most of what fills it is not Kafka's: `{command('df', full.path)}` on that host tells the mount, and "
+            f"`du -xh MOUNT | sort -h | tail` what is there. Free that, and delete nothing in {full.path}. Does `du` "
+            "find less than `df`? Then deleted files are still open: `lsof +L1` names the process, and its restart "
+            "frees them. Is it a broker? Ask `bdops kafka can-stop` first. Shorter retention frees little"
         )
     if topic in KAFKAS_OWN:
         return (
@@ -160,15 +162,20 @@ def _hint_of_retention(state: KafkaState, full: LogDir, topic: str, limit: Thres
     elsewhere = "Other brokers have room: `bdops kafka rebalance`. " if room else ""
     if not settings and not one_segment:
         return f"{elsewhere}Or shorten the retention of the largest topics" if room else None
-    alter = f"`kafka-configs.sh --alter --entity-type topics --entity-name {topic} --add-config"
     unread = "Records go whether they were read or not: see `bdops kafka groups --lagging` first"
     policy = (settings or (state.topic_configs or {}).get(topic, {})).get("cleanup.policy", "delete")
+    if not policy:
+        alter = alter_topic(topic, "cleanup.policy=delete")
+        return (
+            f"{elsewhere}{topic} has an empty cleanup.policy, and keeps all records. To keep less: `{alter}`. {unread}"
+        )
     if one_segment:
         deletes = "delete" in policy
+        alter = alter_topic(topic, "segment.bytes=...,retention.ms=..." if deletes else "segment.bytes=...")
         return (
             f"{elsewhere}Kafka {'deletes' if deletes else 'compacts'} whole segments, and never the one that it writes."
             f" Each log of {topic} is smaller than one ({format_size(segment)}{'' if settings else ' by default'}). To "
-            f"keep less: {alter} segment.bytes=...{',retention.ms=...' if deletes else ''}`, or enlarge the volume"
+            f"keep less: `{alter}`, or enlarge the volume"
             f"{f'. {unread}' if deletes else ''}"
         )
     if "delete" not in policy:
@@ -178,7 +185,7 @@ def _hint_of_retention(state: KafkaState, full: LogDir, topic: str, limit: Thres
         )
     return (
         f"{elsewhere}{topic} keeps {kept_by(settings or {})}{_more_than_fits(full, len(logs), settings or {})}. To "
-        f"keep less: {alter} retention.ms=...`. {unread}"
+        f"keep less: `{alter_topic(topic, 'retention.ms=...')}`. {unread}"
     )
 
 

@@ -19,7 +19,9 @@ from bdops.components.kafka.state import (
     OpenTransaction,
     split_partition,
 )
+from bdops.components.kafka.tool_commands import reset_offsets
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.core.shell import command
 from bdops.core.units import format_duration, listed, plural
 
 
@@ -177,16 +179,16 @@ def _hint_of_one_record(found: Iterable[GroupLag], condition: Condition) -> str 
     if p.deleted:
         return (
             f"offset {p.committed} of {p.partition} is deleted, and the application does not go on with what is left. "
-            f"Stop it, then `bdops kafka reset-offsets {group.group.name} --topic {topic}:{number} --to earliest`, and "
-            "start it"
+            f"Stop it, then `{reset_offsets(group.group.name, topic, [number], 'earliest')}`, and start it"
         )
     if len(group.partitions) < _SOME:
         return None
+    record = ("--partition", number, "--offset", p.committed, "--max-messages", 1)
     return (
         f"only {p.partition} stands still. Is there a record that the application cannot take? Look at it: "
-        f"`kafka-console-consumer.sh --topic {topic} --partition {number} --offset {p.committed} --max-messages 1`. "
-        f"To skip it, stop the group, then `bdops kafka reset-offsets {group.group.name} --topic {topic}:{number} --to "
-        "+1`. Else the member that has this partition hangs: restart it"
+        f"`{command('kafka-console-consumer.sh --topic', topic, *record)}`. "
+        f"To skip it, stop the group, then `{reset_offsets(group.group.name, topic, [number], '+1')}`. "
+        "Else the member that has this partition hangs: restart it"
     )
 
 
@@ -203,11 +205,10 @@ def _hint_of_never_read(found: Iterable[GroupLag], condition: Condition) -> str 
     group, (topic, _) = never[0][0], split_partition(never[0][1])
     # All of them: what is left out is skipped when the consumers start.
     parts = [split_partition(partition) for name, partition in never if name == group]
-    numbers = ",".join(str(number) for of, number in parts if of == topic)
+    reset = reset_offsets(group, topic, (number for of, number in parts if of == topic), "earliest")
     return (
-        f"has {topic} got new partitions? Stop the consumers of {group}, then `bdops kafka reset-offsets {group} "
-        f"--topic {topic}:{numbers} --to earliest`, and start them. A restart alone may skip what is there "
-        "(auto.offset.reset=latest)"
+        f"has {topic} got new partitions? Stop the consumers of {group}, then `{reset}`, and start them. "
+        "A restart alone may skip what is there (auto.offset.reset=latest)"
     )
 
 
@@ -308,8 +309,8 @@ def _judge_transactions(state: KafkaState, limits: Limits) -> Verdict:
 
 def _hint_of_hanging(transaction: OpenTransaction) -> str:
     return (
-        f"nobody will end it: `bdops kafka transactions abort {transaction.partition} --dry-run`. What it wrote is "
-        "then never read by read_committed consumers"
+        f"nobody will end it: `{command('bdops kafka transactions abort', transaction.partition, '--dry-run')}`. "
+        "What it wrote is then never read by read_committed consumers"
     )
 
 

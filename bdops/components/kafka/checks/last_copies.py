@@ -10,6 +10,7 @@ from collections.abc import Collection
 
 from bdops.components.kafka.checks.common import by_name, down_brokers, has_process, instance_names, name_of
 from bdops.components.kafka.state import KafkaState, Partition
+from bdops.core.shell import command
 
 
 def _waiting_for(state: KafkaState, brokers: Collection[int]) -> dict[str, Partition]:
@@ -25,9 +26,11 @@ def last_resort(state: KafkaState, brokers: Collection[int]) -> str:
     alone = sorted(waiting.keys() - lagging)
     ways = []
     if lagging:
-        ways.append(f"`bdops kafka leaders elect-stale {lagging[0]} --dry-run` (a replica that lags leads)")
+        elect = command("bdops kafka leaders elect-stale", lagging[0], "--dry-run")
+        ways.append(f"`{elect}` (a replica that lags leads)")
     if alone:
-        ways.append(f"`bdops kafka leaders elect-empty {alone[0]} --dry-run` (it begins again, empty)")
+        elect = command("bdops kafka leaders elect-empty", alone[0], "--dry-run")
+        ways.append(f"`{elect}` (it begins again, empty)")
     if not ways:
         return ""
     more = ". `bdops kafka partitions --offline` lists all" if len(waiting) > len(ways) else ""

@@ -8,6 +8,7 @@ from collections.abc import Collection
 from bdops.components.kafka.checks.common import by_name, instance_names, live_brokers, replicas_of, short
 from bdops.components.kafka.state import KafkaState, partition_name
 from bdops.components.kafka.versions import PROTOCOL, order, protocol_of
+from bdops.core.shell import command
 
 _FEW = 2
 _PART = 0.1
@@ -111,11 +112,11 @@ def _of_moves_without_limit(state: KafkaState, late: Collection[int]) -> str | N
 
     names = instance_names(state)
     if busy := without(_DIRS_RATE, {d.broker for d in state.log_dirs or () if d.moving_in}):
+        limit = ("--entity-name", busy[0], "--add-config", f"{_DIRS_RATE}=50000000")
         return (
             f"moves between the directories of {by_name(busy, names)} have no limit, and may take all that the disks "
             "give. Limit them, and restart no broker\n"
-            f"`kafka-configs.sh --alter --entity-type brokers --entity-name {busy[0]} --add-config "
-            f"{_DIRS_RATE}=50000000`, and so for each broker"
+            f"`{command('kafka-configs.sh --alter --entity-type brokers', *limit)}`, and so for each broker"
         )
     if busy := without(_FOLLOWER_RATE, {b for r in state.reassignments or () for b in r.adding}):
         return (

@@ -17,6 +17,7 @@ from bdops.components.kafka.checks.common import (
     short,
 )
 from bdops.components.kafka.state import KAFKAS_OWN, OFFSETS_TOPIC, KafkaState, LargeLog, LogDir, split_partition
+from bdops.components.kafka.tool_commands import alter_topic
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.units import format_duration, format_size, listed, plural
 
@@ -230,10 +231,10 @@ def _hint_of_compaction(state: KafkaState, findings: list[Finding], stopped: set
         return f"set log.cleaner.enable=true in server.properties of {by_name(off, names)}, and restart {them}"
     topic = split_partition(findings[0].object)[0]
     policy = (state.topic_configs or {}).get(topic, {}).get("cleanup.policy")
-    if policy is not None and "compact" not in policy:
+    if policy and "compact" not in policy:
         return (
-            f"{topic} has cleanup.policy={policy}, which also loses offsets by age: `kafka-configs.sh --alter "
-            f"--entity-type topics --entity-name {topic} --add-config cleanup.policy=compact`"
+            f"{topic} has cleanup.policy={policy}, which also loses offsets by age: "
+            f"`{alter_topic(topic, 'cleanup.policy=compact')}`"
         )
     if stopped:
         return (

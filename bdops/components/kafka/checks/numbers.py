@@ -7,6 +7,7 @@ from collections.abc import Mapping
 
 from bdops.components.kafka.checks.common import instance_names, live_brokers, name_of, short, shorts
 from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, Partition
+from bdops.core.shell import command
 from bdops.core.units import listed
 
 LOOKED_AT = 20
@@ -15,9 +16,9 @@ LOOKED_AT = 20
 
 def _give_back(old: int, new: int) -> str:
     return (
-        f"Has it got new partitions since? Then `bdops kafka drain {new}` first. Set broker.id={old} again (KRaft: "
-        "node.id), in server.properties and in meta.properties of each log directory, and restart it. Delete nothing "
-        "there"
+        f"Has it got new partitions since? Then `{command('bdops kafka drain', new)}` first. Set broker.id={old} "
+        "again (KRaft: node.id), in server.properties and in meta.properties of each log directory, and restart it. "
+        "Delete nothing there"
     )
 
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from bdops.components.kafka.lag import Condition, GroupLag
 from bdops.components.kafka.state import split_partition
+from bdops.components.kafka.tool_commands import reset_offsets
 
 
 def hint_of_outside(lags: Sequence[GroupLag]) -> str | None:
@@ -31,5 +32,5 @@ def _reset(found: Sequence[tuple[str, str]]) -> str:
     """For the first group and topic, and only the partitions that are outside: the others keep their place."""
     group, (topic, _) = found[0][0], split_partition(found[0][1])
     parts = [split_partition(partition) for name, partition in found if name == group]
-    numbers = ",".join(str(number) for of, number in parts if of == topic)
-    return f"`bdops kafka reset-offsets {group} --topic {topic}:{numbers} --to earliest --dry-run`"
+    numbers = (number for of, number in parts if of == topic)
+    return f"`{reset_offsets(group, topic, numbers, 'earliest', '--dry-run')}`"

@@ -20,6 +20,7 @@ from bdops.components.kafka.checks.common import (
     name_of,
     named,
     outside,
+    required_in_sync,
     short,
     shorts,
 )
@@ -27,7 +28,9 @@ from bdops.components.kafka.checks.last_copies import hint_of_last_copies, last_
 from bdops.components.kafka.checks.late import hint_of_late
 from bdops.components.kafka.checks.numbers import hint_of_new, hint_of_renumbered
 from bdops.components.kafka.state import KafkaState, Partition, Topic, split_partition
+from bdops.components.kafka.tool_commands import alter_topic
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, worst
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 
 
@@ -162,10 +165,10 @@ def _hint_of_gone(state: KafkaState, missing: set[int], names: dict[int, str]) -
         return replaced or hint_of_needed(state, missing)
     numbers = ",".join(map(str, sorted(missing)))
     if replaced:
-        return f"{replaced}. If not, `bdops kafka drain {numbers}`"
+        return f"{replaced}. If not, `{command('bdops kafka drain', numbers)}`"
     return (
         f"broker {numbers} is neither registered nor in the inventory; if it is gone for good, "
-        f"`bdops kafka drain {numbers}` gives its replicas to others"
+        f"`{command('bdops kafka drain', numbers)}` gives its replicas to others"
     )
 
 
@@ -178,7 +181,8 @@ def hint_of_needed(state: KafkaState, brokers: Collection[int]) -> str | None:
     numbers = ",".join(map(str, found))
     return (
         f"partitions without a leader have their only good copies on broker {numbers}. Start it again, with its old "
-        f"disks. Then `bdops kafka drain {numbers}`, and only then take it out{last_resort(state, found)}"
+        f"disks. Then `{command('bdops kafka drain', numbers)}`, and only then take it out"
+        f"{last_resort(state, found)}"
     )
 
 
@@ -276,7 +280,8 @@ def _by_min_isr(
             unknown.append(topic.name)
             continue
         for p in topic.partitions:
-            if not p.is_led or not bad(len(p.isr), minimum, len(p.to_sync)):
+            required = required_in_sync(state, topic.name, len(p.replicas)) or minimum
+            if not p.is_led or not bad(len(p.isr), required, len(p.to_sync)):
                 continue
             missing = tuple(b for b in p.to_sync if b not in p.isr)
             alone = left_alone(state) if missing else None
@@ -300,9 +305,8 @@ def _hint_of_minimum(unknown: list[str]) -> str | None:
     """What to do where a topic's minimum is not told, as the text of `kafka-topics --describe` tells only some."""
     if not unknown:
         return None
-    return (
-        f"`kafka-configs.sh --describe --all --entity-type topics --entity-name {unknown[0]}` tells min.insync.replicas"
-    )
+    describe = command("kafka-configs.sh --describe --all --entity-type topics --entity-name", unknown[0])
+    return f"`{describe}` tells min.insync.replicas"
 
 
 def _judge_under_min_isr(state: KafkaState, limits: Limits) -> Verdict | None:
@@ -327,6 +331,9 @@ def _judge_under_min_isr(state: KafkaState, limits: Limits) -> Verdict | None:
 
 def _hint_under_min(state: KafkaState, findings: Iterable[Finding]) -> str | None:
     found = [f for f in findings if f.severity is Severity.CRITICAL]
+    adding = adding_replicas(state)
+    if all(f.object in adding for f in found) and not any(under_replicated(state)):
+        return "The new replicas of a move count for min.insync.replicas. Lower the topic's minimum until the move ends"
     if any(f.blames for f in found):
         names = instance_names(state)
         missing = {b for _, _, missing in under_replicated(state) for b in missing}
@@ -339,8 +346,8 @@ def _hint_under_min(state: KafkaState, findings: Iterable[Finding]) -> str | Non
     if brokers and all((min_isr(state, split_partition(f.object)[0]) or 0) > brokers for f in found):
         topic = split_partition(found[0].object)[0]
         return (
-            f"more replicas must be in sync than there are brokers ({brokers}). Lower that: `kafka-configs.sh --alter "
-            f"--entity-type topics --entity-name {topic} --add-config min.insync.replicas={max(1, brokers - 1)}`, and "
+            f"more replicas must be in sync than there are brokers ({brokers}). Lower that: "
+            f"`{alter_topic(topic, f'min.insync.replicas={max(1, brokers - 1)}')}`, and "
             "min.insync.replicas in server.properties for new topics. Or add brokers"
         )
     return (
@@ -416,7 +423,7 @@ CHECKS: tuple[Check[KafkaState], ...] = (
         "KAFKA_AT_MIN_ISR",
         _if_current(_judge_at_min_isr),
         needs=("topics", "topic_configs"),
-        uses=("brokers", "quorum", "reassignments"),
+        uses=("brokers", "quorum", "reassignments", "servers"),
         thresholds=(Threshold("partitions", "", 1, None),),
     ),
 )

@@ -173,6 +173,16 @@ def _strangers(state: KafkaState, names: dict[int, str]) -> list[Finding]:
     ]
 
 
+def _is_removed(state: KafkaState, observer: int) -> bool:
+    """Return whether an observer is no longer a member. The leader lists an unregistered broker for five minutes."""
+    if state.brokers is None or any(b.id == observer for b in state.brokers):
+        return False
+    return not any(
+        "controller" in s.roles and s.node_id in (observer, None) and "broker" not in s.roles
+        for s in state.expected or ()
+    )
+
+
 def _judge_voter_lag(state: KafkaState, limits: Limits) -> Verdict:
     names = instance_names(state)
     assert state.quorum is not None
@@ -184,7 +194,7 @@ def _judge_voter_lag(state: KafkaState, limits: Limits) -> Verdict:
     findings: list[Finding] = []
     late: list[int] = []
     metrics = []
-    for voter in (*state.quorum.voters, *state.quorum.observers):
+    for voter in (*state.quorum.voters, *(o for o in state.quorum.observers if not _is_removed(state, o.id))):
         votes = voter in state.quorum.voters
         if voter.id == state.quorum.leader_id or (votes and voter.id in state.quorum.voteless):
             continue
@@ -220,5 +230,11 @@ CHECKS: tuple[Check[KafkaState], ...] = (
         uses=("brokers", "terms"),
         thresholds=(Threshold("behind", "ms", None, 5000), Threshold("elections", "", RESTLESS, None)),
     ),
-    Check("KAFKA_VOTER_LAG", _judge_voter_lag, needs=("quorum",), thresholds=(Threshold("lag", "ms", 5000, 30000),)),
+    Check(
+        "KAFKA_VOTER_LAG",
+        _judge_voter_lag,
+        needs=("quorum",),
+        uses=("brokers",),
+        thresholds=(Threshold("lag", "ms", 5000, 30000),),
+    ),
 )

@@ -15,6 +15,7 @@ from bdops.components.kafka.log_lines import MESSAGES
 from bdops.components.kafka.state import ExpectedServer, KafkaState
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.core.log_check import hint_by_logs, log_check
+from bdops.core.shell import command
 from bdops.core.units import plural
 from bdops.errors import Unreachable
 
@@ -160,7 +161,7 @@ def _judge_fenced(state: KafkaState, limits: Limits) -> Verdict:
         or hint_of_needed(state, forgotten)
         or hint_of_last_copies(state, [b.id for b in fenced])
         or (
-            f"a broker that will not come back is removed by `bdops kafka decommission {forgotten[0]}`"
+            f"a broker that will not come back is removed by `{command('bdops kafka decommission', forgotten[0])}`"
             if forgotten and len(forgotten) == len(fenced)
             else None
         ),

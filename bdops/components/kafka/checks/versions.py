@@ -10,6 +10,7 @@ from bdops.components.kafka.standing import KafkaView, Standing, short
 from bdops.components.kafka.state import KafkaState, Server
 from bdops.components.kafka.versions import PROTOCOL, order, protocol_of, release_of_level
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.core.shell import command, quote
 from bdops.core.units import format_duration, listed, plural
 
 _DAY_S = 86400
@@ -120,7 +121,7 @@ def _held_up(state: KafkaState) -> str | None:
         return None
     return (
         f"restart no other server yet. First these must be back: {listed(map(short, out), 4)} ({view.why(out[0])}). "
-        f"If that lasts, `bdops logs {out[0]}` says why: the next server may fail in the same way"
+        f"If that lasts, `{command('bdops logs', out[0])}` says why: the next server may fail in the same way"
     )
 
 
@@ -130,7 +131,8 @@ def _hint_of_gone(state: KafkaState) -> str | None:
     if not gone:
         return None
     return (
-        f"is broker {listed(map(str, gone), 4)} gone for good? Then `bdops kafka decommission {gone[0]}` first. While "
+        f"is broker {listed(map(str, gone), 4)} gone for good? Then "
+        f"`{command('bdops kafka decommission', gone[0])}` first. While "
         "it is registered with the old version, Kafka refuses the new level"
     )
 
@@ -151,7 +153,7 @@ def _in_force(state: KafkaState, servers: tuple[Server, ...]) -> Verdict | None:
         return Verdict(f"all servers speak Kafka {runs}")
     finding = Finding(what, Severity.WARNING, f"is {used}, and all servers know {runs}: new features are off")
     return Verdict(
-        f"the upgrade to Kafka {runs} is not finished", (finding,), hint=hint.format(release=protocol_of(runs))
+        f"the upgrade to Kafka {runs} is not finished", (finding,), hint=hint.format(release=quote(protocol_of(runs)))
     )
 
 

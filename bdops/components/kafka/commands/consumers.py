@@ -8,6 +8,7 @@ import typer
 
 from bdops.cli.options import SelectorArgument, parse_time
 from bdops.cli.session import session_of
+from bdops.core.shell import command
 from bdops.errors import UsageError
 
 if TYPE_CHECKING:
@@ -58,7 +59,9 @@ def register(app: App) -> None:
         try:
             session.selections("kafka", selector)
         except UsageError as e:
-            e.hint = f"for a consumer group, write --group {selector}" + (f". Or: {e.hint}" if e.hint else "")
+            e.hint = f"for a consumer group, write {command('--group', selector)}" + (
+                f". Or: {e.hint}" if e.hint else ""
+            )
             raise
         report = watch.lag(
             session.deployment("kafka", selector),

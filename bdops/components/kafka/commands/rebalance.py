@@ -104,7 +104,7 @@ def register(app: App, leaders_app: App) -> None:
         session = session_of(ctx)
         asked = replace(asked, balance=("bytes",))
         loaded = layout(session, asked)
-        found = propose_disks(loaded.layout, request_of(loaded, asked))
+        found = propose_disks(loaded.layout, request_of(loaded, asked), loaded.cordoned_dirs)
         offer(
             session,
             disks_report(found, rate_bytes_per_s=asked.rate, warnings=loaded.warnings),

@@ -15,6 +15,7 @@ from bdops.components.kafka.snapshots.questions import described_topics
 from bdops.components.kafka.snapshots.read import opened_brokers
 from bdops.components.kafka.state import by_topic, partition_name, split_partition
 from bdops.core.result import Column, Report, Table
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 from bdops.errors import StateUnknown
 
@@ -48,7 +49,7 @@ def members(deployment: Deployment, group: str, timeout_s: float = ASK_S) -> Rep
         if found is None:
             raise StateUnknown(
                 f"bdops cannot read the members of {group}: it is a group of the type {now.group.type}",
-                hint=f"kafka-streams-groups.sh --describe --members --group {group}",
+                hint=command("kafka-streams-groups.sh --describe --members --group", group),
             )
         held = {p for m in found for p in m.partitions or () if is_there(p, now.topics)}
         starts, ends = logs(brokers, topics, {*now.committed, *held}, deadline)

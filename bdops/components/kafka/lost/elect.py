@@ -19,6 +19,7 @@ from bdops.components.kafka.read import read_state
 from bdops.components.kafka.snapshots.read import opened_brokers
 from bdops.components.kafka.standing import KafkaView, short
 from bdops.components.kafka.state import Partition
+from bdops.core.timeouts import request_timeout
 from bdops.errors import OperationFailed
 from bdops.readings.reading import read_all
 
@@ -56,14 +57,14 @@ def _lost(
     with opened_brokers(deployment, ASK_S) as brokers:
         # It came with the same release as the election of a replica that lags (KIP-455, KIP-460).
         brokers.require(AlterPartitionReassignmentsRequest, "to elect a replica that is not in sync", since="2.4")
-        deadline = time.monotonic() + ASK_S
+        deadline = time.monotonic() + request_timeout(ASK_S)
         tasks = {
             str(number): partial(_own_logs, connection, mine, deadline)
             for number, connection in brokers.connections.items()
             if (mine := [name for name, p in lost.items() if number in plan.alive(cluster, p)])
         }
-        logs = read_all(tasks, timeout_s=ASK_S).values
-        groups, unread = brokers.groups(time.monotonic() + ASK_S)
+        logs = read_all(tasks, timeout_s=request_timeout(ASK_S)).values
+        groups, unread = brokers.groups(time.monotonic() + request_timeout(ASK_S))
     return lost, {
         name: Remains(
             ends={int(b): ends[name] for b, (ends, _) in sorted(logs.items()) if name in ends},
@@ -116,7 +117,7 @@ def elect(deployment: Deployment, step: Step, context: ActContext) -> None:
                     hint="bdops kafka partitions --offline --reassigning",
                     code="NOT_ELECTED",
                 )
-            until = time.monotonic() + ASK_S
+            until = time.monotonic() + request_timeout(ASK_S)
             # An election is asked for only once a broker shows the order: else another replica might get it.
             if not p.is_led and args.is_in_order(p):
                 brokers.controller(lambda c, d: alter.elect_unclean(c, name, d), until)
@@ -146,5 +147,5 @@ def _outcome(cluster: KafkaView, p: Partition | None, *, asked: bool) -> str:
 
 
 def _cluster(deployment: Deployment) -> KafkaView:
-    state = read_state(deployment, timeout_s=ASK_S, readings=READINGS)
+    state = read_state(deployment, timeout_s=request_timeout(ASK_S), readings=READINGS)
     return KafkaView(state, deployment.settings.restart.max_behind_ms)

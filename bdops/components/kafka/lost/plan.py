@@ -14,11 +14,19 @@ from functools import partial
 
 from bdops.arguments import as_json
 from bdops.components.kafka import leaders
-from bdops.components.kafka.checks.common import min_isr
+from bdops.components.kafka.checks.common import required_in_sync
 from bdops.components.kafka.standing import KafkaView, short
-from bdops.components.kafka.state import OFFSETS_TOPIC, TRANSACTIONS_TOPIC, Partition, split_partition
+from bdops.components.kafka.state import (
+    OFFSETS_TOPIC,
+    SHARE_STATE_TOPIC,
+    TRANSACTIONS_TOPIC,
+    Partition,
+    split_partition,
+)
+from bdops.components.kafka.volumes import cordoned_brokers
 from bdops.core.gate import Permission, Reason, unread
 from bdops.core.plan import GATE, Target
+from bdops.core.shell import command
 from bdops.core.units import listed, plural
 from bdops.errors import Refused, StateUnknown, UsageError
 
@@ -27,6 +35,7 @@ ELECT_STALE, ELECT_EMPTY = "elect-stale", "elect-empty"
 _ALSO_LOST = {
     OFFSETS_TOPIC: "Groups that are kept in it go back to older offsets, or lose them",
     TRANSACTIONS_TOPIC: "Transactions that are kept in it may hang afterwards: see `bdops kafka transactions`",
+    SHARE_STATE_TOPIC: "Share groups that are kept in it deliver records again, or lose their position",
 }
 
 
@@ -104,7 +113,8 @@ def stale_target(cluster: KafkaView, name: str, p: Partition, remains: Remains, 
     if not able:
         raise Refused(
             f"refused, nothing was changed: no replica of {name} is alive: they are on {_named(cluster, p.replicas)}",
-            hint=f"start one of them; if all are gone for good: bdops kafka leaders elect-empty {name} --dry-run",
+            hint="start one of them; if all are gone for good: "
+            + command("bdops kafka leaders elect-empty", name, "--dry-run"),
             code="NO_REPLICA_ALIVE",
         )
     if broker is None:
@@ -132,7 +142,7 @@ def stale_target(cluster: KafkaView, name: str, p: Partition, remains: Remains, 
     others = (f"{_named(cluster, [b])} ends at {at}" for b, at in remains.ends.items() if b != broker)
     told += filter(None, [", ".join(others)])
     told.append(f"A broker that comes back ({_named(cluster, [b for b in p.replicas if b not in able])}) drops them")
-    told += _afterwards(cluster, name, remains, end, len(able))
+    told += _afterwards(cluster, name, remains, end, len(able), len(p.replicas))
     election = Election(partition=name, before=p.replicas, alive=able, order=order, epoch=p.lost_in_epoch)
     return _target(ELECT_STALE, election, told)
 
@@ -142,15 +152,18 @@ def empty_targets(
 ) -> tuple[Target, ...]:
     """New, empty replicas for each, over the racks, on the brokers that have the fewest. Raises Refused."""
     load = Counter(b for _, p in cluster.state.partitions() for b in p.replicas)
+    cordoned = cordoned_brokers(cluster.state.disks or ())
     targets = []
     for name, p in lost.items():
         if able := alive(cluster, p):
             raise Refused(
                 f"refused, nothing was changed: {name} still has a replica on {_named(cluster, able)}",
-                hint=f"that loses less: bdops kafka leaders elect-stale {name} --dry-run",
+                hint=f"that loses less: {command('bdops kafka leaders elect-stale', name, '--dry-run')}",
                 code="REPLICA_ALIVE",
             )
-        free = [b for b in sorted(cluster.registered) if b not in p.replicas and leaders.is_up(cluster, b)]
+        free = [
+            b for b in sorted(cluster.registered.keys() - cordoned) if b not in p.replicas and leaders.is_up(cluster, b)
+        ]
         if not free:
             raise Refused(
                 f"refused, nothing was changed: no other broker is up that could take {name}",
@@ -167,13 +180,15 @@ def empty_targets(
         if len(order) < len(p.replicas):
             told.append(f"It had {len(p.replicas)} replicas, and there are not enough brokers for so many")
         told.append(f"A broker that comes back ({_named(cluster, p.replicas)}) deletes its copy")
-        told += _afterwards(cluster, name, remains[name], 0, len(order))
+        told += _afterwards(cluster, name, remains[name], 0, len(order), len(order))
         election = Election(partition=name, before=p.replicas, alive=(), order=tuple(order), epoch=p.lost_in_epoch)
         targets.append(_target(ELECT_EMPTY, election, told))
     return tuple(targets)
 
 
-def _afterwards(cluster: KafkaView, name: str, remains: Remains, end: int | None, copies: int) -> Iterator[str]:
+def _afterwards(
+    cluster: KafkaView, name: str, remains: Remains, end: int | None, copies: int, replicas: int
+) -> Iterator[str]:
     """What clients will notice."""
     topic = split_partition(name)[0]
     if topic in _ALSO_LOST:
@@ -182,7 +197,7 @@ def _afterwards(cluster: KafkaView, name: str, remains: Remains, end: int | None
         yield f"Groups that have read further need `bdops kafka reset-offsets`, or skip new records: {listed(ahead, 4)}"
     if remains.groups_unread:
         yield f"Not all groups could be looked at: {remains.groups_unread}"
-    least = min_isr(cluster.state, topic)
+    least = required_in_sync(cluster.state, topic, replicas)
     if least is not None and copies < least:
         yield f"Writes with acks=all may fail until it has {least} replicas in sync"
 

@@ -22,6 +22,7 @@ from bdops.components.kafka.offsets.plan import (
 from bdops.components.kafka.snapshots.questions import described_topics
 from bdops.components.kafka.snapshots.read import Brokers, opened_brokers
 from bdops.components.kafka.topic_ids import ids_of, require_same_ids
+from bdops.core.timeouts import request_timeout
 from bdops.errors import OperationFailed
 
 if TYPE_CHECKING:
@@ -34,7 +35,7 @@ ASK_S = 30.0
 
 def plan_reset(deployment: Deployment, group: str, place: Place, wanted: Sequence[str]) -> tuple[Target, ...]:
     """Ask where the group and its logs are now, and plan. Raises what `reset_targets` does, Unreachable and more."""
-    deadline = time.monotonic() + ASK_S
+    deadline = time.monotonic() + request_timeout(ASK_S)
     with opened_brokers(deployment, ASK_S) as brokers:
         topics = brokers.any(described_topics, deadline)
         now = group_now(brokers, group, topics, deadline)
@@ -52,7 +53,7 @@ def plan_back(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ..
     """Targets that give groups the offsets back that they had before these steps, as far as their records are there."""
     found: tuple[Target, ...] = ()
     for group, (offsets, ids) in offsets_before(steps).items():
-        deadline = time.monotonic() + ASK_S
+        deadline = time.monotonic() + request_timeout(ASK_S)
         with opened_brokers(deployment, ASK_S) as brokers:
             topics = brokers.any(described_topics, deadline)
             now = group_now(brokers, group, topics, deadline)
@@ -75,5 +76,13 @@ def reset(deployment: Deployment, step: Step, context: ActContext) -> None:
     """Commit what the step is told. Raises what `commit` does."""
     args = arguments_of(step, Reset)
     with opened_brokers(deployment, ASK_S) as brokers:
-        require_same_ids(args.topic_ids, ids_of(brokers.any(described_topics, time.monotonic() + ASK_S)))
-        commit(brokers, args.group, args.offsets, context.say, time.monotonic() + min(ASK_S, context.timeout_s))
+        require_same_ids(
+            args.topic_ids, ids_of(brokers.any(described_topics, time.monotonic() + request_timeout(ASK_S)))
+        )
+        commit(
+            brokers,
+            args.group,
+            args.offsets,
+            context.say,
+            time.monotonic() + min(request_timeout(ASK_S), context.timeout_s),
+        )

@@ -18,6 +18,7 @@ from bdops.components.kafka.offsets.plan import Deletion, Now, against_deletion,
 from bdops.components.kafka.snapshots.questions import described_topics
 from bdops.components.kafka.snapshots.read import Brokers, opened_brokers
 from bdops.components.kafka.state import by_topic
+from bdops.core.timeouts import request_timeout
 from bdops.errors import OperationFailed
 
 if TYPE_CHECKING:
@@ -34,7 +35,7 @@ _AT_WORK = {68, 86}
 
 def plan_deletion(deployment: Deployment, group: str, wanted: Sequence[str]) -> tuple[Target, ...]:
     """Plan by the group's offsets now. Raises what `deletion_targets` does, Refused where the server is too old."""
-    deadline = time.monotonic() + ASK_S
+    deadline = time.monotonic() + request_timeout(ASK_S)
     with opened_brokers(deployment, ASK_S) as brokers:
         if wanted:
             brokers.require(OffsetDeleteRequest, "to delete the offsets of single topics", since="2.4")
@@ -53,7 +54,7 @@ def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ..
 
 
 def _with_subscriptions(brokers: Brokers, group: str) -> Now:
-    deadline = time.monotonic() + ASK_S
+    deadline = time.monotonic() + request_timeout(ASK_S)
     now = group_now(brokers, group, {}, deadline)
     if now.group is None or not now.group.has_members:
         return now
@@ -66,7 +67,7 @@ def _with_subscriptions(brokers: Brokers, group: str) -> Now:
 def delete(deployment: Deployment, step: Step, context: ActContext) -> None:
     """Delete what the step names. Raises OperationFailed (GROUP_HAS_MEMBERS), NotAuthorised, Unreachable."""
     args = arguments_of(step, Deletion)
-    deadline = time.monotonic() + min(ASK_S, context.timeout_s)
+    deadline = time.monotonic() + min(request_timeout(ASK_S), context.timeout_s)
     with opened_brokers(deployment, ASK_S) as brokers:
         _, connection = brokers.coordinator(args.group, deadline)
         codes = _delete_group(connection, args, deadline) if args.whole else _delete_offsets(connection, args, deadline)

@@ -12,6 +12,7 @@ from bdops.components.kafka.offsets.plan import Deletion, Reset
 from bdops.components.kafka.snapshots.read import opened_brokers
 from bdops.core.loss import Loss, LossKind, LossQuery
 from bdops.core.model import Deployment
+from bdops.core.timeouts import request_timeout
 from bdops.errors import OperationFailed
 
 UNDO = "`bdops jobs undo` sets the previous offsets"
@@ -54,7 +55,7 @@ def replaced_offsets(
 
 def committed_offsets(deployment: Deployment, group: str) -> Mapping[str, int]:
     """Return the group's offsets by partition. Raises OperationFailed if the coordinator does not report them."""
-    deadline = time.monotonic() + ASK_S
+    deadline = time.monotonic() + request_timeout(ASK_S)
     with opened_brokers(deployment, ASK_S) as brokers:
         offsets, errors = group_questions.committed_offsets(brokers.coordinator(group, deadline)[1], [group], deadline)
     if group in errors:

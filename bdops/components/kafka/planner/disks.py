@@ -7,7 +7,7 @@ what the directories have beyond their bands, or lack below them.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
 import numpy as np
@@ -64,12 +64,13 @@ class DisksPlan:
         return imbalance((self.after if after else self.before).astype(np.float64), self.share)
 
 
-def propose_disks(layout: Layout, request: Request) -> DisksPlan:
+def propose_disks(layout: Layout, request: Request, cordoned: Collection[int] = ()) -> DisksPlan:
     """Moves between log directories so that each has its share of its broker's bytes, within the tolerance for bytes.
 
-    Shares follow the volumes' sizes where all of a broker's are known, else they are even. Offline directories neither
-    give nor take; pinned and busy partitions stay; a directory takes no more than the watermark allows. Raises
-    StateUnknown when the layout does not say which directory a replica is in, UsageError for a bad tolerance.
+    Shares follow the volumes' sizes where all of a broker's are known, else they are even. Offline and `cordoned`
+    directories neither give nor take; pinned and busy partitions stay; a directory takes no more than the watermark
+    allows. Raises StateUnknown when the layout does not say which directory a replica is in, UsageError for a bad
+    tolerance.
     """
     dirs = layout.data_dirs
     if dirs is None or layout.dirs is None:
@@ -92,7 +93,7 @@ def propose_disks(layout: Layout, request: Request) -> DisksPlan:
     moves: list[DiskMove] = []
     residual: list[str] = []
     bound, optimal = 0, True
-    for members in _brokers(layout, request):
+    for members in _brokers(layout, request, cordoned):
         mine = np.concatenate([order[starts[d] : starts[d + 1]] for d in members])
         loads = before[members]
         share[members] = _shares(dirs.total_bytes[members], int(loads.sum()))
@@ -147,12 +148,13 @@ class _Broker:
     room: NDArray[np.int64]
 
 
-def _brokers(layout: Layout, request: Request) -> Iterator[NDArray[np.int64]]:
+def _brokers(layout: Layout, request: Request, cordoned: Collection[int]) -> Iterator[NDArray[np.int64]]:
     """The online directories of every live broker that has at least two, as indexes in ascending order."""
     dirs = layout.data_dirs
     assert dirs is not None
     for broker in range(len(layout.nodes)):
         members = np.flatnonzero((dirs.node == broker) & ~dirs.offline)
+        members = members[~np.isin(members, list(cordoned))]
         if len(members) > 1 and layout.nodes.live[broker] and broker not in request.exclude:
             yield members
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import gc
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -17,6 +17,8 @@ from bdops.components.kafka.planner import compact, tool_formats
 from bdops.components.kafka.planner.assembly import BrokerRow, Source, assemble, invalid
 from bdops.components.kafka.planner.from_state import source_of, source_of_file
 from bdops.components.kafka.state import KafkaState
+from bdops.components.kafka.volumes import cordoned_brokers
+from bdops.core.units import listed
 from bdops.errors import ConfigError
 from bdops.placement.model import Layout
 from bdops.user_files.reading import parse_json, read_file, read_utf_8
@@ -37,6 +39,10 @@ class Loaded:
     """An instance's name, whole (`prod/kafka/node1`) -> the broker's number."""
     taken_at: datetime | None = None
     """When the state was taken, where the file says."""
+    cordoned_brokers: frozenset[int] = frozenset()
+    """The numbers of the brokers that must get no new replica."""
+    cordoned_dirs: frozenset[int] = frozenset()
+    """The indexes of the cordoned directories in `layout.data_dirs`."""
 
 
 def read_layout(path: Path, *, brokers: Iterable[BrokerRow] = ()) -> Loaded:
@@ -102,12 +108,23 @@ def _loaded(source: Source, state: KafkaState | None, brokers: Iterable[BrokerRo
         if any(b.rack for b in extra.values()):
             warnings = tuple(w for w in warnings if w != tool_formats.NO_RACKS)
         source = replace(source, brokers=merged, warnings=warnings)
+    dirs = (state.log_dirs if state else None) or ()
     return Loaded(
         layout=assemble(source),
-        warnings=source.warnings,
+        warnings=(*source.warnings, *_missing_racks(source.brokers)),
+        cordoned_brokers=cordoned_brokers(dirs),
+        cordoned_dirs=frozenset(n for n, d in enumerate(dirs) if d.cordoned),
         names=_names(state) if state else None,
         taken_at=state.taken_at if state else None,
     )
+
+
+def _missing_racks(brokers: Sequence[BrokerRow]) -> list[str]:
+    without = [str(b.id) for b in brokers if b.live and not b.rack]
+    if not without or not any(b.rack for b in brokers):
+        return []
+    problem = f"no rack is configured on broker {listed(without, 5)}, unlike on the others"
+    return [f"{problem}: each counts as a rack of its own. Set broker.rack, or give --racks FILE"]
 
 
 def read_brokers(path: Path) -> list[BrokerRow]:

@@ -299,6 +299,13 @@ def _warnings(state: KafkaState, missing: Sequence[str], disks: Sequence[Volume]
         warnings.append(
             f"the sizes of {plural(len(missing), 'partition')} are not known and count as 0: {listed(missing, 3)}"
         )
+    if cordoned := [f"{d.path} of broker {d.broker}" for d in state.log_dirs or () if d.cordoned]:
+        warnings.append(f"cordoned log directories get no new replica: {listed(cordoned, 5)}")
+    rackless = {b.id for b in state.brokers or () if not b.rack and not b.unlisted}
+    if len(rackless) < len(state.brokers or ()) and (
+        assumed := [f"{e.node_id} ({e.rack})" for e in state.expected or () if e.rack and e.node_id in rackless]
+    ):
+        warnings.append(f"no rack is configured on broker {listed(assumed, 5)}: the plan uses the inventory's rack")
     sized = {d.broker for d in disks if d.total_bytes}
     unsized = [str(b.id) for b in state.brokers or () if not b.fenced and b.id not in sized]
     if state.log_dirs is not None and unsized:

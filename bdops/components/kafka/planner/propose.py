@@ -8,6 +8,7 @@ from typing import NoReturn
 import numpy as np
 from numpy.typing import NDArray
 
+from bdops.core.shell import command
 from bdops.core.units import format_size, listed, plural
 from bdops.errors import Refused, UsageError
 from bdops.placement.domains import (
@@ -71,7 +72,7 @@ def propose(layout: Layout, request: Request) -> Solution:
     else:
         plan = _within_budget(layout, unbounded, request)
     told = (*_racks_told(layout, request, plan), *_idle_told(layout, request, plan))
-    told += tuple(_replacement_told(layout, request, plan))
+    told += (*_replacement_told(layout, request, plan), *_writes_paused_by_moves(layout, plan))
     return replace(plan, residual=(*notes, *told, *plan.residual))
 
 
@@ -225,7 +226,7 @@ def _left_on_dead(layout: Layout, request: Request) -> list[str]:
         return []
     names = name_nodes(layout, left, len(left))
     many = plural(int(held[left].sum()), "replica")
-    drain = f"`bdops kafka drain {names.replace(' ', '')}`"
+    drain = f"`{command('bdops kafka drain', names.replace(' ', ''))}`"
     return [f"down, and left with {many}: broker {names}. Is it gone for good? Then {drain} gives them to others"]
 
 
@@ -260,11 +261,26 @@ def _writes_at_risk(layout: Layout, request: Request) -> list[str]:
             found.setdefault((least, factor < least), []).append(layout.groups[topic])
     return [
         f"{listed(topics, 3)}: fewer copies than min.insync.replicas ({least}): writes with acks=all will fail"
+        " when any broker with one stops, and always before Kafka 3.7"
         if fewer
         else f"{listed(topics, 3)}: as many copies as min.insync.replicas ({least}): when any broker with one stops,"
         " writes with acks=all fail"
         for (least, fewer), topics in found.items()
     ]
+
+
+def _writes_paused_by_moves(layout: Layout, plan: Solution) -> list[str]:
+    """Warn where a move raises the cap on min.insync.replicas: new replicas count before they are in sync."""
+    if layout.min_in_sync is None:
+        return []
+    change = changes(layout, plan.copies)
+    rows = change.rows[change.added.any(axis=1)]
+    topics = layout.group_of()[rows]
+    names = [layout.groups[t] for t in np.unique(topics[layout.factors[rows] < layout.min_in_sync[topics]])]
+    if not names:
+        return []
+    cause = f"{listed(names, 3)}: min.insync.replicas is above the replica count"
+    return [f"{cause}, so writes with acks=all fail while a partition is copied. Lower it first"]
 
 
 def _check_words(layout: Layout, request: Request) -> None:

@@ -122,7 +122,7 @@ def request_of(loaded: Loaded, asked: Asked) -> Request:
         tolerance=_tolerance(asked.tolerance, given),
         drain=drain,
         exclude=exclude,
-        to=_indexes(loaded, asked.to),
+        to=_receivers(loaded, _indexes(loaded, asked.to), added),
         factors={int(t): asked.factor for t in touched.nonzero()[0]} if asked.factor else {},
         pinned=pinned,
         watermark=asked.watermark,
@@ -132,6 +132,21 @@ def request_of(loaded: Loaded, asked: Asked) -> Request:
         survive_loss=asked.survive_loss,
         repair_zones=asked.repair_racks,
     )
+
+
+def _receivers(loaded: Loaded, named: frozenset[int], added: frozenset[int]) -> frozenset[int]:
+    """Return the indexes of the only brokers that may get replicas; empty if all may. Raises UsageError."""
+    ids = loaded.layout.nodes.ids.tolist()
+    cordoned = frozenset(n for n, number in enumerate(ids) if number in loaded.cordoned_brokers)
+    if not cordoned:
+        return named
+    receivers = named or frozenset(range(len(ids))) - cordoned
+    if refused := cordoned & (named | added) if receivers else cordoned:
+        raise UsageError(
+            f"cordoned brokers get no new replica: {listed(str(ids[n]) for n in sorted(refused))}",
+            hint="Choose another broker, or delete cordoned.log.dirs from the broker's configuration",
+        )
+    return receivers
 
 
 def imbalance_of(loaded: Loaded, asked: Asked) -> float:

@@ -14,7 +14,7 @@ from typing import Any
 import numpy as np
 import orjson
 
-from bdops.components.kafka.described import Row, described
+from bdops.components.kafka.described import WHOLE_OUTPUT, Row, described
 from bdops.components.kafka.planner.assembly import MAX_WIDTH, NONE, BrokerRow, Source, TopicColumns, invalid, late_of
 
 NO_SIZES = "this file has no sizes: every replica counts as 1 byte"
@@ -26,6 +26,8 @@ _CURRENT = "Current partition replica assignment"
 def read_describe(text: str, where: str) -> Source:
     """The partitions of `kafka-topics --describe`. Raises ConfigError naming the line."""
     found = described(text, where)
+    if found.partial:
+        raise invalid(found.partial, where, hint=WHOLE_OUTPUT)
     source = _source(found.topics, where)
     down = found.down()
     names = ", ".join(map(str, sorted(down)))

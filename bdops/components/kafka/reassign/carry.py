@@ -7,6 +7,7 @@ import time
 from collections.abc import Callable, Container, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
+from itertools import product
 from typing import Any
 
 from bdops.components.kafka import alter, questions
@@ -29,10 +30,12 @@ from bdops.components.kafka.reassign.moves import (
 from bdops.components.kafka.reassign.obstacles import READINGS
 from bdops.components.kafka.reassign.places import places
 from bdops.components.kafka.reassign.watch import Watch
+from bdops.components.kafka.snapshots.questions import broker_configs as dynamic_broker_configs
 from bdops.components.kafka.state import KafkaState
 from bdops.core.actor import ActContext, Borrowed
 from bdops.core.model import Deployment
 from bdops.core.moves import startable
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed, parse_rate, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, StateUnknown, Unreachable
 
@@ -40,6 +43,7 @@ THROTTLE, MOVE, UNTHROTTLE = "throttle", "move", "unthrottle"
 
 WATCHED = READINGS - {"topic_configs", "broker_configs"}
 """What is read again and again while moves go on."""
+RATE_READINGS = frozenset({"servers", "brokers", "broker_configs"})
 READ_TIMEOUT_S = 15.0
 ALTER_TIMEOUT_S = 30.0
 INTERVAL_S = 1.0
@@ -64,9 +68,11 @@ class Reassigner:
     losses: Losses = field(default_factory=Losses)
     in_flight: tuple[float, KafkaState] | None = None
     """When the moves of all were last read, and that state."""
+    restored: dict[tuple[str, str], str | None] = field(default_factory=dict)
+    """The broker rates that this process has put back, by object and key. A broker may still report the job's rate."""
 
     def read(self, readings: frozenset[str] = READINGS) -> KafkaState:
-        return read_state(self.deployment, timeout_s=READ_TIMEOUT_S, readings=readings)
+        return read_state(self.deployment, timeout_s=request_timeout(READ_TIMEOUT_S), readings=readings)
 
     # -- acts --------------------------------------------------------------------------------------------------
 
@@ -76,29 +82,61 @@ class Reassigner:
         if wish == "none":
             context.say("not throttled")
             return
-        # For `auto` what has been found to be good so far.
-        rate = (self.rate_bytes_per_s or throttle.START_BYTES_PER_S) if wish == "auto" else parse_rate(wish)
         state = self.read()
         if state.topic_configs is None or state.broker_configs is None:
             raise StateUnknown("whether throttles are set already cannot be read", where=self.deployment.name)
-        moves = moves_of(batch)
-        found = throttle.settings(state, moves, rate)
-        for setting in found:
-            loan = context.borrowed(setting.object, setting.key)
-            # What is set already may be ours, of an attempt that was cut off: the ledger knows what was there before.
-            previous = loan.previous if loan else setting.previous
-            context.borrow(setting.object, setting.key, previous=previous, value=setting.value)
-            self.set_configs(setting.object, {setting.key: setting.value})
-        theirs = [
-            f"broker {b}: {value} B/s"
-            for b in sorted({b for m in moves for b in m.brokers})
-            if (value := throttle.foreign_rate(state, b, throttle.FOLLOWER_RATE))
-            and not context.borrowed(f"broker {b}", throttle.FOLLOWER_RATE)
+        moves = [stand.move for stand in stands(state, moves_of(batch)) if stand.phase != "gone"]
+        if wish == "auto":
+            # The rate that has proved good so far.
+            rate = min(self.rate_bytes_per_s or throttle.START_BYTES_PER_S, self._ceiling(state, moves, context))
+        else:
+            rate = parse_rate(wish)
+        for setting in throttle.settings(state, moves, rate):
+            self.override(setting, context)
+        kept = [
+            f"{object}: {value} B/s"
+            for object, key in _throttled(moves)
+            if key in throttle.RATES and not context.borrowed(object, key) and (broker := _broker(object)) is not None
+            if (value := throttle.foreign_rate(state, broker, key)) and int(value) < rate
         ]
-        if theirs:
-            context.say(f"throttles of others are left as they are: {'; '.join(theirs)}")
+        if kept:
+            context.say(f"lower rates that stay as they are: {'; '.join(dict.fromkeys(kept))}")
         self.rate_bytes_per_s = rate
         context.say(f"throttle: {throttle.words(rate)}")
+
+    def override(self, setting: throttle.Setting, context: ActContext) -> None:
+        """Record what a setting was, then set it."""
+        previous, broker = setting.previous, _broker(setting.object)
+        if loan := context.borrowed(setting.object, setting.key):
+            # The value in force may be ours, from an attempt that was cut off.
+            previous = loan.previous
+        elif (setting.object, setting.key) in self.restored:
+            previous = self.restored.pop((setting.object, setting.key))
+        elif broker is not None and previous is not None:
+            previous = self._dynamic_value(broker, setting.key)
+        context.borrow(setting.object, setting.key, previous=previous, value=setting.value)
+        self.set_configs(setting.object, {setting.key: setting.value})
+
+    def _dynamic_value(self, broker: int, key: str) -> str | None:
+        """Return the value that is set for this broker itself. An inherited one returns when ours is deleted."""
+        deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
+        own = self.with_connection(deadline, lambda c: dynamic_broker_configs(c, broker, deadline), broker)
+        value: str | None = own["configs"].get(key)
+        return value
+
+    def _ceiling(self, state: KafkaState, moves: Sequence[PartitionMove], context: ActContext) -> int:
+        """Return the lowest rate that others have set on the brokers of these moves. `auto` does not exceed it."""
+        defaults = (state.broker_configs or {}).get("", {})
+        rates = []
+        for broker, key in product({b for move in moves for b in move.brokers}, throttle.RATES):
+            name = f"broker {broker}"
+            if loan := context.borrowed(name, key):
+                rates.append(loan.previous or defaults.get(key))
+            elif (name, key) in self.restored:
+                rates.append(self.restored[name, key] or defaults.get(key))
+            else:
+                rates.append(throttle.foreign_rate(state, broker, key))
+        return min([throttle.MAX_BYTES_PER_S, *(int(rate) for rate in rates if rate)])
 
     def move(self, batch: Batch, context: ActContext, *, throttled: bool) -> None:
         """Begin what waits, as the slots allow, and watch until all has come. Raises BdopsError to pause the job."""
@@ -109,6 +147,7 @@ class Reassigner:
         watch = Watch(moves, self.losses, batch.taken_down)
         usual: tuple[float, float | None] | None = None
         adapted_at = time.monotonic()
+        ceiling = self._ceiling(self.read(RATE_READINGS), moves, context) if throttled else throttle.MAX_BYTES_PER_S
 
         def next_rate(rate_bytes_per_s: int) -> tuple[int, str] | None:
             nonlocal adapted_at
@@ -123,7 +162,8 @@ class Reassigner:
                 delay_s=delay_s,
                 usual_delay_s=usual[1],
             )
-            return throttle.adapt(rate_bytes_per_s, signals)
+            rate, why = throttle.adapt(rate_bytes_per_s, signals)
+            return min(rate, ceiling), why
 
         while True:
             began = time.monotonic()
@@ -194,11 +234,11 @@ class Reassigner:
                     code="MOVES_UNDER_WAY",
                 )
         broker, value = _broker(borrowed.object), borrowed.previous
-        if broker is not None and borrowed.key in throttle.RATES:
+        if broker is not None and borrowed.key in throttle.RATES and value is None:
             self._require_unused(broker, borrowed.key)
         if borrowed.key in (throttle.LEADER_REPLICAS, throttle.FOLLOWER_REPLICAS):
             topic = borrowed.object.removeprefix("topic ")
-            deadline = time.monotonic() + ALTER_TIMEOUT_S
+            deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
             configs = self.with_connection(deadline, lambda c: questions.configs_of_topic(c, topic, deadline))
             if configs is None:
                 return "the topic was deleted"
@@ -212,6 +252,8 @@ class Reassigner:
                 raise
             # Without a list of replicas the rate slows nothing down, should the broker ever come back.
             return f"the broker is down, and the controllers do not take it either: {e.message}"
+        if broker is not None:
+            self.restored[borrowed.object, borrowed.key] = value
         return None
 
     def cancel(self, batch: Batch) -> None:
@@ -227,7 +269,7 @@ class Reassigner:
         kept = flying & without_way_back(state)
         flying -= kept
         if flying:
-            deadline = time.monotonic() + ALTER_TIMEOUT_S
+            deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
             self.with_connection(deadline, lambda c: alter.reassign(c, dict.fromkeys(flying), deadline))
         self.ours -= flying
         if kept:
@@ -258,7 +300,7 @@ class Reassigner:
     def _begin(self, state: KafkaState, ready: Sequence[Stand], one_at_a_time: bool) -> None:
         if ready:
             wanted = {s.move.partition: next_replicas(s, one_at_a_time=one_at_a_time) for s in ready}
-            deadline = time.monotonic() + ALTER_TIMEOUT_S
+            deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
             for broker, directories in places(state, ready).items():
                 self.with_connection(deadline, partial(alter.alter_dirs, wanted=directories, deadline=deadline), broker)
             self.with_connection(deadline, lambda c: alter.reassign(c, wanted, deadline))
@@ -300,7 +342,7 @@ class Reassigner:
         times = []
         for _ in range(3):
             began = time.monotonic()
-            read_state(self.deployment, timeout_s=READ_TIMEOUT_S, readings=frozenset({"servers"}))
+            read_state(self.deployment, timeout_s=request_timeout(READ_TIMEOUT_S), readings=frozenset({"servers"}))
             times.append(time.monotonic() - began)
         led = led_by(state, (b for m in moves for b in m.brokers))
         return statistics.median(times), replication_delay_s(self.with_connection, led)
@@ -311,7 +353,7 @@ class Reassigner:
         Of all brokers that one alone takes its own; where it cannot be reached the active controller does (KIP-919).
         """
         name = object.partition(" ")[2]
-        deadline = time.monotonic() + ALTER_TIMEOUT_S
+        deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
         only = _broker(object)
         kind = _TOPIC if only is None else _BROKER
 

@@ -15,12 +15,13 @@ from bdops.arguments import arguments_of, as_json
 from bdops.components.kafka import alter
 from bdops.components.kafka.reassign.carry import ALTER_TIMEOUT_S, INTERVAL_S, Reassigner
 from bdops.components.kafka.reassign.losses import dir_lost
-from bdops.components.kafka.reassign.throttle import DIRS_RATE
+from bdops.components.kafka.reassign.throttle import DIRS_RATE, Setting, foreign_rate
 from bdops.components.kafka.reassign.watch import STALLED_S
 from bdops.components.kafka.state import KafkaState
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
 from bdops.core.pace import Pace
 from bdops.core.plan import Step, Target
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration, format_size, listed, parse_rate, plural
 from bdops.errors import OperationFailed, StateUnknown
 
@@ -165,10 +166,8 @@ def _batch(step: Step) -> DirBatch:
 
 def _throttle(reassigner: Reassigner, batch: DirBatch, context: ActContext) -> None:
     state = reassigner.read(READINGS)
-    if (state.broker_configs or {}).get(str(batch.broker), {}).get(DIRS_RATE) is None:
-        object, value = f"broker {batch.broker}", str(parse_rate(batch.throttle))
-        context.borrow(object, DIRS_RATE, previous=None, value=value)
-        reassigner.set_configs(object, {DIRS_RATE: value})
+    previous, rate = foreign_rate(state, batch.broker, DIRS_RATE), str(parse_rate(batch.throttle))
+    reassigner.override(Setting(object=f"broker {batch.broker}", key=DIRS_RATE, previous=previous, value=rate), context)
 
 
 def _unthrottle(batch: DirBatch, context: ActContext) -> None:
@@ -217,5 +216,5 @@ def _cancel(reassigner: Reassigner, batch: DirBatch) -> None:
 
 
 def _alter(reassigner: Reassigner, batch: DirBatch, wanted: Mapping[str, str]) -> None:
-    deadline = time.monotonic() + ALTER_TIMEOUT_S
+    deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
     reassigner.with_connection(deadline, lambda c: alter.alter_dirs(c, wanted, deadline), batch.broker)

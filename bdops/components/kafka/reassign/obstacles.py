@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from bdops.components.kafka.checks.common import down_brokers, live_brokers, min_isr
+from bdops.components.kafka.checks.common import down_brokers, live_brokers, required_in_sync
 from bdops.components.kafka.reassign.moves import PartitionMove, Stand, stands
 from bdops.components.kafka.state import KafkaState, Partition, partition_name
-from bdops.components.kafka.volumes import copies_under_way, volumes
+from bdops.components.kafka.volumes import copies_under_way, cordoned_brokers, volumes
 from bdops.core.gate import Permission, Reason, unread
 from bdops.core.units import format_size, plural
 from bdops.placement.packing import packed
 
 RULES: Mapping[str, str] = {
     "KAFKA_MOVE_UNREAD": "a reading that the gate of a move needs is missing",
-    "KAFKA_MOVE_BROKER": "a broker that gives or gets a replica is down, or not known",
+    "KAFKA_MOVE_BROKER": "a broker that gives or gets a replica is down or not known, or a receiver is cordoned",
     "KAFKA_MOVE_FOREIGN": "replicas are not what the plan found, or somebody else moves them: that is never cancelled",
     "KAFKA_MOVE_ISR": "partitions are under min.insync.replicas, or under-replicated, and this job does not mend it",
     "KAFKA_MOVE_DISK": "a broker's disks would be fuller than the watermark while old and new copies coexist",
@@ -38,6 +38,7 @@ def obstacles(
         reason
         for part in (
             _brokers(state, found),
+            _cordoned(state, found),
             _foreign(found),
             _in_sync(state, (*job, *moves)),
             _disks(state, found, watermark),
@@ -58,6 +59,13 @@ def _brokers(state: KafkaState, found: Sequence[Stand]) -> Iterator[Reason]:
         if broker not in live:
             harm = f"it is not serving, and {plural(count, 'partition')} of this batch are to have a replica there"
             yield _reason("KAFKA_MOVE_BROKER", Permission.WAIT, [f"broker {broker}"], harm)
+
+
+def _cordoned(state: KafkaState, found: Sequence[Stand]) -> Iterator[Reason]:
+    receivers = {broker for stand in found if stand.phase == "waiting" for broker in stand.move.added}
+    for broker in sorted(receivers & cordoned_brokers(state.log_dirs or ())):
+        harm = "it was cordoned after the plan was made. Abort the job, and plan again"
+        yield _reason("KAFKA_MOVE_BROKER", Permission.REFUSE, [f"broker {broker}"], harm)
 
 
 def _foreign(found: Sequence[Stand]) -> Iterator[Reason]:
@@ -85,8 +93,8 @@ def _in_sync(state: KafkaState, job: Sequence[PartitionMove]) -> Iterator[Reason
         if len(p.isr) == len(p.replicas) or set(p.to_sync) - set(p.isr) <= lost:
             continue
         name = partition_name(topic.name, p.id)
-        least = min_isr(state, topic.name)
-        if least is not None and len(p.isr) < min(least, len(p.replicas)):
+        least = required_in_sync(state, topic.name, len(p.replicas))
+        if least is not None and len(p.isr) < least:
             if name not in ours or not _mends(ours[name], p, least, live):
                 under_min.append(name)
         elif name not in ours and name not in flying:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from bdops.arguments import arguments_of, as_json
 from bdops.components.kafka import restart
-from bdops.components.kafka.checks.common import min_isr
+from bdops.components.kafka.checks.common import required_in_sync
 from bdops.components.kafka.reassign.carry import MOVE, THROTTLE, UNTHROTTLE
 from bdops.components.kafka.reassign.moves import Batch, PartitionMove, Replicas, moves_of, stands
 from bdops.components.kafka.standing import KafkaView
@@ -188,7 +188,7 @@ def way_back(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
             name, had = s.move.partition, len(s.move.old)
             if s.phase == "foreign" or s.has_more:
                 changed.append(name)
-            elif had < len(s.replicas) and had < (min_isr(state, split_partition(name)[0]) or 0):
+            elif had < len(s.replicas) and had < (required_in_sync(state, split_partition(name)[0], had) or 0):
                 too_few.append(name)
             elif s.phase != "gone" and s.replicas != s.move.old:
                 back.append(

@@ -44,7 +44,7 @@ class Setting:
 
 
 def settings(state: KafkaState, moves: Sequence[PartitionMove], rate_bytes_per_s: int) -> tuple[Setting, ...]:
-    """What has to be set for these moves, beside what others have set: their rates and their `*` stay.
+    """Return what throttles these moves. The `previous` of a rate is the value in force, which may be inherited.
 
     A broker that is down copies nothing, and gets no rate: it may never come back to take one. Topic lists come first:
     a list without a rate slows nothing down. The configurations must have been read.
@@ -68,12 +68,14 @@ def settings(state: KafkaState, moves: Sequence[PartitionMove], rate_bytes_per_s
             merged = with_entries(previous, wanted[topic])
             if merged != previous:
                 found.append(Setting(object=f"topic {topic}", key=key, previous=previous, value=merged))
-    down = down_brokers(state)
+    down, ours = down_brokers(state), {move.partition for move in moves}
     for key, brokers in ((LEADER_RATE, sources), (FOLLOWER_RATE, targets)):
         for broker in sorted(brokers - down):
-            if foreign_rate(state, broker, key) is None:
-                value = str(rate_bytes_per_s)
-                found.append(Setting(object=f"broker {broker}", key=key, previous=None, value=value))
+            previous = foreign_rate(state, broker, key)
+            # A broker has one rate for all moves: raising it would also speed up the moves of others.
+            if previous and int(previous) < rate_bytes_per_s and set(moves_under(state, broker, key)) - ours:
+                continue
+            found.append(Setting(object=f"broker {broker}", key=key, previous=previous, value=str(rate_bytes_per_s)))
     return tuple(found)
 
 

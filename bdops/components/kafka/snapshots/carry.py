@@ -13,6 +13,7 @@ from bdops.components.kafka.snapshots import requests
 from bdops.components.kafka.snapshots.content import CONFIG_RESOURCES, DEFAULT, Metadata, acl_text, quota_text
 from bdops.components.kafka.snapshots.read import Brokers
 from bdops.core.actor import DONE, Progress, pending
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed, plural
 from bdops.errors import BdopsError, OperationFailed, Unreachable
 
@@ -25,7 +26,7 @@ def carry_out(brokers: Brokers, kind: str, items: Any, say: Callable[[str], None
 
     Raises BdopsError with what the servers say.
     """
-    deadline = time.monotonic() + min(REQUEST_S, timeout_s)
+    deadline = time.monotonic() + min(request_timeout(REQUEST_S), timeout_s)
     if kind == "create-topics":
         brokers.controller(lambda c, d: requests.create_topics(c, items, d), deadline)
     elif kind == "add-partitions":
@@ -81,7 +82,7 @@ def _unread(live: Metadata, kind: str, items: Any) -> str:
 
     What was not read is missing to the steps that add something, and they go on waiting for it by themselves.
     """
-    if kind == "delete-topics":
+    if kind in ("delete-topics", "add-partitions"):
         found = live.unread_of("topics")
     elif kind == "delete-acls":
         found = live.unread_of("acls")
@@ -121,6 +122,7 @@ def _missing_configs(live: Metadata, items: Any) -> list[str]:
     return [
         f"{r['name'] or DEFAULT} {key}"
         for r in items
+        if r["type"] != _TOPIC or r["name"] in live.part("topics")
         for key, value in r["changes"].items()
         if _configs_now(live, r).get(key) != value
     ]
@@ -129,6 +131,8 @@ def _missing_configs(live: Metadata, items: Any) -> list[str]:
 def require_same_retention(live: Metadata, items: Any) -> None:
     """Raises OperationFailed where a setting has changed since the plan, and its step may now delete records. Pure."""
     for resource in items:
+        if resource["type"] == _TOPIC and resource["name"] not in live.part("topics") and not live.unread_of("topics"):
+            continue
         for key, wanted in resource["changes"].items():
             now = _configs_now(live, resource).get(key)
             if now not in (wanted, resource["previous"][key]) and may_delete(key, now, wanted):
@@ -169,7 +173,7 @@ def _missing_offsets(live: Metadata, items: Any) -> list[str]:
 _MISSING: Mapping[str, Any] = {
     "create-topics": _missing_topics,
     "add-partitions": lambda live, items: [
-        n for n, b in items.items() if len(live.part("topics").get(n, {"partitions": ()})["partitions"]) < b["to"]
+        n for n, b in items.items() if n in live.part("topics") and len(live.part("topics")[n]["partitions"]) < b["to"]
     ],
     "configs": _missing_configs,
     "create-acls": lambda live, items: [acl_text(a) for a in items if acl_text(a) not in live.part("acls")],

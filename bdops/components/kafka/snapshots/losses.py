@@ -18,6 +18,7 @@ from bdops.components.kafka.topics.losses import MEASURE_S, deleted_topics, expi
 from bdops.components.kafka.topics.readers import readers_by_topic
 from bdops.core.loss import Loss, LossQuery
 from bdops.core.model import Deployment
+from bdops.core.timeouts import request_timeout
 from bdops.snapshots.arguments import OfSnapshot
 from bdops.snapshots.record import CREATE
 
@@ -74,7 +75,7 @@ def _expired(deployment: Deployment, resource: Mapping[str, Any], label: str) ->
 
 def _interrupted_readers(deployment: Deployment, topics: Ids) -> Iterator[Loss]:
     with opened_brokers(deployment, MEASURE_S) as brokers:
-        readers, error = readers_by_topic(brokers, time.monotonic() + MEASURE_S)
+        readers, error = readers_by_topic(brokers, time.monotonic() + request_timeout(MEASURE_S))
     for topic in topics:
         if groups := readers.get(topic, ()):
             name, amount = f"readers of topic {topic} ({', '.join(groups)})", len(groups)

@@ -22,6 +22,7 @@ from bdops.components.kafka.snapshots.content import DEFAULT, PARTS, Metadata
 from bdops.components.kafka.snapshots.timestamps import find_timestamps, in_turns
 from bdops.components.kafka.state import OFFSETS_TOPIC, Broker, Group, partition_name
 from bdops.core.model import Deployment
+from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed, plural
 from bdops.errors import BdopsError, NotAuthorised, Refused, Unreachable
 from bdops.readings.reading import read_all, why_unread
@@ -40,7 +41,7 @@ GROUPS_AT_ONCE = 200
 def read_metadata(deployment: Deployment, *, timestamps: bool = True, timeout_s: float = READ_S) -> Metadata:
     """Everything. Raises Unreachable when no broker answers; what else is missing is in `unread`, with why."""
     with opened_brokers(deployment, timeout_s) as brokers:
-        return _Reader(deployment, brokers, time.monotonic() + timeout_s).read(timestamps=timestamps)
+        return _Reader(deployment, brokers, time.monotonic() + request_timeout(timeout_s)).read(timestamps=timestamps)
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +58,7 @@ class Brokers:
         error: BdopsError = Unreachable("no broker answers")
         for connection in self.connections.values():
             try:
-                return question(connection, min(deadline, time.monotonic() + CALL_S))
+                return question(connection, min(deadline, time.monotonic() + request_timeout(CALL_S)))
             except Unreachable as e:
                 error = e
         raise error
@@ -69,7 +70,9 @@ class Brokers:
         number = self.any(state_questions.controller_by_zookeeper, deadline).leader_id
         if number is None:
             raise Unreachable("no broker is the controller", hint="bdops kafka check")
-        return question(self._of(number, "which is the controller"), min(deadline, time.monotonic() + CALL_S))
+        return question(
+            self._of(number, "which is the controller"), min(deadline, time.monotonic() + request_timeout(CALL_S))
+        )
 
     def coordinator(self, group: str, deadline: float) -> tuple[int, Connection]:
         """The broker that keeps a group, and the connection to it. Raises Unreachable."""
@@ -146,7 +149,7 @@ class Brokers:
 def opened_brokers(deployment: Deployment, timeout_s: float) -> Iterator[Brokers]:
     """Connect to all at once. Raises Unreachable with every reason when none answers."""
     instances = [i for i in deployment.instances if "broker" in i.roles]
-    limit_s = min(CONNECT_S, timeout_s)
+    limit_s = request_timeout(min(CONNECT_S, timeout_s))
     deadline = time.monotonic() + limit_s
     answers = read_all({i.name: partial(connected, i, deadline) for i in instances}, timeout_s=limit_s + 0.5)
     opened: dict[str, Connection] = dict(answers.values)
@@ -157,7 +160,7 @@ def opened_brokers(deployment: Deployment, timeout_s: float) -> Iterator[Brokers
         cluster_id, registered = _described(opened)
         numbered = {}
         silent = dict(answers.unread)
-        numbers = broker_numbers(instances, opened, registered, cluster_id, time.monotonic() + CALL_S)
+        numbers = broker_numbers(instances, opened, registered, cluster_id, time.monotonic() + request_timeout(CALL_S))
         for instance in instances:
             number = numbers.get(instance.name)
             if instance.name in opened and number is not None:
@@ -174,7 +177,7 @@ def _described(opened: Mapping[str, Connection]) -> tuple[str, tuple[Broker, ...
     error: BdopsError | None = None
     for connection in opened.values():
         try:
-            return state_questions.described_cluster(connection, time.monotonic() + CALL_S)
+            return state_questions.described_cluster(connection, time.monotonic() + request_timeout(CALL_S))
         except BdopsError as e:
             error = e
     assert error is not None
@@ -267,12 +270,12 @@ class _Reader:
 
     def _brokers(self) -> None:
         found: dict[str, Any] = {}
-        deadline = min(self.deadline, time.monotonic() + CALL_S)
+        deadline = min(self.deadline, time.monotonic() + request_timeout(CALL_S))
         tasks = {
             str(number): partial(questions.broker_configs, connection, number, deadline)
             for number, connection in self.brokers.connections.items()
         }
-        answers = read_all(tasks, timeout_s=CALL_S)
+        answers = read_all(tasks, timeout_s=request_timeout(CALL_S))
         for broker in self.brokers.registered:
             name = str(broker.id)
             found[name] = {"rack": broker.rack, "configs": {}, "secrets": [], **answers.values.get(name, {})}
@@ -287,12 +290,12 @@ class _Reader:
 
     def _groups(self) -> None:
         """Each broker tells of the groups that it coordinates. A fenced one coordinates none."""
-        deadline = min(self.deadline, time.monotonic() + CALL_S)
+        deadline = min(self.deadline, time.monotonic() + request_timeout(CALL_S))
         tasks = {
             str(number): partial(_groups_of, connection, number, deadline)
             for number, connection in self.brokers.connections.items()
         }
-        answers = read_all(tasks, timeout_s=CALL_S)
+        answers = read_all(tasks, timeout_s=request_timeout(CALL_S))
         fenced = {str(b.id) for b in self.brokers.registered if b.fenced}
         found: dict[str, Any] = {}
         for groups, failed in answers.values.values():
@@ -335,7 +338,7 @@ class _Reader:
             self.notes.append(f"{plural(missing, 'committed offset')} without the time of its record: {why}")
 
     def _ask(self, times: Mapping[str, int], until: float | None = None) -> dict[str, tuple[int, int]]:
-        deadline = min(self.deadline, until or self.deadline, time.monotonic() + CALL_S)
+        deadline = min(self.deadline, until or self.deadline, time.monotonic() + request_timeout(CALL_S))
         return self.brokers.offsets_at(self.parts["topics"], times, deadline)
 
 

@@ -92,6 +92,8 @@ def add_partitions(connection: Connection, topics: Mapping[str, Any], deadline: 
         validate_only=trial,
     )
     for topic in connection.call(request, deadline=deadline).results:
+        if topic.error_code in _GONE:
+            continue
         raise_for(
             topic.error_code,
             topic.error_message,
@@ -238,7 +240,10 @@ def commit_offsets(connection: Connection, group: str, offsets: Mapping[str, int
         )
     for topic in response.topics:
         for p in topic.partitions:
-            raise_for(p.error_code, None, f"commit the offset of {topic.name}-{p.partition_index} for group {group}")
+            if p.error_code not in _GONE:
+                raise_for(
+                    p.error_code, None, f"commit the offset of {topic.name}-{p.partition_index} for group {group}"
+                )
     return True
 
 

@@ -8,18 +8,22 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
-from typing import Any
+from typing import Any, TypeVar
 
 from bdops.components.kafka.checks.moves import BROKER_THROTTLES, TOPIC_THROTTLES
+from bdops.components.kafka.min_isr import effective_min_isr, is_capped
 from bdops.components.kafka.retention import OF_BROKERS, may_delete
 from bdops.components.kafka.snapshots.content import CONFIG_RESOURCES, DEFAULT, Metadata, acl_text, code_of, quota_text
 from bdops.components.kafka.snapshots.offsets import Logs, offsets_of, valid_offsets
 from bdops.components.kafka.snapshots.wish import Wish
 from bdops.components.kafka.state import split_partition
+from bdops.components.kafka.tool_commands import set_replication
 from bdops.components.kafka.topic_ids import Ids
-from bdops.core.shell import command
+from bdops.components.kafka.versions import FIRST_LEVEL_OF_4_0, METADATA_VERSION, release_of_level
 from bdops.core.units import listed
 from bdops.errors import StateUnknown, UsageError
+
+T = TypeVar("T")
 
 TOPICS_AT_ONCE = 50
 PARTITIONS_AT_ONCE = 1000
@@ -30,6 +34,18 @@ TEMPORARY = frozenset((*BROKER_THROTTLES, *TOPIC_THROTTLES))
 """Throttles of moves that were under way when the snapshot was made: brought back they would stay for good."""
 
 MIN_ISR = "min.insync.replicas"
+
+REMOVED_IN_4_0 = frozenset(
+    prefix + key
+    for prefix in ("", "log.")
+    for key in ("message.format.version", "message.timestamp.difference.max.ms", "message.downconversion.enable")
+)
+"""Settings of topics and brokers that a snapshot of Kafka 3 may have."""
+
+ELR_VERSION = "eligible.leader.replicas.version"
+"""With this feature (KIP-966), min.insync.replicas cannot be set for one broker or removed for the cluster."""
+
+CORDONED = "cordoned.log.dirs"
 
 TOPIC, BROKER = 2, 4
 """Resource types of the protocol."""
@@ -107,6 +123,19 @@ class _Plan:
         number = sum(1 for w in self.work if w.kind == kind) + 1
         self.work.append(Work(kind=kind, name=f"{kind} {number}", note=note, items=items, topic_ids=ids))
 
+    def _metadata_level(self) -> int:
+        return int(self.live.part("features").get(METADATA_VERSION, 0))
+
+    def _settable(self, label: str, values: Mapping[str, T]) -> dict[str, T]:
+        """Return the settings without those that this cluster rejects, and note these."""
+        rejected = set(REMOVED_IN_4_0) if self._metadata_level() >= FIRST_LEVEL_OF_4_0 else set()
+        if self.live.part("features").get(ELR_VERSION) and label.startswith("broker/"):
+            is_cluster_value = label == resource_label(BROKER, "") and values.get(MIN_ISR) is not None
+            rejected |= set() if is_cluster_value else {MIN_ISR}
+        if keys := sorted(rejected & values.keys()):
+            self.notes.append(f"{label}: not restored, as this Kafka version rejects it: {', '.join(keys)}")
+        return {key: value for key, value in values.items() if key not in rejected}
+
     # -- topics ------------------------------------------------------------------------------------------------
 
     def topics(self) -> None:
@@ -116,8 +145,12 @@ class _Plan:
             for name, body in sorted(self.snapshot.part("topics").items())
             if self.wish.has_topic(name) and not body["internal"]
         }
-        brokers = {int(n) for n in self.live.part("brokers") if n != DEFAULT}
+        brokers = {
+            int(n) for n, b in self.live.part("brokers").items() if n != DEFAULT and b["configs"].get(CORDONED) != "*"
+        }
         new = {name: _created(body, brokers) for name, body in wanted.items() if name not in have}
+        for name, body in new.items():
+            body["configs"] = self._settable(resource_label(TOPIC, name), body["configs"])
         for part in _in_batches(new):
             self._add("create-topics", listed(part), part)
         elsewhere = [name for name, body in new.items() if not body["assignment"][0]]
@@ -140,7 +173,10 @@ class _Plan:
             told = listed(f"{n} ({factor}, had {before[n]})" for n, factor in fewer.items())
             self.notes.append(f"fewer replicas than in the snapshot, as there are fewer brokers: {told}")
         of_all = self.live.part("brokers").get(DEFAULT, {}).get("configs", {}).get(MIN_ISR, 1)
-        stuck = [n for n, factor in fewer.items() if factor < int(new[n]["configs"].get(MIN_ISR, of_all))]
+        # No broker is older than the metadata version, and a cluster without that version uses ZooKeeper.
+        capped = self._metadata_level() > 0 and is_capped([release_of_level(self._metadata_level())])
+        minimum = {n: int(new[n]["configs"].get(MIN_ISR, of_all)) for n in fewer}
+        stuck = [n for n, factor in fewer.items() if factor < effective_min_isr(minimum[n], factor, capped=capped)]
         if stuck:
             self.notes.append(
                 f"writes with acks=all will fail, as {MIN_ISR} is more than the replicas: {listed(stuck)}. Start more"
@@ -156,7 +192,7 @@ class _Plan:
         if other:
             self.notes.append(f"made anew since the snapshot (another id): {listed(other)}")
         fewer = [
-            f"{n} ({now}, had {before}): `{command('bdops kafka set-replication', before, '--topic', n)}`"
+            f"{n} ({now}, had {before}): `{set_replication(before, n)}`"
             for n in both
             if (now := min(map(len, _replicas(have[n])))) < (before := min(map(len, _replicas(wanted[n]))))
         ]
@@ -193,7 +229,7 @@ class _Plan:
                         values[key] = None
                     else:
                         extra.append(f"{label}/{key}")
-            consent = {}
+            values, consent = self._settable(label, values), {}
             for key in self._deleting(values, have):
                 told = f"{label}/{key} from {have.get(key, 'the default')} to {values[key] or 'the default'}"
                 if any(fnmatchcase(label, p) for p in self.wish.delete.records):

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bdops.arguments import arguments_of
 from bdops.components.kafka import alter
 from bdops.components.kafka.connection import Connection, Unsupported
+from bdops.components.kafka.min_isr import is_capped
 from bdops.components.kafka.snapshots import requests
 from bdops.components.kafka.snapshots.read import Brokers, opened_brokers
 from bdops.components.kafka.topic_ids import require_same_ids
@@ -18,6 +19,7 @@ from bdops.components.kafka.topics.file import Wanted, invalid
 from bdops.components.kafka.topics.plan import CHANGE, CREATE, DELETE, Change
 from bdops.components.kafka.topics.read import live_topics
 from bdops.components.kafka.topics.readers import readers_by_topic
+from bdops.core.timeouts import request_timeout
 from bdops.errors import ConfigError, ConfigErrors, OperationFailed, Refused
 
 if TYPE_CHECKING:
@@ -43,7 +45,7 @@ def plan_apply(
     """
     plan.require_deletable(delete, wanted)
     with opened_brokers(deployment, ASK_S) as brokers:
-        live = live_topics(brokers, [*wanted, *delete], time.monotonic() + ASK_S, counted=delete)
+        live = live_topics(brokers, [*wanted, *delete], time.monotonic() + request_timeout(ASK_S), counted=delete)
         targets = plan.apply_targets(wanted, live, delete, _now_ms())
         problems: list[ConfigError] = []
         for target in (t for t in targets if DELETE not in t.acts):
@@ -70,8 +72,12 @@ def plan_back(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ..
     if not changes:
         return ()
     with opened_brokers(deployment, ASK_S) as brokers:
-        live = live_topics(brokers, [c.topic for c in changes], time.monotonic() + ASK_S)
-    return plan.back_targets(changes, live, _now_ms())
+        live = live_topics(brokers, [c.topic for c in changes], time.monotonic() + request_timeout(ASK_S))
+        return plan.back_targets(changes, live, _now_ms(), capped=_caps_min_isr(brokers))
+
+
+def _caps_min_isr(brokers: Brokers) -> bool:
+    return is_capped(connection.release for connection in brokers.connections.values())
 
 
 def _now_ms() -> int:
@@ -82,26 +88,31 @@ def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ..
     """The gate, by the topics as they are now."""
     changes = [(step.acts[-1], arguments_of(step, Change)) for step in steps]
     names = [change.topic for _, change in changes]
-    deadline = time.monotonic() + ASK_S
+    deadline = time.monotonic() + request_timeout(ASK_S)
     with opened_brokers(deployment, ASK_S) as brokers:
         live = live_topics(brokers, names, deadline, counted=names)
+        capped = _caps_min_isr(brokers)
         readers, unread = readers_by_topic(brokers, deadline) if any(act == DELETE for act, _ in changes) else ({}, "")
     return tuple(
         reason
         for act, change in changes
-        for reason in plan.against(act, change, live.get(change.topic), readers.get(change.topic) or unread)
+        for reason in plan.against(
+            act, change, live.get(change.topic), readers.get(change.topic) or unread, capped=capped
+        )
     )
 
 
 def apply(deployment: Deployment, step: Step, context: ActContext) -> None:
     """Do what is left of a step, and wait until a broker tells it so. Raises OperationFailed, NotAuthorised."""
     act, change = step.acts[-1], arguments_of(step, Change)
-    deadline = time.monotonic() + min(ASK_S, context.timeout_s)
+    deadline = time.monotonic() + min(request_timeout(ASK_S), context.timeout_s)
     with opened_brokers(deployment, ASK_S) as brokers:
         sent = False
         while True:
-            now = live_topics(brokers, [change.topic], time.monotonic() + ASK_S).get(change.topic)
+            now = live_topics(brokers, [change.topic], time.monotonic() + request_timeout(ASK_S)).get(change.topic)
             if plan.is_done(act, change, now):
+                if now is None and act == CHANGE:
+                    context.say(f"{change.topic} was deleted meanwhile. Apply the file again to create it")
                 return
             if time.monotonic() > deadline:
                 raise OperationFailed(
@@ -136,4 +147,4 @@ def _send(brokers: Brokers, act: str, change: Change, now: Live | None, *, trial
                 more = {name: {"to": change.partitions, "assignment": None}}
                 requests.add_partitions(connection, more, deadline, trial=trial)
 
-    brokers.controller(send, time.monotonic() + ASK_S)
+    brokers.controller(send, time.monotonic() + request_timeout(ASK_S))

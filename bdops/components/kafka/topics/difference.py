@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
+from bdops.components.kafka.tool_commands import set_replication
 from bdops.components.kafka.topics.file import DEFAULT, Wanted, same, written
 from bdops.core.result import Column, Report, Table
 from bdops.core.units import listed, plural
@@ -76,7 +77,7 @@ def differences(wanted: Mapping[str, Wanted], live: Mapping[str, Live]) -> Itera
                 topic=name, what="partitions", cluster=str(now.partitions), file=str(topic.partitions), left=left
             )
         if topic.replicas is not None and now.replicas != (topic.replicas,):
-            left = f"use `bdops kafka set-replication {topic.replicas} --topic {name}`"
+            left = f"use `{set_replication(topic.replicas, name)}`"
             has = " or ".join(map(str, now.replicas))
             yield Difference(topic=name, what="replicas", cluster=has, file=str(topic.replicas), left=left)
         for key, value in sorted(changed_settings(topic.settings, now).items()):

@@ -15,6 +15,7 @@ from bdops.components.kafka.topics.difference import changed_settings
 from bdops.components.kafka.topics.read import live_topics
 from bdops.core.loss import Loss
 from bdops.core.model import Deployment
+from bdops.core.timeouts import request_timeout
 
 MEASURE_S = 60.0
 LOOKAHEAD_MS = 15 * 60_000
@@ -24,7 +25,7 @@ LOOKAHEAD_MS = 15 * 60_000
 def deleted_topics(deployment: Deployment, ids: Ids, *, announced_by: str) -> list[Loss]:
     """Return the records of the topics that still exist with these IDs."""
     with opened_brokers(deployment, MEASURE_S) as brokers:
-        live = live_topics(brokers, ids, time.monotonic() + MEASURE_S, counted=ids)
+        live = live_topics(brokers, ids, time.monotonic() + request_timeout(MEASURE_S), counted=ids)
     return [
         Loss(object=f"topic {name}", kind="deleted", amount=topic.records, unit="records", announced_by=(announced_by,))
         for name, topic in live.items()
@@ -38,7 +39,7 @@ def expired_records(
     """Return the records that Kafka may delete under the new settings. Only a limit by age has a known amount."""
     if retention.KEYS.isdisjoint(settings):
         return []
-    deadline = time.monotonic() + MEASURE_S
+    deadline = time.monotonic() + request_timeout(MEASURE_S)
     with opened_brokers(deployment, MEASURE_S) as brokers:
         topic = live_topics(brokers, [name], deadline, counted=[name]).get(name)
         if topic is None or topic.records == 0:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from functools import partial
 
 from bdops.arguments import as_json
+from bdops.components.kafka.min_isr import effective_min_isr
 from bdops.components.kafka.retention import POLICY, keeps_less
 from bdops.components.kafka.snapshots.restore import MIN_ISR
 from bdops.components.kafka.topics.difference import WRITTEN_WITHIN_S, Live, changed_settings, value_now, value_wanted
@@ -75,7 +76,9 @@ def apply_targets(
     return tuple(targets)
 
 
-def back_targets(changes: Sequence[Change], live: Mapping[str, Live], now_ms: int = 0) -> tuple[Target, ...]:
+def back_targets(
+    changes: Sequence[Change], live: Mapping[str, Live], now_ms: int = 0, *, capped: bool = True
+) -> tuple[Target, ...]:
     """Targets that put settings back, where they still are what the steps set. Topics and partitions stay.
 
     They pass the same gate as any other change.
@@ -86,7 +89,7 @@ def back_targets(changes: Sequence[Change], live: Mapping[str, Live], now_ms: in
         if now is None or now.id != done.id:
             continue
         back = {k: v for k, v in done.previous.items() if same(now.settings.get(k), done.settings[k])}
-        if harm := _too_few_in_sync(back, now.in_sync):
+        if harm := _too_few_in_sync(back, now.in_sync, max(now.replicas), capped=capped):
             targets += left_out([done.topic], f"{harm}. Undo again when more are in sync")
             del back[MIN_ISR]
         if back:
@@ -123,10 +126,15 @@ def is_done(act: str, change: Change, now: Live | None) -> bool:
     """Whether the topic is as the step wants it. One that was made anew after its deletion is another topic."""
     if act == DELETE:
         return now is None or now.id != change.id
-    return now is not None and now.partitions >= (change.partitions or 0) and not changed_settings(change.settings, now)
+    if now is None:
+        # A topic that was deleted meanwhile needs no change, and must not block the other topics.
+        return act == CHANGE
+    return now.partitions >= (change.partitions or 0) and not changed_settings(change.settings, now)
 
 
-def against(act: str, change: Change, now: Live | None, readers: Sequence[str] | str = ()) -> Iterator[Reason]:
+def against(
+    act: str, change: Change, now: Live | None, readers: Sequence[str] | str = (), *, capped: bool = True
+) -> Iterator[Reason]:
     """Why a step must not be carried out now. `readers`: groups whose members read it, or why that is unknown."""
     refuse = partial(Reason, verdict=Permission.REFUSE, objects=(change.topic,))
     if is_done(act, change, now):
@@ -139,7 +147,8 @@ def against(act: str, change: Change, now: Live | None, readers: Sequence[str] |
         yield refuse(rule="KAFKA_TOPIC_IN_USE", harm=harm, acceptable=True)
     if act == DELETE and now is not None and (writes := _writes(change, now)):
         yield refuse(rule="KAFKA_TOPIC_IN_USE", harm=writes, acceptable=True)
-    if harm := _too_few_in_sync(change.settings, change.replicas if now is None else now.in_sync):
+    in_sync, replicas = (change.replicas, change.replicas) if now is None else (now.in_sync, max(now.replicas))
+    if harm := _too_few_in_sync(change.settings, in_sync, replicas, capped=capped):
         yield refuse(rule="KAFKA_TOPIC_MIN_ISR", harm=harm, acceptable=True)
     if now is None or now.records == 0:
         return
@@ -152,9 +161,13 @@ def against(act: str, change: Change, now: Live | None, readers: Sequence[str] |
         yield refuse(rule="KAFKA_TOPIC_KEYS", harm=harm, acceptable=True)
 
 
-def _too_few_in_sync(settings: Mapping[str, str | None], in_sync: int | None) -> str:
+def _too_few_in_sync(
+    settings: Mapping[str, str | None], in_sync: int | None, replicas: int | None, *, capped: bool
+) -> str:
     least = settings.get(MIN_ISR) or ""
-    if least.isdigit() and in_sync is not None and int(least) > in_sync:
+    if not least.isdigit() or in_sync is None or replicas is None:
+        return ""
+    if effective_min_isr(int(least), replicas, capped=capped) > in_sync:
         return f"{MIN_ISR} {least} with {plural(in_sync, 'replica')} in sync: writes with acks=all fail"
     return ""
 

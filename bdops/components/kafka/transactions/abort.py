@@ -21,6 +21,7 @@ from bdops.components.kafka.state import partition_name, split_partition
 from bdops.components.kafka.transactions.find import Search
 from bdops.components.kafka.transactions.plan import Abort, abort_targets, against_abort, transactions_report
 from bdops.core.patterns import matcher
+from bdops.core.timeouts import request_timeout
 from bdops.errors import OperationFailed, StateUnknown, UsageError
 
 if TYPE_CHECKING:
@@ -53,7 +54,7 @@ def plan_abort(deployment: Deployment, partitions: Sequence[str], producer: int 
     with opened_brokers(deployment, ASK_S) as brokers:
         brokers.require(ListTransactionsRequest, "to abort a transaction", since="3.0")
         brokers.require(WriteTxnMarkersRequest, "to abort a transaction", since="3.0")
-        search = _search(brokers, ASK_S)
+        search = _search(brokers, request_timeout(ASK_S))
         names = list(named_partitions(search.topics, partitions))
         return abort_targets(names, producer, search.among(names), search.untold)
 
@@ -62,8 +63,8 @@ def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ..
     """The gate: whether they still hang, by all coordinators."""
     aborts = [arguments_of(step, Abort) for step in steps]
     with opened_brokers(deployment, ASK_S) as brokers:
-        search = _search(brokers, ASK_S)
-        found = search.among({a.partition for a in aborts})
+        search = _search(brokers, request_timeout(ASK_S))
+        found = search.among({a.partition for a in aborts if _exists(search, a.partition)})
     return tuple(reason for a in aborts for reason in against_abort(a, found, search.untold, datetime.now(UTC)))
 
 
@@ -72,9 +73,12 @@ def abort(deployment: Deployment, step: Step, context: ActContext) -> None:
     args = arguments_of(step, Abort)
     with opened_brokers(deployment, ASK_S) as brokers:
         written = False
-        deadline = time.monotonic() + min(ASK_S, context.timeout_s)
+        deadline = time.monotonic() + min(request_timeout(ASK_S), context.timeout_s)
         while True:
-            search = _search(brokers, ASK_S)
+            search = _search(brokers, request_timeout(ASK_S))
+            if not _exists(search, args.partition):
+                context.say(f"{args.partition} was deleted meanwhile")
+                return
             leader = next(iter(names_by_leader(search.topics, {args.partition})), None)
             producer = search.producers([args.partition]).get((args.partition, args.producer, args.start))
             if leader is None or leader not in brokers.connections or search.untold:
@@ -93,6 +97,11 @@ def abort(deployment: Deployment, step: Step, context: ActContext) -> None:
 def _search(brokers: Brokers, timeout_s: float) -> Search:
     deadline = time.monotonic() + timeout_s
     return Search(brokers.connections, brokers.any(questions.described_topics, deadline), deadline)
+
+
+def _exists(search: Search, partition: str) -> bool:
+    topic, number = split_partition(partition)
+    return any(t.name == topic and number < len(t.partitions) for t in search.topics)
 
 
 def _write_abort(connection: Connection, producer: OpenProducer, deadline: float) -> None:

@@ -13,6 +13,7 @@ from bdops.core.checks import CheckOverride, Severity, limits_of
 from bdops.core.gate import Permission, Reason
 from bdops.core.plan import GATE, Target
 from bdops.core.result import Column, Report, Table
+from bdops.core.shell import command
 from bdops.core.units import format_duration, plural
 from bdops.errors import StateUnknown, UsageError
 
@@ -76,7 +77,7 @@ def transactions_report(
             "its producer. It ends when that commits or starts again, or after its transaction.timeout.ms"
         )
     if hanging:
-        summary += f"; next: bdops kafka transactions abort {rows[0]['partition']} --dry-run"
+        summary += f"; next: {command('bdops kafka transactions abort', rows[0]['partition'], '--dry-run')}"
     return Report(
         status="unknown" if untold else "warning" if hanging or late else "ok",
         summary=summary,

@@ -290,7 +290,7 @@ def test_racks_come_from_a_file_and_brokers_from_options(tmp_path: Path) -> None
     found = read_layout(write(tmp_path / "f", DESCRIBED), brokers=[*read_brokers(path), BrokerRow(id=9)])
     assert found.layout.nodes.ids.tolist() == [1, 2, 3, 4, 7, 9]
     assert [found.layout.nodes.zones[r] if r >= 0 else "-" for r in found.layout.nodes.zone] == list("abc---")
-    assert not any("racks" in w for w in found.warnings)
+    assert not any("has no racks" in w for w in found.warnings)
     for text in ("- 1", "a: b", "1: [x]", "1: {rak: a}", "1: {rack: 7}", ": :", "-1: a", "\x00"):
         with pytest.raises(ConfigError, match=r".") as caught:
             read_brokers(write(tmp_path / "racks.yaml", text))

@@ -1,0 +1,38 @@
+"""The losses of Kafka actions that can be derived without a server."""
+
+from __future__ import annotations
+
+from bdops.components.kafka.losses import dropped_replicas
+from bdops.components.kafka.offsets.losses import replaced_offsets
+from bdops.components.kafka.reassign.moves import PartitionMove
+from bdops.components.kafka.reassign.targets import MoveLimits, move_targets
+from bdops.components.kafka.snapshots import carry
+from bdops.components.kafka.topics import plan
+from bdops.core.loss import LossQuery
+from tests.unit.kafka.test_reassign import step_of
+from tests.unit.kafka.test_snapshot import metadata
+
+
+def test_only_replicas_without_a_replacement_are_lost() -> None:
+    moves = [
+        PartitionMove(partition="a-0", old=(1, 2, 3), new=(1,), size_bytes=1),
+        PartitionMove(partition="a-1", old=(1, 2, 3), new=(1, 4), size_bytes=1),
+        PartitionMove(partition="b-0", old=(1, 2), new=(1, 3), size_bytes=1),
+    ]
+    step = step_of(move_targets("prod", moves, MoveLimits())[0])
+    assert [(x.object, x.amount) for x in dropped_replicas(LossQuery(step, [step]))] == [("topic a", 3)]
+
+
+def test_an_offset_committed_after_the_plan_cannot_be_recovered() -> None:
+    committed = {"t-0": 5, "t-1": 9, "t-2": 0}
+    wanted = dict.fromkeys(("t-0", "t-1", "t-2", "t-3"), 0)
+    losses = replaced_offsets("g", committed, wanted, dict.fromkeys(committed, 5), "undo")
+    assert [(x.amount, x.recovery) for x in losses] == [(1, "undo"), (1, None)]
+
+
+def test_a_deleted_topic_blocks_neither_apply_nor_restore() -> None:
+    change = plan.Change(topic="t", id="a", settings={"x": "1"}, previous={"x": None})
+    assert list(plan.against(plan.CHANGE, change, None)) == []
+    assert carry.done(metadata(), "configs", [{"type": 2, "name": "t", "changes": {"x": "1"}}]).done
+    assert carry.done(metadata(), "add-partitions", {"t": {"to": 3}}).done
+    assert not carry.done(metadata(unread={"topics": "timeout"}), "add-partitions", {"t": {"to": 3}}).done
