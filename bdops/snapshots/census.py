@@ -25,6 +25,7 @@ class Measure:
 
     `identity` changes when the object is deleted and created again. With `exact`, every decrease is a loss.
     A `part` may come and go in ordinary use, so `--forget-deleted` disregards its decrease.
+    A `rough` amount varies without any loss, as the size of an index does with merges, so only a fall by half counts.
     """
 
     object: str
@@ -33,6 +34,7 @@ class Measure:
     identity: str | None = None
     exact: bool = False
     part: bool = False
+    rough: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,6 +127,8 @@ def _decreased(series: Series) -> Iterator[Drop]:
             peak = last_steady = current
         elif current[1] >= steady * peak[1]:
             last_steady = current
+    if measure.rough:
+        return
     # A prune between any two snapshots of a gradual loss must not delete the peak.
     if last_steady != run[-1]:
         yield drop(peak, run[-1], definite=False)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+import time
 from collections.abc import Iterator
 
 import pytest
@@ -11,6 +12,7 @@ from bdops.components.es.client import Node
 from bdops.components.es.lab.api import any_node
 from bdops.components.es.lab.load import repository_dir
 from bdops.components.es.snapshots import vault
+from bdops.components.es.snapshots.census import CLOCK_LAG
 from bdops.components.es.snapshots.parse import is_mark
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
@@ -82,6 +84,7 @@ def test_snapshots_of_others_are_listed_in_pages_and_one_from_before_a_recreatio
         if name == "c":
             node.delete(INDEX, timeout_s=60)
         write(node, range(30) if name in "ac" else range(30, 31))
+        time.sleep(CLOCK_LAG.total_seconds())
         node.put(f"{PATH}/{name}", {"indices": INDEX, "include_global_state": False}, WAIT, timeout_s=120)
     monkeypatch.setattr(vault, "PAGE", 3)
     assert [record.id for record in vault.EsVault(REPOSITORY, lambda: node).records()] == ["a", "b", "c", "d"]

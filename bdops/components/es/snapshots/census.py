@@ -12,7 +12,7 @@ import math
 import struct
 import zlib
 from collections.abc import Iterator, Mapping, Sequence
-from datetime import datetime
+from datetime import timedelta
 from typing import Any
 
 from bdops.components.es.snapshots import parse
@@ -20,6 +20,8 @@ from bdops.components.es.snapshots.indices import LiveIndex
 from bdops.snapshots.census import Census, Measure
 from bdops.snapshots.record import SnapshotRecord
 
+CLOCK_LAG = timedelta(seconds=1)
+"""Snapshots are dated by a cached clock (`thread_pool.estimated_time_interval`)."""
 PER_MARK = 120
 _ENTRY = struct.Struct(">HH")
 """A checksum of the index's UUID, and the logarithm of its document count. 0 means unknown for both."""
@@ -62,15 +64,20 @@ def censuses(
             measures.append(Measure(thing, "documents", count, identity, part=internal))
             if count is None or name in uncounted:
                 size = details.get(record.id, {}).get(name, {}).get("size_in_bytes")
-                measures.append(Measure(thing, "bytes", size, _incarnation(record, live.get(name)), part=internal))
+                incarnation = _incarnation(record, live.get(name))
+                measures.append(Measure(thing, "bytes", size, incarnation, part=internal, rough=True))
             (uncounted.add if count is None else uncounted.discard)(name)
         found[record.id] = Census(measures)
     return found
 
 
 def _incarnation(record: SnapshotRecord, index: LiveIndex | None) -> str | None:
-    created: datetime | None = index.created_at if index else None
-    return None if created is None else "earlier" if record.taken_at < created else "present"
+    """A snapshot from just before the live index was created may have either index, and stands for itself."""
+    if index is None or index.created_at is None:
+        return None
+    if record.taken_at >= index.created_at:
+        return "present"
+    return "earlier" if record.taken_at + CLOCK_LAG < index.created_at else f"that of {record.id}"
 
 
 def _indices(record: SnapshotRecord) -> list[str]:

@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 
 from bdops.core.model import Deployment
 from bdops.core.timeouts import request_timeout
+from bdops.core.units import listed
 from bdops.errors import BdopsError, OperationFailed, StateUnknown
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.ssh_files import open_remote
@@ -56,5 +57,5 @@ def _is_on_a_host(file: str, flink: Deployment) -> bool:
             except BdopsError as e:
                 errors.append(e)
     if len(errors) == len(hosts):
-        raise StateUnknown(f"no host could be searched: {errors[0].message}", where=file)
+        raise StateUnknown(f"no host could be searched: {listed([e.message for e in errors], 1)}", where=file)
     return False

@@ -88,7 +88,7 @@ class FlinkVault:
 
     def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
         return {
-            r.id: Census((Measure(f"the state of {r.state.get(JOB)}", "bytes", r.size_bytes, part=True),))
+            r.id: Census((Measure(f"the state of {r.state.get(JOB)}", "bytes", r.size_bytes, part=True, rough=True),))
             for r in records
         }
 

@@ -44,6 +44,8 @@ ANSWER_S = 120.0
 WHAT_MAX = 1000
 MANY = f"{UNNAMED}{WHAT_MAX} znodes below the root"
 """What is in a snapshot with so many that their names are not kept."""
+OWN_ZNODES = "/bdops-"
+"""The lease of a job is among them, and is a new znode in each snapshot."""
 SUBTREES = "subtrees"
 """The key of a record's `state` with the czxid of each znode below the root, and its number of descendants."""
 NUMBERED = re.compile(rb"\d{10}$")
@@ -415,7 +417,7 @@ class Top:
         if node.path.count(b"/") == 1:
             if not node.owner and not NUMBERED.search(node.path):
                 self.add(node.name)
-                if len(self.names) <= WHAT_MAX:
+                if len(self.names) <= WHAT_MAX and not node.name.startswith(OWN_ZNODES):
                     self.subtrees[node.name] = [f"{node.czxid:#x}", 0]
         elif subtree := self.subtrees.get(node.name[: node.name.find("/", 1)]):
             subtree[1] += 1

@@ -1,0 +1,91 @@
+"""What each system's vault tells the retention rule about its snapshots."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from bdops.components.es.snapshots import census as es_census
+from bdops.components.es.snapshots import parse
+from bdops.components.es.snapshots.indices import LiveIndex
+from bdops.components.flink.savepoints.presence import require_present
+from bdops.components.hdfs.snapshots import catalogue
+from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
+from bdops.components.hive.snapshots.vault import HiveVault
+from bdops.components.kafka.snapshots import vault as kafka_vault
+from bdops.components.kafka.snapshots.content import Metadata
+from bdops.core.model import Deployment
+from bdops.errors import StateUnknown
+from bdops.snapshots.census import drops
+from bdops.snapshots.record import SnapshotRecord, newest_good
+
+NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)
+ONE = SnapshotRecord(id="one", destination="backups", what=(), taken_at=NOON, status="complete")
+ROOT = SnapshotRoot(path="/data", inode=1, snapshots=2, limit=100)
+
+
+def listed(name: str, ours: dict[str, Any]) -> dict[str, Any]:
+    return {"snapshot": name, "state": "SUCCESS", "start_time_in_millis": 0, "metadata": {"bdops": ours}}
+
+
+def test_the_document_counts_of_many_indices_fit_into_marks() -> None:
+    documents = {f"logs-{number}": number**4 for number in range(300)}
+    record = replace(ONE, id="s" * 255, what=tuple(documents))
+    live = {name: LiveIndex(uuid=name, history=None, closed=False, shards=1) for name in documents}
+    marks = [{"of": record.id, **mark} for mark in es_census.contents_marks(record, 1, live, documents)]
+    assert max(len(json.dumps({"bdops": mark})) for mark in marks) < 1024
+    answer = {"snapshots": [listed(parse.mark_name(record.id, mark["kind"], NOON), mark) for mark in marks]}
+    measures = es_census.censuses([record], answer, live)[record.id].measures
+    assert {m.object.removeprefix("index "): m.amount for m in measures} == pytest.approx(documents, rel=0.0003)
+
+
+def test_an_elasticsearch_snapshot_with_a_mark_of_a_later_format_is_unknown() -> None:
+    mark = listed(parse.mark_name("one", "lock", NOON), {"version": 2})
+    found = parse.records("backups", {"snapshots": [listed("one", {}), listed("two", {}), mark]})
+    assert [record.status for record in found] == ["unknown", "complete"]
+
+
+@pytest.mark.parametrize("noted", [False, True])
+def test_a_renamed_hdfs_snapshot_keeps_its_place(noted: bool) -> None:
+    renamed = Snapshot(name="renamed", id=1, taken_at=NOON + timedelta(days=1))
+    notes = {1: {catalogue.OF: {"taken_at": (NOON - timedelta(days=1)).isoformat()}}} if noted else {}
+    first, newest = catalogue.records(ROOT, [renamed, Snapshot(name="newest", id=2, taken_at=NOON)], notes)
+    assert (newest_good([first, newest]), first.taken_at < NOON) == (newest, noted)
+
+
+@pytest.mark.parametrize("hold", [b'{"reason": "au', b'{"version": 2}'])
+def test_an_hdfs_snapshot_with_a_note_that_cannot_be_read_is_unknown(hold: bytes) -> None:
+    notes = {1: catalogue.decoded({catalogue.HOLD: hold})}
+    (record,) = catalogue.records(ROOT, [Snapshot(name="one", id=1, taken_at=NOON)], notes)
+    assert record.status == "unknown"
+
+
+@pytest.mark.parametrize(("unread", "lost"), [({}, {"topic orders"}), ({"topics": "timed out"}, set())])
+def test_a_kafka_topic_is_lost_only_if_all_topics_were_read(unread: dict[str, str], lost: set[str]) -> None:
+    def metadata(*names: str) -> Metadata:
+        topics = {name: {"id": name, "configs": {}} for name in names}
+        return Metadata(cluster="prod", cluster_id="1", taken_at=NOON, parts={"topics": topics})
+
+    before, after = metadata("orders", "audit"), replace(metadata("audit", "new"), unread=unread)
+    found = drops({"before": kafka_vault.census(before), "after": kafka_vault.census(after)})
+    assert {drop.object for drop in found if drop.definite} == lost
+
+
+def test_a_dropped_hive_database_shows_in_records_that_only_count_rows(tmp_path: Path) -> None:
+    vault = HiveVault.of(tmp_path, Deployment(cluster="prod", component="hive", instances=(), settings=None))
+    records = [replace(ONE, id=f"with-{n}", state={"rows": {"DBS": n, "TBLS": 1000}}) for n in (50, 49)]
+    assert [(drop.snapshot, drop.definite) for drop in drops(vault.census(records))] == [("with-50", True)]
+
+
+def test_a_savepoint_is_confirmed_only_where_bdops_can_look(tmp_path: Path) -> None:
+    flink = Deployment(cluster="prod", component="flink", instances=(), settings=None)
+    (tmp_path / "_metadata").write_bytes(b"state")
+    require_present(f"file:{tmp_path}", flink, ())
+    for elsewhere in (f"s3://bucket{tmp_path}", f"hdfs://prod{tmp_path}", f"file:{tmp_path}/other"):
+        with pytest.raises(StateUnknown):
+            require_present(elsewhere, flink, ())
