@@ -72,6 +72,7 @@ export DB_PASSWORD_PROD='k4nary k4nary'
 
 _PROGRAMS = (
     "bdops", "hdfs", "hadoop", "yarn", "flink", "curl", "ssh", "kill", "beeline", "sudo", "systemctl", "rm", "ls", "du",
+    "df",
 )  # fmt: skip
 _PROGRAM = rf"(?:{'|'.join(_PROGRAMS)}|[\w-]+\.sh)"
 _WORD = r"""(?:\$'(?:[^'\\]|\\.)*'|'[^']*'|"(?:[^"\\]|\\.)*"|\$\([^)]*\)|[^\s`])+"""

@@ -42,6 +42,8 @@ def connection_of(host: str, variables: Mapping[str, Any], note: Note) -> tuple[
         del ssh["jump"]  # The bastion itself.
     becomes = next((is_true(plain[key]) for key in reversed(_BECOME) if key in plain), False)
     service = {"sudo": True} if becomes and plain.get("ansible_become_method", "sudo") == "sudo" else None
+    if service:
+        note("ansible_become is imported as service.sudo; add service.unit to each component")
     used = {key for key, value in plain.items() if _is_translated(key, value)}
     for key in sorted(given.keys() - used):
         why = "is a Jinja template" if "{{" in str(given[key]) else "has no equivalent in bdops"

@@ -1,0 +1,112 @@
+"""Every sample state, with objects named like `a$(touch X); <b>`: no name becomes code in a shell or a browser."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from bdops.core.checks import CheckResult, run_checks
+from bdops.core.redaction import redact_data
+from bdops.core.shell import command
+from bdops.errors import ConfigError
+from bdops.readings.state_file import parse_state, state_schema
+from bdops.registry import COMPONENTS, component
+from bdops.render.envelope import plain
+from tests.canaries import ODD_NAME, suggested_commands, texts_of, unsafe_commands
+from tests.contract.cli import bdops
+
+TESTS = Path(__file__).parents[1]
+NAME_KEYS = {
+    "name", "id", "group", "topic", "index", "path", "table", "database", "db", "user", "queue", "label", "job",
+    "repository", "snapshot", "catalog", "partition", "client_id", "transactional_id", "policy", "rack", "node",
+}  # fmt: skip
+
+
+@cache
+def samples(name: str) -> dict[Path, Any]:
+    files = (file for folder in ("unit", "field") for file in sorted((TESTS / folder).rglob("*.json")))
+    return {
+        file: json.loads(text)
+        for file in files
+        if f'"component":"{name}"' in (text := file.read_text()).replace(" ", "")
+    }
+
+
+def names_in(data: Any, key: str = "") -> Iterator[str]:
+    if isinstance(data, dict):
+        for inner_key, inner in data.items():
+            yield from names_in(inner, inner_key)
+    elif isinstance(data, list):
+        for inner in data:
+            yield from names_in(inner, key.removesuffix("s"))
+    elif isinstance(data, str) and key in NAME_KEYS and not data.isdecimal():
+        yield data
+
+
+@cache
+def fixed_words(name: str) -> frozenset[str]:
+    """Return the keys and the enumerated values of a system's state. An object may be named like one of them."""
+    return frozenset(re.findall(r'"(\w+)"', json.dumps(state_schema(component(name).state))))
+
+
+def with_odd_names(sample: Any) -> Any:
+    """Rename every object, wherever its name appears."""
+    text = json.dumps(sample)
+    for name in set(names_in(sample)) - {*fixed_words(sample["component"]), sample.get("cluster")}:
+        text = text.replace(json.dumps(name), json.dumps(name + ODD_NAME))
+    return json.loads(text)
+
+
+def states(name: str, *, odd: bool) -> Iterator[tuple[Any, Any]]:
+    """Yield the data and the state of each sample. Some files are no states, or allow only fixed names."""
+    for file, sample in samples(name).items():
+        if "taken_at" in sample:
+            data = with_odd_names(sample) if odd else sample
+            with suppress(ConfigError):
+                yield data, parse_state(data, file, {name: component(name).state})
+
+
+def results_of(name: str, state: Any) -> list[CheckResult]:
+    return list(run_checks(component(name).checks, state, component=name))
+
+
+@pytest.mark.parametrize("name", COMPONENTS)
+def test_no_suggested_command_runs_a_name_and_no_page_has_its_markup(name: str, home: Path, tmp_path: Path) -> None:
+    checked = [(data, list(texts_of(plain(results_of(name, state))))) for data, state in states(name, odd=True)]
+    commands = suggested_commands(text for _, texts in checked for text in texts)
+    assert unsafe_commands(commands, tmp_path) == []
+    assert commands or name not in ("kafka", "es", "yarn")
+
+    data, _ = max(checked, key=lambda found: sum(ODD_NAME in text for text in found[1]))
+    (tmp_path / "state.json").write_text(json.dumps(data))
+    for verb in ("check", "status"):
+        page = tmp_path / f"{verb}.html"
+        bdops(name, verb, "-v", "--state", str(tmp_path / "state.json"), "--html", str(page), home=home)
+        assert "; <b>" not in page.read_text()
+
+
+@pytest.mark.parametrize("name", COMPONENTS)
+def test_redaction_changes_no_check_result(name: str) -> None:
+    found = [state for _, state in states(name, odd=False)]
+    assert found
+    for state in found:
+        results = results_of(name, state)
+        assert redact_data(results) == results
+        if (redacted := redact_data(state)) != state:
+            assert results_of(name, redacted) == results
+
+
+@pytest.mark.parametrize("form", ["Run `{}` first.", "see what it reads: {}", "Delete it with {}. Then check again."])
+def test_the_search_tells_quoted_from_unquoted_names(form: str, tmp_path: Path) -> None:
+    for quotes in ("", '"', "'"):
+        unquoted = suggested_commands([form.format(f"bdops kafka members {quotes}{ODD_NAME}{quotes}")])
+        assert unsafe_commands(unquoted, tmp_path), quotes
+    quoted = suggested_commands([form.format(command("bdops kafka members", ODD_NAME))])
+    assert (len(quoted), unsafe_commands(quoted, tmp_path)) == (1, [])
