@@ -9,8 +9,10 @@ from __future__ import annotations
 
 import json
 import os
+import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence, Set
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -29,6 +31,7 @@ from bdops.files import replacing
 Offsets = Mapping[str, Mapping[str, tuple[int, int | None]]]
 """Group -> partition -> (committed offset, log end or None), as in GroupSample."""
 
+VERSION = 1
 MAX_AGE = timedelta(hours=1)
 MAX_OBSERVATIONS = 60
 MAX_BYTES = 16 * 1024 * 1024
@@ -184,8 +187,11 @@ def kept(observations: Sequence[Observation], *, fineness: float = _THINNED[0]) 
 def write_history(file: Path, observations: Sequence[Observation]) -> None:
     """Replace the file by what is worth keeping, at most MAX_BYTES: fewer observations, over the same time.
 
-    Raises OSError.
+    The file of a newer bdops is left as it is. Raises OSError.
     """
+    with suppress(FileNotFoundError), file.open(errors="replace") as existing:
+        if _is_newer(existing.read(100)):
+            return
     lines = {o.at: o.line or _encoded(o) for o in kept(observations)}
     for fineness in _THINNED:
         chosen = [lines[o.at] for o in kept(observations, fineness=fineness) if o.at in lines]
@@ -196,6 +202,12 @@ def write_history(file: Path, observations: Sequence[Observation]) -> None:
     file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     with replacing(file) as out:
         out.writelines(f"{line}\n".encode() for line in chosen)
+
+
+def _is_newer(line: str) -> bool:
+    """A line begins with its format version. A line without one has version 1."""
+    version = re.match(r'\{"version":(\d{1,9})', line)
+    return version is not None and int(version[1]) > VERSION
 
 
 def _encoded(observation: Observation) -> str:
@@ -218,7 +230,8 @@ def _encoded(observation: Observation) -> str:
             topic, number = split_partition(name)
             _put(mine.setdefault(topic, []), number, _NO_OFFSET)
             _put(ends.setdefault(topic, []), number, end)
-    content: dict[str, object] = {"at": observation.at.isoformat(), "committed": committed, "ends": ends}
+    content: dict[str, object] = {"version": VERSION, "at": observation.at.isoformat()}
+    content |= {"committed": committed, "ends": ends}
     content |= {"copied_bytes": observation.copied_bytes, "controller": observation.controller}
     return json.dumps(content, separators=(",", ":"))
 
@@ -233,6 +246,8 @@ def _put(values: list[int | None], number: int, value: int) -> None:
 
 def _decoded(line: str, names: dict[str, list[str]], wanted: Mapping[str, Set[str]] | None) -> Observation:
     """What `_encoded` wrote. `names` holds the names of each topic's partitions once, for all groups and lines."""
+    if _is_newer(line):
+        raise ValueError("a line of a newer format")
     entry = json.loads(line)
     ends: dict[str, list[int | None]] = entry["ends"]
     offsets: dict[str, dict[str, tuple[int, int | None]]] = {}
