@@ -22,13 +22,14 @@ from kafka import KafkaConsumer, TopicPartition
 
 from bdops.components.hdfs.lab import web as hdfs
 from bdops.components.kafka.lab import client as kafka
+from bdops.components.kafka.lab.load import fill
 from bdops.errors import BdopsError
 from bdops.lab.lab import Lab
 
 LAB = f"demo-{os.getpid()}"
 """The demo destroys its lab, so it must not use the name of an existing one."""
 FOUND_WITHIN_S = 120
-LIVE_TOPIC = "live"
+SKEWED_TOPIC, LIVE_TOPIC = "fault-skew", "live"
 REPORT = "/data/revenue.csv"
 
 
@@ -38,11 +39,12 @@ class DemoFailed(Exception):
 
 def rebalance(lab: Lab) -> str:
     bdops(f"lab fault kafka-skew --name {LAB}")
-    before, ends = replicas_per_broker(lab), kafka.log_ends(lab, "orders")
+    fill(lab, SKEWED_TOPIC, range(48), records=5, size_bytes=10_000)
+    before, ends = replicas_per_broker(lab), kafka.log_ends(lab, SKEWED_TOPIC)
     bdops("kafka rebalance --balance count --yes")
     after = replicas_per_broker(lab)
     require(sum(after) == sum(before) and max(after) <= 1.1 * min(after), f"the brokers have {after} replicas")
-    require(kafka.log_ends(lab, "orders") == ends, "the end offsets of the topic orders have changed")
+    require(kafka.log_ends(lab, SKEWED_TOPIC) == ends, f"the end offsets of {SKEWED_TOPIC} have changed")
     return f"Replicas per broker: {before} before, {after} after."
 
 
