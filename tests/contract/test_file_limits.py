@@ -14,11 +14,13 @@ from tests.contract.cli import bdops, environment
 ROOT = Path(__file__).parents[2]
 STATE = str(ROOT / "tests/field/data/kafka-lag-of-one-marker.json")
 INVENTORY = str(ROOT / "inventory/three-hosts.yaml")
+FILE = "FILE"
+"""The place of the file in a command, if that is not the end."""
 READERS = {
     "state": ["check", "--state"],
     "layout": ["kafka", "rebalance", "--state"],
     "racks": ["kafka", "rebalance", "--state", STATE, "--racks"],
-    "kafka plan": ["kafka", "explain"],
+    "kafka plan": ["kafka", "explain", FILE, "orders-0"],
     "job plan": ["-i", INVENTORY, "jobs", "start"],
     "topics": ["-i", INVENTORY, "kafka", "topics", "diff"],
     "playbook": ["-i", INVENTORY, "run"],
@@ -36,6 +38,10 @@ print(json.dumps(results))
 """
 
 
+def with_file(argv: list[str], file: Path) -> list[str]:
+    return [str(file) if word == FILE else word for word in (argv if FILE in argv else [*argv, FILE])]
+
+
 @pytest.fixture(scope="module")
 def results(tmp_path_factory: pytest.TempPathFactory) -> dict[str, tuple[int, str]]:
     """The exit code and the error of each reader for each file, from one process."""
@@ -45,7 +51,7 @@ def results(tmp_path_factory: pytest.TempPathFactory) -> dict[str, tuple[int, st
     with (folder / "huge.yaml").open("wb") as sparse:
         sparse.truncate(2 * 2**30)
     commands = {
-        f"{name} {file.stem}": [*argv, str(file)] for name, argv in READERS.items() for file in folder.iterdir()
+        f"{name} {file.stem}": with_file(argv, file) for name, argv in READERS.items() for file in folder.iterdir()
     }
     done = subprocess.run(
         [sys.executable, "-c", RUN_EACH_WITHIN_1_GIB, json.dumps(commands)],
