@@ -37,7 +37,6 @@ from bdops.snapshots.resuming import saved_for
 from bdops.snapshots.targets import create_target, drill_target, find_good, find_record, mark_target, require_new
 
 ALLOW, DISALLOW, RENAME = "snapshot-allow", "snapshot-disallow", "snapshot-rename"
-BEFORE_RESTORE = "before-restore"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -179,12 +178,8 @@ class Wish:
             raise UsageError(f"--to {self.to}: no full path in HDFS", hint=command("--to", f"/{self.to}"))
 
     def find(self, vault: HdfsVault, snapshot: str | None) -> SnapshotRecord:
-        """The snapshot of a name, else the newest good one that has the path. Raises UsageError.
-
-        A snapshot that an earlier restore has made holds the files that were replaced, so it is never the default.
-        """
-        records = [r for r in vault.records() if snapshot or not r.id.startswith(BEFORE_RESTORE)]
-        return find_good(records, snapshot, having=self.inside or None, has=lambda r: vault.has(r, self.inside))
+        """The snapshot of a name, else the newest good one that has the path. Raises UsageError."""
+        return find_good(vault.records(), snapshot, having=self.inside or None, has=lambda r: vault.has(r, self.inside))
 
     def target(self, record: SnapshotRecord) -> str:
         """The path in HDFS to which it comes."""
@@ -316,7 +311,7 @@ def plan_restore(
 
 def _saving(record: SnapshotRecord, asked: Occasion) -> Creation:
     reason = saved_for(record.id)
-    name = asked.dated(BEFORE_RESTORE)
+    name = asked.dated("before-restore")
     return Creation(id=name, destination=record.destination, by=asked.by, reason=reason, hold=reason)
 
 
