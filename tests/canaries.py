@@ -30,7 +30,7 @@ listener.name.a.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.Pl
   user_alice="k4nary\\" k4nary";
 DigestAuthenticationProvider.superDigest=super:k4nary/k4nary=
 """,
-    "jaas.conf": """\
+    "server-jaas.conf": """\
 Server {
   org.apache.zookeeper.server.auth.DigestLoginModule required
   // the administrator

@@ -52,8 +52,8 @@ def connection_of(host: str, variables: Mapping[str, Any], note: Note) -> tuple[
 
 
 def is_true(value: Any) -> bool:
-    """Read a switch as Ansible does. In an INI file `true` and `yes` are text."""
-    return str(value).lower() in ("true", "yes", "on", "1", "y", "t")
+    """Read a switch as Ansible does. In an INI file `true` and `yes` are text, with any comment after them."""
+    return re.split(r"\s[#;]", str(value))[0].strip().lower() in ("true", "yes", "on", "1", "y", "t")
 
 
 def _is_translated(key: str, value: Any) -> bool:

@@ -36,7 +36,7 @@ def parse_ini(text: str, file: str, groups: Groups) -> None:
     Raises ConfigError with the line for what Ansible would refuse.
     """
     name, kind = "ungrouped", "hosts"
-    for number, raw in enumerate(text.split("\n"), start=1):
+    for number, raw in enumerate(re.split(r"\r\n?|\n", text), start=1):
         line = raw.strip()
         if not line or line[0] in "#;":
             continue
@@ -91,7 +91,7 @@ def ini_value(text: str) -> Any:
         value = ast.literal_eval(text)
     except (ValueError, TypeError, SyntaxError, MemoryError, RecursionError):
         return text
-    is_respelled = isinstance(value, int | float | complex) and str(value) != text
+    is_respelled = isinstance(value, int | float | complex) and str(value) != text.partition("#")[0].strip()
     return text if is_respelled or (isinstance(value, tuple) and text[0] != "(") else _plain(value)
 
 

@@ -154,3 +154,9 @@ def test_values_that_look_like_numbers_keep_their_spelling(value: str, name: str
     (tmp_path / name).write_text(form.format(value))
     (host,) = imported(tmp_path / name, tmp_path)[0].hosts
     assert (host.vars["version"], host.rack) == (value, value)
+
+
+def test_a_comment_after_a_value_changes_no_setting(tmp_path: Path) -> None:
+    (tmp_path / "h.ini").write_text("[kafka]\nk1\n[kafka:vars]\nansible_become=true # always\nbroker_id=7  # fixed\n")
+    (broker,) = imported(tmp_path / "h.ini", tmp_path)[0].deployments[0].instances
+    assert (broker.service and broker.service.sudo, broker.settings.node_id) == (True, 7)
