@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from bdops.cli.review import hand_out, reviewed
 from bdops.core.plan import Plan
 from bdops.core.result import Report
+from bdops.core.shell import quote
 from bdops.core.units import format_duration, plural
 from bdops.errors import BdopsError, ExitCode, Refused, UsageError
 from bdops.folders import state_dir
@@ -164,7 +165,7 @@ def run_and_conclude(session: Session, job: Job, site: Site, limits: Limits, *, 
     except BdopsError as e:
         if not job.discard_unstarted():
             e.data = {**e.data, "job": job.id}
-            e.hint = e.hint or f"bdops jobs resume {job.id}"
+            e.hint = e.hint or f"bdops jobs resume {quote(job.id)}"
         raise
     finally:
         progress.close()
@@ -181,7 +182,7 @@ def conclude(session: Session, job: Job, outcome: Outcome, how: str) -> None:
             write_job_page(session, job, state.status)
         except BdopsError as e:
             # How the job ended matters more than its page.
-            session.say(f"{session.html}: {e.message}; `bdops jobs show {job.id} --html FILE` writes it")
+            session.say(f"{session.html}: {e.message}; `bdops jobs show {quote(job.id)} --html FILE` writes it")
             session.html = None
     # What is for a failure counts where it came to that.
     steps = state.counted(job.plan().steps)
@@ -202,7 +203,7 @@ def conclude(session: Session, job: Job, outcome: Outcome, how: str) -> None:
     facts = {**session.first.facts, **facts} if session.first else facts
     error.data = {name.lstrip("_"): value for name, value in facts.items()} | dict(error.data)
     if not state.is_over:
-        resume = f"bdops jobs resume {job.id}"
+        resume = f"bdops jobs resume {quote(job.id)}"
         if isinstance(error, GateRefused) and error.overrides:
             error.hint = f"if that is acceptable: {resume} {' '.join(error.overrides)}"
         else:

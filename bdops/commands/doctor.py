@@ -10,6 +10,7 @@ import typer
 from bdops.cli.application import App, OwnCommandGroup
 from bdops.cli.options import SelectorArgument
 from bdops.cli.session import session_of
+from bdops.core.shell import quote
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
@@ -56,7 +57,7 @@ def doctor(
         remains = read_remains(site, store())
         session.show(report(remains, clusters[0]))
         for name in sorted(READ_ONLY.intersection(components)):
-            session.say(f"{clusters[0]}/{name} was left out: `bdops {name} doctor` looks at it")
+            session.say(f"{clusters[0]}/{name} was left out: `bdops {quote(name)} doctor` looks at it")
         if fix and not session.dry_run and (remains.fixable or remains.idle):
             remains = _fix(session, site, remains, accepted=bool(accept_risk))
         pending = ExitCode.CHANGES_PENDING if remains.found else ExitCode.OK
@@ -144,9 +145,11 @@ def report(remains: Remains, cluster: str) -> Report:
     rows: list[dict[str, Any]] = []
     for x in (*remains.leftovers, *remains.tunings):
         job, kept = (by.get((x.component, x.object, x.key)) for by in (remains.lent, remains.kept))
-        remedy = f"bdops jobs abort {job}" if job else "bdops doctor --fix" if x.fixable else "by hand: it may be meant"
+        remedy = "bdops doctor --fix" if x.fixable else "by hand: it may be meant"
+        if job:
+            remedy = f"bdops jobs abort {quote(job)}"
         if kept and not job and not x.fixable:
-            remedy = f"it is meant; `bdops jobs undo {kept}` takes it back"
+            remedy = f"it is meant; `bdops jobs undo {quote(kept)}` takes it back"
         what, kind = f"{x.component} {x.object}: {x.key} = {x.value}", "kept" if x.tuning else "setting"
         rows.append({"kind": kind, "what": what, "harm": x.harm, "whose": job or kept, "remedy": remedy})
     for h in remains.leases:
@@ -158,7 +161,7 @@ def report(remains: Remains, cluster: str) -> Report:
         rows.append({"kind": "act", "what": f"{a.host}: {a.id}", "remedy": remedy})
     for j in remains.open_jobs:
         harm = j.state().why or "what it has started may still run, until it is resumed or aborted"
-        rows.append({"kind": "job", "what": j.id, "harm": harm, "remedy": f"bdops jobs resume {j.id}"})
+        rows.append({"kind": "job", "what": j.id, "harm": harm, "remedy": f"bdops jobs resume {quote(j.id)}"})
     rows += [{"kind": "unread", "what": what, "harm": why} for what, why in remains.unread.items()]
     columns = (Column("kind"), Column("what"), Column("harm"), Column("whose"), Column("remedy"))
     found = len(rows) - len(remains.tunings)

@@ -15,6 +15,7 @@ from bdops.cli import rolling
 from bdops.cli.application import App
 from bdops.cli.options import parse_throttle
 from bdops.cli.session import session_of
+from bdops.core.shell import quote
 from bdops.errors import BdopsError
 
 if TYPE_CHECKING:
@@ -305,7 +306,9 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
     session = session_of(ctx)
     found = store().find(job, "undo")
     if "playbook" in found.plan().components:
-        hint = f"`bdops jobs show {found.id} -v` names the job of each step; `bdops jobs abort` closes it as it is"
+        hint = (
+            f"`bdops jobs show {quote(found.id)} -v` names the job of each step; `bdops jobs abort` closes it as it is"
+        )
         raise UsageError("a playbook is not taken back as a whole", hint=hint)
     accepted = rolling.accepted_risks(found.plan().components, accept_risk)
     if not found.state().is_over and session.dry_run:
@@ -321,7 +324,7 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
         if left and not planned.plan.steps:
             raise Refused(
                 f"this job cannot be undone now; {'; '.join(left)}",
-                hint=f"`bdops jobs show {found.id} -v` has what it did",
+                hint=f"`bdops jobs show {quote(found.id)} -v` has what it did",
                 code="UNDO_UNSAFE",
             )
         for line in left if session.output != "table" else ():  # A table shows them with the plan.

@@ -16,6 +16,7 @@ from fnmatch import fnmatchcase
 from functools import lru_cache
 from pathlib import Path
 
+from bdops.core.shell import command
 from bdops.errors import ConfigError
 
 
@@ -72,7 +73,7 @@ def accepting_command(path: Path, address: str, port: int) -> str:
 
 def forgetting_command(path: Path, address: str, port: int) -> str:
     """The command that removes the keys that are known of the server."""
-    return f"ssh-keygen -R {shlex.quote(marked_name(address, port))} -f {shlex.quote(str(path))}"
+    return command("ssh-keygen -R", marked_name(address, port), "-f", path)
 
 
 def _stamp(path: Path) -> tuple[int, int] | None:

@@ -10,6 +10,7 @@ from itertools import dropwhile
 
 from bdops.core.log_entries import LEVEL, silent_s
 from bdops.core.model import Instance
+from bdops.core.shell import quote
 from bdops.errors import OperationFailed, StateUnknown, Unreachable
 from bdops.hosts import services
 from bdops.hosts.service_acts import log_places, ways_to_read
@@ -85,7 +86,7 @@ def _require_login(instance: Instance) -> None:
         raise Unreachable(
             "its host takes no logins (`ssh: none`), so bdops cannot read its log",
             where=instance.name,
-            hint=f"get the log from whoever runs it: kubectl logs POD | bdops {instance.component} log",
+            hint=f"get the log from whoever runs it: kubectl logs POD | bdops {quote(instance.component)} log",
             code=NONE,
         )
 

@@ -10,6 +10,7 @@ from pathlib import Path
 from bdops.core.extras import install_hint
 from bdops.core.model import PropertyRef, SecretRef
 from bdops.core.redaction import remember_secret
+from bdops.core.shell import quote
 from bdops.errors import ConfigError
 
 COMMAND_TIMEOUT_S = 30.0
@@ -68,7 +69,9 @@ def _of_file(name: str, public: bool) -> tuple[bytes, str]:
             raise _error("the secret's file is not a regular file", str(path))
         if status.st_mode & (stat.S_IRWXO | stat.S_IWGRP) and not public:
             mode = stat.S_IMODE(status.st_mode)
-            raise _error(f"the secret's file is open to others (mode {mode:04o})", str(path), f"chmod 600 {path}")
+            raise _error(
+                f"the secret's file is open to others (mode {mode:04o})", str(path), f"chmod 600 {quote(str(path))}"
+            )
         with os.fdopen(descriptor, "rb", closefd=False) as file:
             raw = file.read(MAX_SECRET_BYTES + 1)
     finally:
@@ -102,7 +105,9 @@ def _of_keyring(name: str) -> str:
     except keyring.errors.KeyringError as e:
         raise _error(f"the keyring cannot be used: {type(e).__name__}", f"keyring {name}") from None
     if value is None:
-        raise _error("the secret is not in the keyring", f"keyring {name}", f"keyring set {service} {user}")
+        raise _error(
+            "the secret is not in the keyring", f"keyring {name}", f"keyring set {quote(service)} {quote(user)}"
+        )
     return str(value)
 
 

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from bdops.core.model import Host, Ssh
+from bdops.core.shell import command, quote
 from bdops.errors import BdopsError, NotAuthorised
 from bdops.hosts.lookups import timely
 from bdops.hosts.outcomes import PhaseTimeout, where
@@ -41,11 +42,12 @@ def authenticate(transport: paramiko.Transport, host: Host, timeout_s: float) ->
     if host.ssh.password is not None and transport.is_active() and not transport.is_authenticated():
         _try_password(transport, host, user, tried)
     if not transport.is_authenticated():
+        attempt = command("ssh -v -p", host.ssh.port, f"{user}@{host.address}")
         raise NotAuthorised(
             f"user {user} is not let in; "
             + ("; ".join(tried) if tried else "there is no key, agent or password to try"),
             where=where(host),
-            hint=f"try: ssh -v -p {host.ssh.port} {user}@{host.address}; set ssh.user and ssh.keys in the inventory"
+            hint=f"try: {attempt}; set ssh.user and ssh.keys in the inventory"
             + ("" if host.ssh.gssapi or not _takes_kerberos(transport, user) else ", or ssh.gssapi: it takes Kerberos"),
             code="SSH_AUTH",
         )
@@ -167,12 +169,17 @@ def _keys(ssh: Ssh, tried: list[str], timeout_s: float) -> Iterable[tuple[str, p
             if status.st_uid == os.getuid() and status.st_mode & 0o077:
                 mode = stat.S_IMODE(status.st_mode)
                 tried.append(
-                    f"key {path}: its mode {mode:04o} lets others use it, and ssh refuses it: chmod 600 {path}"
+                    f"key {path}: its mode {mode:04o} lets others use it, and ssh refuses it: "
+                    + command("chmod 600", path)
                 )
                 continue
             offered.add(key.asbytes())
             signed = f"{file}{_CERTIFICATE}"
-            until = f" with its certificate (`ssh-keygen -Lf {signed}` shows its end)" if Path(signed).exists() else ""
+            until = (
+                f" with its certificate (`ssh-keygen -Lf {quote(str(signed))}` shows its end)"
+                if Path(signed).exists()
+                else ""
+            )
             yield f"key {path}{until}", key
         except (paramiko.PasswordRequiredException, TypeError):
             locked.append((path, _public_half(file), "has a passphrase, which only an agent can give"))

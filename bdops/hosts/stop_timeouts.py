@@ -64,7 +64,7 @@ def of_systemd(output: str) -> StopTimeout:
         return StopTimeout(math.inf, "TimeoutStopSec")
     parts = [re.fullmatch(r"(\d+(?:\.\d+)?)([a-z]+)", word) for word in span.split()]
     if not parts or not all(part and part[2] in _SPAN_S for part in parts):
-        return StopTimeout(None, f"systemctl says {span or 'nothing'}")
+        return StopTimeout(None, f"systemd reports {span or 'nothing'}")
     return StopTimeout(sum(float(part[1]) * _SPAN_S[part[2]] for part in parts if part), "TimeoutStopSec")
 
 

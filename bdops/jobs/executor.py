@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from bdops.core.actor import Borrowed
 from bdops.core.gate import Permission, judge
 from bdops.core.plan import Phase, Step
+from bdops.core.shell import quote
 from bdops.core.units import format_duration, plural
 from bdops.core.waves import Candidate, plan_waves
 from bdops.errors import BdopsError, ExitCode, FailedCleanly, OperationFailed, StillGoing
@@ -84,7 +85,7 @@ def _conclude(run: Run, error: BdopsError | None, left: list[tuple[Borrowed, Bdo
         what, why = left[0]
         error = OperationFailed(
             f"{plural(len(left), 'setting')} could not be put back: {what.object} {what.key}: {why.message}",
-            hint=f"bdops jobs resume {run.job_id} tries again",
+            hint=f"bdops jobs resume {quote(run.job_id)} tries again",
             code="NOT_RESTORED",
         )
     if isinstance(error, GateRefused) and not isinstance(error, LossRefused) and not run.state.has_acted:
@@ -236,7 +237,7 @@ def _reason_to_pause(
             )
     if error:
         error.exit_code = ExitCode.PAUSED
-        error.hint = f"bdops jobs resume {run.job_id}"
+        error.hint = f"bdops jobs resume {quote(run.job_id)}"
     return error
 
 

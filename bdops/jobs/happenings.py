@@ -8,6 +8,7 @@ from datetime import datetime
 from typing import Any
 
 from bdops.core.plan import Plan
+from bdops.core.shell import quote
 from bdops.core.timeline import Happening
 from bdops.core.traces import PROCESS, SETTING
 from bdops.jobs.journal import Event
@@ -47,7 +48,7 @@ def of_job(job: str, plan: Plan, events: Sequence[Event], *, is_running: bool) -
         subject = f"{plan.cluster}/{event['component']}"
         yield happening(event, kind=SETTING, subject=subject, objects=(event["object"],), what=what)
     if is_open and not is_running:
-        yield happening(events[-1], what=f"was killed after this: bdops jobs resume {job}")
+        yield happening(events[-1], what=f"was killed after this: bdops jobs resume {quote(job)}")
 
 
 def _settings(events: Sequence[Event]) -> Iterator[tuple[Event, str]]:

@@ -14,6 +14,7 @@ from bdops.core.actor import Actor
 from bdops.core.board import Board, Owner
 from bdops.core.model import Cluster, Deployment, Instance
 from bdops.core.plan import Plan, Step
+from bdops.core.shell import quote
 from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ExitCode, OperationFailed, Refused, StateUnknown, Unreachable
@@ -255,7 +256,7 @@ def _close(run: Run) -> Outcome:
         return Outcome(exit_code=ExitCode.FAILED, error=error, left=tuple(left))
     for loan in run.state.kept:
         stays = f"{loan.borrowed.object} {loan.borrowed.key}"
-        text = f"this step is done, so its change of {stays} stays; `bdops jobs undo {run.job_id}` takes it back"
+        text = f"this step is done, so its change of {stays} stays; `bdops jobs undo {quote(run.job_id)}` takes it back"
         run.note("said", step=loan.kept_by, text=text)
     run.note("aborted")
     return Outcome(exit_code=ExitCode.OK)

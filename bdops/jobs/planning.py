@@ -15,6 +15,7 @@ from bdops.core.gate import Answer, GateFacts, Permission, Reason, describe, jud
 from bdops.core.model import Deployment, Instance, SecretRef
 from bdops.core.plan import EMPTY, SERVICE_ACTS, Plan, Step, Target, steps_in_waves
 from bdops.core.redaction import redact
+from bdops.core.shell import quote
 from bdops.core.timeouts import collection_timeout
 from bdops.core.units import listed, plural
 from bdops.core.waves import WaveMode
@@ -215,7 +216,7 @@ def _read(part: Part) -> _Reading:
         raise StateUnknown(
             "the id of the cluster that answers is not known" + (f": {why}" if why else ""),
             where=part.component,
-            hint=f"bdops {part.component} status",
+            hint=f"bdops {quote(part.component)} status",
             code="CLUSTER_ID_UNKNOWN",
         )
     baseline = part.actor.baseline(state)

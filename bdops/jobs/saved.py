@@ -15,6 +15,7 @@ from bdops.core.gate import Permission, Reason, describe, judge
 from bdops.core.plan import EMPTY, GATE, Plan, Step, dump_plan, load_plan
 from bdops.core.redaction import redact_data
 from bdops.core.review import Review
+from bdops.core.shell import quote
 from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_duration, listed, plural
 from bdops.errors import BdopsError, ConfigError, Refused, UsageError
@@ -135,7 +136,7 @@ def require_unused(plan: Plan, store: JobStore) -> None:
         if state.has_acted or state.status in ("running", "paused", "done"):
             raise Refused(
                 f"this plan was started already, as job {job.id}. Nothing was done",
-                hint=_ANEW if state.is_over else f"bdops jobs resume {job.id}",
+                hint=_ANEW if state.is_over else f"bdops jobs resume {quote(job.id)}",
                 code="PLAN_USED",
             )
 

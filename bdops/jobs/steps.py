@@ -12,6 +12,7 @@ from bdops.core.actor import DONE, Progress, RestartRules, pending
 from bdops.core.gate import Answer, Permission, describe, judge
 from bdops.core.loss import LOSS_GREW, LossQuery
 from bdops.core.plan import EMPTY, GATE, SERVICE_ACTS, TAKES_DOWN, Step
+from bdops.core.shell import quote
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ExitCode, OperationFailed, Refused
 from bdops.hosts import service_acts as services
@@ -224,7 +225,7 @@ def look_for_disturbance(run: Run, component: str, state: Any) -> None:
         raise Disturbed(
             f"{', '.join(sorted(news))} went down meanwhile, and is no part of what is being restarted: {named}",
             where=", ".join(sorted(news)),
-            hint=f"repair it, then `bdops jobs resume {run.job_id}`",
+            hint=f"repair it, then `bdops jobs resume {quote(run.job_id)}`",
         )
 
 
@@ -388,7 +389,7 @@ def not_back(run: Run, step: Step, act: str, progress: Progress, deadline: Deadl
         f"{step.name} is not back {format_duration(deadline.passed_s)} after its {act}; "
         f"still waiting for: {progress.waiting_for}",
         where=step.name,
-        hint=f"repair it, then `bdops jobs resume {run.job_id}`; its log says: {cause_of_failure(log)}",
+        hint=f"repair it, then `bdops jobs resume {quote(run.job_id)}`; its log says: {cause_of_failure(log)}",
         code="NOT_BACK",
     )
     run.note("log_fetched", step=step.id, lines=list(log[-SHOWN_LOG_LINES:]))

@@ -16,6 +16,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from bdops.core.plan import Plan, dump_plan, load_plan
+from bdops.core.shell import quote
 from bdops.core.units import listed
 from bdops.errors import BdopsError, ConfigError, ExitCode, OperationFailed, UsageError
 from bdops.files import replacing
@@ -103,7 +104,7 @@ class Job:
             lock.acquire(timeout=0)
         except Timeout:
             raise JobRunning(
-                f"job {self.id} is being carried out by another process", hint=f"bdops jobs follow {self.id}"
+                f"job {self.id} is being carried out by another process", hint=f"bdops jobs follow {quote(self.id)}"
             ) from None
         try:
             yield
@@ -183,7 +184,7 @@ class JobStore:
                 child, parent = steps[0]
                 raise UsageError(
                     f"job {child.id} is a step of job {parent.id}, and goes on, or ends, with that one",
-                    hint=f"bdops jobs show {child.id}, or the same with {parent.id}",
+                    hint=f"bdops jobs show {quote(child.id)}, or the same with {parent.id}",
                     code="JOB_UNKNOWN",
                 )
             if not found:
@@ -216,5 +217,5 @@ def _choice(jobs: Sequence[Job], verb: str) -> str:
             told = f"{plan.cluster}, {status}: {listed((step.name for step in plan.steps), 2)}"
         except BdopsError:
             told = "damaged"
-        lines.append(f"`bdops jobs {verb} {job.id}` ({told})")
+        lines.append(f"`bdops jobs {quote(verb)} {quote(job.id)}` ({told})")
     return "\n".join([*lines, *(["`bdops jobs list` has the older ones"] if jobs[OFFERED:] else [])])

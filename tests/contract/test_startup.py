@@ -21,7 +21,7 @@ HEAVY = {
 FRAME = {
     "bdops", "bdops.__main__", "bdops.cli", "bdops.cli.application", "bdops.cli.options", "bdops.cli.session",
     "bdops.commands", "bdops.commands.root", "bdops.core", "bdops.core.units", "bdops.errors", "bdops.registry",
-    "bdops.late_methods", "bdops.render", "bdops.render.errors",
+    "bdops.late_methods", "bdops.render", "bdops.render.errors", "bdops.core.shell",
 }  # fmt: skip
 
 RUN = """
