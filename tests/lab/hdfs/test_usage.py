@@ -15,7 +15,7 @@ from bdops.components.hdfs.lab.faults import active
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.usage.emptying import delete_in_pieces
 from bdops.components.hdfs.usage.gentle import Gentle
-from bdops.components.hdfs.usage.trash import NAME_FORMAT, read_settings
+from bdops.components.hdfs.usage.trash import NAME_FORMAT, clock_readings, read_settings
 from bdops.components.hdfs.web_files import WebFiles
 from bdops.lab.lab import Lab
 from tests import hdfs_trees
@@ -125,6 +125,11 @@ def test_a_saved_plan_does_not_delete_what_came_into_current_since(lab: Lab, bdo
     data(bdops, *planning)
     done = bdops("jobs", "start", file, "--yes")
     assert (done.returncode, inside(lab, TRASH)) == (0, []), done.stderr
+
+
+def test_the_namenode_gives_a_second_reading_of_the_clock(lab: Lab) -> None:
+    local, remote = active(lab, lambda n: clock_readings(Gentle(n)))
+    assert timedelta(0) <= local - remote < timedelta(minutes=1)
 
 
 def test_what_came_into_current_during_a_pause_is_not_deleted(lab: Lab, home: Path, bdops: Bdops) -> None:

@@ -157,7 +157,9 @@ def empty_trash(
     settings = trash.read_settings(deployment, timeout_s=session.timeout_s)
     with _gently(session, for_s) as gentle:
         found = trash.read_trash(gentle, settings, _users(users), [_directory(gentle, zone) for zone in zones or ()])
-        going = [trash.counted(gentle, emptying.due(t, now, older_than_s=older_than_s, current=current)) for t in found]
+        earliest = min(trash.clock_readings(gentle))
+        due = (emptying.due(t, earliest, older_than_s=older_than_s, current=current) for t in found)
+        going = [trash.counted(gentle, t) for t in due]
     targets = emptying.targets(found, going, now, checkpoint=checkpoint)
     for line in emptying.notes(found, going, settings, leaves_current=not checkpoint and not current):
         session.say(line)

@@ -21,6 +21,7 @@ from bdops.components.hdfs.usage.trash import (
     Trash,
     TrashSettings,
     amount,
+    clock_readings,
     counted,
     read_settings,
     remarks,
@@ -162,7 +163,8 @@ def empty(deployment: Deployment, step: Step, context: ActContext) -> None:
         if args.checkpoint and gentle.entry(f"{args.path}/{CURRENT}"):
             zone = read_settings(deployment, timeout_s=CALL_S).zone
             # Without the zone a name as late as any clock shows: the NameNode must not take it for older than it is.
-            now = datetime.now(zone) if zone else datetime.now(UTC) + timedelta(hours=14)
+            latest = max(clock_readings(gentle))
+            now = latest.astimezone(zone) if zone else latest + timedelta(hours=14)
             with _unless_denied(current := f"{args.path}/{CURRENT}", denied):
                 gentle.call(lambda n: rename_path(n, current, f"{args.path}/{now:{NAME_FORMAT}}"))
     if first := next(iter(denied.values()), None):

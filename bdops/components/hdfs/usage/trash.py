@@ -80,6 +80,15 @@ def read_settings(deployment: Deployment, *, timeout_s: float) -> TrashSettings:
     return found
 
 
+def clock_readings(gentle: Gentle) -> tuple[datetime, ...]:
+    """Return this machine's time, and the NameNode's time of the latest heartbeat if a DataNode is live.
+
+    Ages count from the earlier one, so that one clock that is ahead cannot make a checkpoint due.
+    """
+    heard_ms = max((r.last_contact_ms for r in gentle.call(lambda n: n.datanode_reports("live"))), default=0)
+    return (datetime.now(UTC), *([datetime.fromtimestamp(heard_ms / 1000, UTC)] if heard_ms else ()))
+
+
 def made_at(name: str, zone: tzinfo | None) -> datetime | None:
     """When the checkpoint of this name was made; None for a name that is none. Pure."""
     if found := _CHECKPOINT.fullmatch(name):
