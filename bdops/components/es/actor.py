@@ -178,7 +178,7 @@ class EsActor(BaseActor):
         return losses.effects(self.entry, self._restore_losses)
 
     def _restore_losses(self, query: LossQuery) -> Iterator[Loss]:
-        return restore_losses(self._vault_of(query.step), self._fresh, query)
+        return restore_losses(self._vault_of(query.step), query)
 
     def _vault_of(self, step: Step) -> EsVault:
         return self.vault(arguments_of(step, OfSnapshot).destination)

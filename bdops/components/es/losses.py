@@ -13,7 +13,7 @@ from bdops.components.es.drain import exclusion, stop
 from bdops.components.es.rebalance import moves
 from bdops.components.es.reroute import orders
 from bdops.components.es.snapshots import repository
-from bdops.components.es.snapshots.indices import live_indices
+from bdops.components.es.snapshots.indices import CALL_S, live_indices
 from bdops.components.es.snapshots.primaries import current_documents, read_primaries
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.plan import EMPTY
@@ -65,7 +65,7 @@ def _deleted_index(entry: Entry, query: LossQuery) -> Iterator[Loss]:
     yield Loss(
         object=f"index {name}",
         kind="deleted",
-        amount=current_documents(node, [name]).get(name) if countable else None,
+        amount=current_documents(node, [name], refresh_s=CALL_S).get(name) if countable else None,
         unit="documents",
         recovery=f"restore snapshot {planned.snapshot}" if planned.snapshot else None,
         announced_by=("delete",),

@@ -194,9 +194,3 @@ class Nodes:
     def named(self, names: Iterable[str]) -> frozenset[str]:
         """The inventory's instances among these nodes."""
         return frozenset(self.instances[n] for n in names if n in self.instances)
-
-
-def absent_data_nodes(state: EsState) -> list[str]:
-    """Return the inventory's data nodes that are not known to be members of the cluster."""
-    members, known = {member.name for member in state.members or ()}, roles(state)
-    return [node.name for node in state.expected or () if node.name not in members and holds_data(known[node.name])]

@@ -57,6 +57,10 @@ def write(lab: Lab, name: str, documents: int) -> None:
 
 def count(lab: Lab, name: str) -> int:
     any_node(lab).post(f"{name}/_refresh", timeout_s=CALL_S)
+    return searchable(lab, name)
+
+
+def searchable(lab: Lab, name: str) -> int:
     return int(any_node(lab).get(f"{name}/_count", timeout_s=CALL_S)["count"])
 
 
@@ -81,17 +85,18 @@ def test_a_red_index_is_replaced_only_with_consent_and_its_available_shards_are_
     any_node(lab).put("loss-red/_settings", {"routing.allocation.total_shards_per_node": None}, timeout_s=CALL_S)
     taken(lab, "base", "loss-red")
     write(lab, "loss-red", 300)
+    assert count(lab, "loss-red") == 330
     node = any_node(lab)
     master = next(iter(node.get("_nodes/_master", timeout_s=CALL_S)["nodes"].values()))["name"]
     victim = next(host for host in es.HOSTS if host != master and node_of(lab, host).where != node.where)
     lab.kill(es.PROGRAM, victim)
     lab.wait("it to be red", lambda: node.get("_cluster/health/loss-red", timeout_s=CALL_S)["status"] == "red", 120)
-    readable = count(lab, "loss-red")
+    readable = searchable(lab, "loss-red")
     assert 30 < readable < 330
 
     assert bdops("es", "can-stop", victim).returncode == 2
     refused = bdops(*RESTORE, "--yes", timeout_s=120)
-    assert (refused.returncode, count(lab, "loss-red")) == (5, readable), refused.stderr
+    assert (refused.returncode, searchable(lab, "loss-red")) == (5, readable), refused.stderr
     assert "ES_RESTORE_UNAVAILABLE_SHARDS" in refused.stderr
 
     accept = ("--accept-risk", "ES_RESTORE_UNAVAILABLE_SHARDS")

@@ -20,6 +20,7 @@ from bdops.components.es.reroute import orders
 from bdops.components.es.snapshots import policies, repository
 from bdops.components.es.snapshots.global_state import BUILT_IN, GlobalState, noted_part
 from bdops.components.es.snapshots.losses import unavailable_shards
+from bdops.components.es.snapshots.primaries import parse_primaries
 from bdops.components.es.snapshots.restore import requests_over
 from bdops.components.es.snapshots.safety import missing_shards
 from bdops.components.es.state import ClusterSettings, EsState
@@ -33,12 +34,21 @@ SOMEBODYS = ClusterSettings(persistent={ENABLE: "primaries", "cluster.routing.al
 
 
 @pytest.mark.parametrize(
-    ("state", "refused"), [(cluster(), False), (cluster(ONE_AWAY), True), (cluster(members=None), True)]
+    ("state", "source", "refused"),
+    [
+        ("STARTED", None, False),
+        ("UNASSIGNED", "EXISTING_STORE", True),
+        ("INITIALIZING", "EXISTING_STORE", True),
+        ("UNASSIGNED", None, True),
+        ("UNASSIGNED", "SNAPSHOT", False),
+        ("UNASSIGNED", "EMPTY_STORE", False),
+    ],
 )
-def test_unavailable_shards_need_consent_while_their_node_may_return(state: EsState, refused: bool) -> None:
-    (loss,) = unavailable_shards(["orders"], state)
-    assert loss.amount is None
-    assert bool(unrequested("es snapshot restore", [loss])) is refused
+def test_a_shard_that_cannot_be_saved_needs_consent(state: str, source: str | None, refused: bool) -> None:
+    primary = {"primary": True, "state": state, "recovery_source": {"type": source}}
+    losses = list(unavailable_shards({"orders": parse_primaries({"0": [primary]})}))
+    assert [loss.amount for loss in losses] == [None] * refused
+    assert bool(unrequested("es snapshot restore", losses)) is refused
 
 
 def test_a_partial_snapshot_saves_only_the_shards_that_did_not_fail() -> None:

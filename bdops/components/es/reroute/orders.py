@@ -18,7 +18,7 @@ from bdops.components.es.copies import copy_sizes
 from bdops.components.es.coverage import newest_with, of_this_cluster
 from bdops.components.es.movement import Movement, given_up_moving, with_cure
 from bdops.components.es.rebalance.moves import ShardMove
-from bdops.components.es.standing import absent_data_nodes, holds_data, roles
+from bdops.components.es.standing import holds_data, roles
 from bdops.components.es.state import EsState, Explanation, Shard
 from bdops.components.es.suggestions import why_command
 from bdops.core.gate import Permission, Reason, unread
@@ -274,7 +274,8 @@ def against_loss(state: EsState, act: str, primary: Shard, found: Stores) -> Ite
 
 def _away(state: EsState, primary: Shard) -> list[str]:
     """The inventory's data nodes that are not in the cluster; else the one that had the primary, if it is not."""
-    there, away = {name for m in state.members or () for name in (m.name, m.id)}, absent_data_nodes(state)
+    there, known = {name for m in state.members or () for name in (m.name, m.id)}, roles(state)
+    away = [n.name for n in state.expected or () if n.name not in there and holds_data(known[n.name])]
     last = primary.unassigned.last_node if primary.unassigned else None
     return away or ([last] if last and last not in there else [])
 

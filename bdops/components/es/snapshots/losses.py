@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from bdops.arguments import arguments_of
 from bdops.components.es.client import Node
@@ -10,26 +10,24 @@ from bdops.components.es.snapshots import policies
 from bdops.components.es.snapshots.global_state import read_global_state
 from bdops.components.es.snapshots.indices import live_indices
 from bdops.components.es.snapshots.placement import POLICY, UNAVAILABLE_SHARDS
-from bdops.components.es.snapshots.primaries import current_documents, read_primaries
+from bdops.components.es.snapshots.primaries import Primaries, current_documents, read_primaries
 from bdops.components.es.snapshots.restore import Beside, GlobalState, Over, made_later, targets_of, wanted_of
 from bdops.components.es.snapshots.vault import GLOBAL, EsVault, NewSnapshot
-from bdops.components.es.standing import absent_data_nodes
-from bdops.components.es.state import EsState
 from bdops.core.loss import Loss, LossQuery
 from bdops.core.plan import Step
 from bdops.snapshots.record import CREATE
 from bdops.snapshots.resuming import NOT_SAVED, saved_for
 
 
-def restore_losses(vault: EsVault, read: Callable[[], EsState], query: LossQuery) -> Iterator[Loss]:
-    """Measure a restore step. `read` returns a fresh state."""
+def restore_losses(vault: EsVault, query: LossQuery) -> Iterator[Loss]:
+    """Measure a restore step."""
     wanted, node = wanted_of(query.step), vault.entry()
     saved = _safety_snapshot(query.job, wanted.id)
     if isinstance(wanted, GlobalState):
         yield from _global_state(vault, wanted, saved)
         return
     if isinstance(wanted, Over):
-        yield from _overwritten(node, wanted, saved, read)
+        yield from _overwritten(node, wanted, saved)
     yield from _claimed_by_ism(node, wanted)
 
 
@@ -38,7 +36,7 @@ def _safety_snapshot(job: Sequence[Step], restored: str) -> NewSnapshot | None:
     return next((snapshot for snapshot in created if snapshot.reason == saved_for(restored)), None)
 
 
-def _overwritten(node: Node, wanted: Over, saved: NewSnapshot | None, read: Callable[[], EsState]) -> Iterator[Loss]:
+def _overwritten(node: Node, wanted: Over, saved: NewSnapshot | None) -> Iterator[Loss]:
     # An index with another signature has been restored already, or is somebody else's and stops the job.
     live = {n: i for n, i in live_indices(node, wanted.indices).items() if wanted.replaced.get(n) == i.signature}
     primaries = read_primaries(node, live)
@@ -55,20 +53,17 @@ def _overwritten(node: Node, wanted: Over, saved: NewSnapshot | None, read: Call
             saved_first=name in in_snapshot,
             rule=NOT_SAVED,
         )
-    if red := [name for name, index in primaries.items() if index.unavailable]:
-        yield from unavailable_shards(red, read())
+    yield from unavailable_shards(primaries)
 
 
-def unavailable_shards(red: Collection[str], state: EsState) -> Iterator[Loss]:
-    """Shards without a primary cannot be saved. While a data node is away, it may still have their documents."""
-    may_return = state.members is None or bool(absent_data_nodes(state))
-    for name in sorted(red):
+def unavailable_shards(primaries: Mapping[str, Primaries]) -> Iterator[Loss]:
+    """A shard without a primary cannot be saved. Its node may return, or its recovery may still succeed."""
+    for name in sorted(name for name, index in primaries.items() if index.stranded):
         yield Loss(
             object=f"the unavailable shards of index {name}",
             kind="overwritten",
             amount=None,
             unit="documents",
-            announced_by=() if may_return else ("restore",),
             rule=UNAVAILABLE_SHARDS,
         )
 

@@ -23,7 +23,7 @@ UNAVAILABLE_SHARDS = "ES_RESTORE_UNAVAILABLE_SHARDS"
 POLICY = "ES_RESTORE_POLICY"
 PARTIAL = "ES_RESTORE_PARTIAL"
 RULES = {
-    UNAVAILABLE_SHARDS: "a restore overwrites shards that cannot be saved, and an absent node may still have them",
+    UNAVAILABLE_SHARDS: "a restore overwrites shards that have no active primary, and so cannot be saved",
     POLICY: "after a restore, a lifecycle policy may delete restored indices, live indices or snapshots",
     PARTIAL: "the snapshot lacks shards of an index, which would be restored empty",
     NO_NODE: "no node may take the shards of an index that is restored into place, so it would be left red",

@@ -13,14 +13,20 @@ from bdops.components.es.snapshots.indices import CALL_S, count_documents
 from bdops.errors import BdopsError
 
 _EXISTING = {"ignore_unavailable": "true", "expand_wildcards": "all"}
+RED_REFRESH_S = 3.0
+"""A refresh of a red index waits a minute for the missing primaries. The other shards are refreshed at once."""
 
 
 @dataclass(frozen=True, slots=True)
 class Primaries:
-    """The shard numbers of one index, by whether the primary is active."""
+    """The shard numbers of one index, by whether the primary is active.
+
+    `stranded` are the unavailable shards that have had documents of their own: all but new ones and failed restores.
+    """
 
     active: frozenset[int]
     unavailable: frozenset[int]
+    stranded: frozenset[int]
 
 
 def read_primaries(node: Node, names: Iterable[str]) -> dict[str, Primaries]:
@@ -29,13 +35,17 @@ def read_primaries(node: Node, names: Iterable[str]) -> dict[str, Primaries]:
     for part in name_lists(names):
         answer = node.get(f"_cluster/state/routing_table/{part}", _EXISTING, timeout_s=CALL_S)
         for name, index in answer.get("routing_table", {}).get("indices", {}).items():
-            active = frozenset(
-                int(number)
-                for number, copies in index["shards"].items()
-                if any(copy["primary"] and copy["state"] in ("STARTED", "RELOCATING") for copy in copies)
-            )
-            primaries[name] = Primaries(active, frozenset(map(int, index["shards"])) - active)
+            primaries[name] = parse_primaries(index["shards"])
     return primaries
+
+
+def parse_primaries(shards: Mapping[str, Iterable[Mapping[str, Any]]]) -> Primaries:
+    """Parse the routing table of one index."""
+    copies = {int(number): copy for number, each in shards.items() for copy in each if copy["primary"]}
+    active = frozenset(number for number, copy in copies.items() if copy["state"] in ("STARTED", "RELOCATING"))
+    sources = {number: copies[number].get("recovery_source", {}).get("type") for number in copies.keys() - active}
+    stranded = frozenset(number for number, source in sources.items() if source not in ("SNAPSHOT", "EMPTY_STORE"))
+    return Primaries(active, frozenset(sources), stranded)
 
 
 def shard_name(index: str, number: int | str) -> str:
@@ -61,12 +71,12 @@ def sequence_numbers(node: Node, names: Iterable[str]) -> dict[str, int]:
     return numbers
 
 
-def current_documents(node: Node, names: Collection[str]) -> dict[str, int]:
+def current_documents(node: Node, names: Collection[str], *, refresh_s: float = RED_REFRESH_S) -> dict[str, int]:
     """Count the documents in the available shards of open indices. Returns nothing if the count fails."""
     # A user without the `maintenance` privilege gets the count as of the last refresh.
     with suppress(BdopsError):
         for part in name_lists(names):
-            node.request("POST", f"{part}/_refresh", {"ignore_unavailable": "true"}, timeout_s=CALL_S)
+            node.request("POST", f"{part}/_refresh", {"ignore_unavailable": "true"}, timeout_s=refresh_s)
     try:
         return count_documents(node, names)
     except BdopsError:
