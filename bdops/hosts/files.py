@@ -112,8 +112,8 @@ def push(
     with open_remote(pool, host, timeout_s=timeout_s) as remote:
         path, there = _target(remote, source, target)
         wanted = mode if mode is not None else there.mode if there else source.mode
-        digest = there and _remote_sum(pool, host, path, there.size_bytes, end)
-        replaces = there and f"{there.size_bytes} {digest}"
+        digest = _remote_sum(pool, host, path, there.size_bytes, end) if there else None
+        replaces = f"{there.size_bytes} {digest}" if there else None
         same = there is not None and (there.size_bytes, digest) == (source.size_bytes, source.sha256)
         copied = Copied(change="changed", path=path, size_bytes=source.size_bytes, verified=same, replaces=replaces)
         if there and same and there.mode == wanted:
@@ -129,7 +129,7 @@ def push(
             return copied
         backup = posixpath.join(posixpath.dirname(path), _backup_name(posixpath.basename(path)))
         verified = _upload(pool, host, remote, source, path, wanted, there, end, backup)
-    return replace(copied, verified=verified, saved_as=there and backup)
+    return replace(copied, verified=verified, saved_as=backup if there else None)
 
 
 def _backup_name(name: str) -> str:
