@@ -28,7 +28,7 @@ def with_hosts_files(state: HdfsState, deployment: Deployment, *, timeout_s: flo
 
         files = read_all({n.name: partial(read, n) for n in namenodes}, timeout_s=timeout_s).values
     active = (n.instance for n in state.namenodes or () if n.state == "active")
-    ends = next((files[name][1] for name in active if name in files), {})
+    ends: dict[str, float] = next((files[name][1] for name in active if name in files), {})
 
     def told(datanode: DataNodeState) -> DataNodeState:
         if not datanode.admin_state.endswith("maintenance"):
