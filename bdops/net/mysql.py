@@ -20,7 +20,7 @@ class AnswerTooLarge(OSError):
     """The cause of the OperationalError for an answer above LARGEST_BYTES."""
 
 
-class BoundedConnection(pymysql.Connection):  # type: ignore[type-arg]  # It is generic only in the stubs.
+class BoundedConnection(pymysql.Connection):
     """A connection that reads nothing after `until`, a value of time.monotonic()."""
 
     _sock: Any
@@ -29,7 +29,7 @@ class BoundedConnection(pymysql.Connection):  # type: ignore[type-arg]  # It is 
     def __init__(self, *, until: float, **options: Any) -> None:
         self._until, self._bytes_left = until, LARGEST_BYTES
         timeout_s = max(0.05, until - time.monotonic())
-        super().__init__(connect_timeout=timeout_s, write_timeout=timeout_s, **options)  # type: ignore[call-overload]
+        super().__init__(connect_timeout=timeout_s, write_timeout=timeout_s, **options)
 
     def query(self, sql: Any, unbuffered: bool = False) -> int:
         self._bytes_left = LARGEST_BYTES
