@@ -60,7 +60,7 @@ def _record(mark: Callable[[str, Mapping[str, str]], None], id: str, error: Bdop
 
 def _hint(error: BdopsError) -> str:
     """Return the error's hint, unless it is about a job that is still open."""
-    if error.hint and "bdops jobs " not in error.hint:
+    if error.hint and not any(word in error.hint for word in ("abort", "resume")):
         return error.hint
     return "Fix the cause and test this snapshot again by name, or make a new snapshot and test it."
 
