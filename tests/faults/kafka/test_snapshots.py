@@ -24,6 +24,7 @@ from kafka.admin import (
 
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import servers as kafka
+from bdops.components.kafka.offsets.losses import committed_offsets
 from bdops.components.kafka.snapshots import requests
 from bdops.components.kafka.snapshots.content import Metadata, loads
 from bdops.components.kafka.snapshots.difference import differences
@@ -193,9 +194,7 @@ def test_drift_is_told_and_brought_back_and_what_came_later_stays(lab: Lab, fold
         }
         # `orders` had no retention of its own: that it has one now goes away only when it is named.
         named = ("config=topic/orders/*", "records=topic/orders", f"topic={EXTRA}")
-        done = folder.run(
-            "restore", "one", "--offsets", "offset", *(word for one in named for word in ("--delete", one))
-        )
+        done = folder.run("restore", "one", *(word for one in named for word in ("--delete", one)))
         said = " ".join(e["text"] for e in jobs.events_of(lab, "said"))
         assert "retention.ms was 777600000" in said
         assert "SCRAM" not in done.stderr, "the user is there"
@@ -206,7 +205,9 @@ def test_drift_is_told_and_brought_back_and_what_came_later_stays(lab: Lab, fold
         then, now = (
             m.part("groups")["billing"]["offsets"]["orders-0"]["offset"] for m in (folder.content("one"), whole)
         )
-        assert now == then != 1
+        assert now == 1 != then, "a committed offset stays unless it is asked for"
+        folder.run("restore", "one", "--topic", "orders", "--offsets", "offset")
+        assert committed_offsets(lab.deployment("kafka"), "billing")["orders-0"] == then
         assert_nothing_is_left(lab, bdops)
         again = folder.run("restore", "one", "--dry-run", "--detailed-exitcode")
         assert "nothing to do" in again.stdout

@@ -69,10 +69,9 @@ def test_fewer_replicas_than_the_minimum_refuse_writes_during_a_move(lab: Lab, b
         set_broker(lab, 2, {FOLLOWER_RATE: None})
 
 
-def test_a_move_overrides_a_default_rate_and_survives_a_deleted_topic(lab: Lab, bdops: Bdops, home: Path) -> None:
-    for name in (TOPIC, DOOMED):
-        client.create_topic(lab, name, [[1, 2]])
-        load.fill(lab, name, [0], 80, 100_000)
+def test_a_move_overrides_inherited_and_own_rates_and_restores_them(lab: Lab, bdops: Bdops, home: Path) -> None:
+    client.create_topic(lab, TOPIC, [[1, 2]])
+    load.fill(lab, TOPIC, [0], 80, 100_000)
     set_broker(lab, None, dict.fromkeys(RATES, "900000000"))
     set_broker(lab, 1, {LEADER_RATE: "800000000"})
     before = {("default", key): "900000000" for key in RATES} | {("1", LEADER_RATE): "800000000"}
@@ -85,17 +84,27 @@ def test_a_move_overrides_a_default_rate_and_survives_a_deleted_topic(lab: Lab, 
             lab.wait("the job's rates", lambda: dynamic_rates(lab) == before | during, 30)
             process.kill()
             process.wait()
-        client.delete_topics(lab, [DOOMED])
-        assert bdops("jobs", "throttle", "kafka-set-replication", "100MB/s").returncode == 0
+        assert bdops("jobs", "throttle", jobs.job_folders(lab)[0].name, "100MB/s").returncode == 0
         resumed = bdops("jobs", "resume", timeout_s=180)
         assert resumed.returncode == 0, resumed.stderr
-        replicas = [set(p.replicas) for t, p in client.state_of(lab, "topics").partitions() if t.name == TOPIC]
-        assert replicas == [{1, 2, 3}]
         lab.wait("the previous rates", lambda: dynamic_rates(lab) == before, 30)
     finally:
         jobs.abort_open(lab, bdops)
         set_broker(lab, None, dict.fromkeys(RATES))
         set_broker(lab, 1, {LEADER_RATE: None})
+
+
+def test_a_move_skips_a_topic_that_is_deleted_before_its_throttle_is_set(lab: Lab, bdops: Bdops, home: Path) -> None:
+    for name in (TOPIC, DOOMED):
+        client.create_topic(lab, name, [[1, 2]])
+        load.fill(lab, name, [0], 10)
+    move = ("kafka", "set-replication", "3", "--topic", "test-odd-*", "--to", "3", "--yes")
+    jobs.killed(lab, home, "after", "act_announced", *move)
+    client.delete_topics(lab, [DOOMED])
+    resumed = bdops("jobs", "resume", timeout_s=180)
+    assert resumed.returncode == 0, resumed.stderr
+    replicas = [set(p.replicas) for t, p in client.state_of(lab, "topics").partitions() if t.name == TOPIC]
+    assert replicas == [{1, 2, 3}]
 
 
 def test_cordoned_brokers_and_directories_receive_nothing(lab: Lab, bdops: Bdops) -> None:

@@ -205,7 +205,7 @@ def test_planned_offsets_are_not_set_in_a_topic_that_was_made_anew(
         there = ("--destination", str(tmp_path / "snapshots"))
         assert bdops("kafka", "snapshot", "create", "--name", "one", *there, "--yes").returncode == 0
         kafka_client.commit(lab, group, TOPIC, {0: 1})
-        argv = ("snapshot", "restore", "one", "--topic", TOPIC, *there)
+        argv = ("snapshot", "restore", "one", "--topic", TOPIC, "--offsets", "offset", *there)
     start = saved(bdops, tmp_path, "kafka", *argv)
     make_anew(lab)
     done = bdops(*start, *UNCHECKED)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from bdops.cli.rolling import DetailedExitcode, carry_out
+from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks, carry_out
 from bdops.cli.session import session_of
 
 if TYPE_CHECKING:
@@ -40,6 +40,7 @@ def register(app: App) -> None:
                 help="Only this topic, or these partitions of it. May be repeated (default: all that it has read).",
             ),
         ] = None,
+        accept_risk: AcceptRisk = None,
         detailed_exitcode: DetailedExitcode = False,
     ) -> None:
         """Have a consumer group read again, or skip, from a time or an offset on. `bdops jobs undo` takes it back.
@@ -55,7 +56,16 @@ def register(app: App) -> None:
         def targets(actor: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
             return plan_reset(deployment, group, place, topic or ())
 
-        carry_out(session, "kafka", None, targets, command=session.command, detailed_exitcode=detailed_exitcode)
+        options = {"accepted": accepted_risks(["kafka"], accept_risk)}
+        carry_out(
+            session,
+            "kafka",
+            None,
+            targets,
+            command=session.command,
+            options=options,
+            detailed_exitcode=detailed_exitcode,
+        )
 
     @app.command("delete-offsets")
     def delete_offsets(
@@ -69,6 +79,7 @@ def register(app: App) -> None:
                 help="Only of this topic, which its members must not read. May be repeated (default: the whole group).",
             ),
         ] = None,
+        accept_risk: AcceptRisk = None,
         detailed_exitcode: DetailedExitcode = False,
     ) -> None:
         """Delete a stopped consumer group, or a group's offsets of some topics. `bdops jobs undo` brings them back.
@@ -83,4 +94,13 @@ def register(app: App) -> None:
         def targets(actor: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
             return plan_deletion(deployment, group, topic or ())
 
-        carry_out(session, "kafka", None, targets, command=session.command, detailed_exitcode=detailed_exitcode)
+        options = {"accepted": accepted_risks(["kafka"], accept_risk)}
+        carry_out(
+            session,
+            "kafka",
+            None,
+            targets,
+            command=session.command,
+            options=options,
+            detailed_exitcode=detailed_exitcode,
+        )

@@ -33,13 +33,7 @@ def find(vault: KafkaVault, name: str | None, topic: str | None = None) -> Snaps
     def has(record: SnapshotRecord) -> bool:
         return any(fnmatchcase(t, topic or "*") for t in vault.load(record).part("topics"))
 
-    # The snapshot taken before a restore shows the damage that was repaired, so it is never the default.
-    records = [r for r in vault.records() if name or not r.id.startswith(_saved_prefix(vault))]
-    return find_good(records, name, having=f"a topic like {topic}" if topic else None, has=has)
-
-
-def _saved_prefix(vault: KafkaVault) -> str:
-    return f"{vault.deployment.cluster}-before-restore"
+    return find_good(vault.records(), name, having=f"a topic like {topic}" if topic else None, has=has)
 
 
 def load(vault: KafkaVault, name: str | None, topic: str | None = None) -> tuple[str, Metadata]:
@@ -85,7 +79,7 @@ def restore(vault: KafkaVault, name: str | None, wish: Wish, occasion: Occasion)
     if not any(work.kind in OVERWRITING for work in planned.work):
         return proposal
     saved = NewMetadata(
-        id=occasion.dated(_saved_prefix(vault)),
+        id=occasion.dated(f"{vault.deployment.cluster}-before-restore"),
         destination=vault.destination,
         by=occasion.by,
         reason=saved_for(id),
