@@ -51,7 +51,7 @@ def effects(deployment: Deployment) -> Mapping[str, Effect]:
         offsets.DELETE: Destroys("committed offsets", partial(offset_losses.deletion_losses, deployment)),
         ABORT: Destroys("the records of a transaction", partial(_aborted_transaction, deployment)),
         topics.CREATE: NoLoss("an existing topic is not replaced"),
-        topics.CHANGE: Destroys("records that the new settings expire", partial(_topic_change, deployment)),
+        topics.CHANGE: Destroys("records that the new settings let Kafka drop", partial(_topic_change, deployment)),
         topics.DELETE: Destroys("a topic with its records", partial(_topic_deletion, deployment)),
         RESTORE: Destroys("settings, quotas, ACLs, offsets and named topics", partial(restore_losses, deployment)),
         **SNAPSHOT_EFFECTS,
@@ -76,7 +76,10 @@ def dropped_replicas(query: LossQuery) -> Iterator[Loss]:
 
 def _topic_change(deployment: Deployment, query: LossQuery) -> list[Loss]:
     change = arguments_of(query.step, topics.Change)
-    return topic_losses.expired_records(deployment, change.topic, change.settings, change.planned_at_ms)
+    return [
+        *topic_losses.expired_records(deployment, change.topic, change.settings, change.planned_at_ms),
+        *topic_losses.unclean_elections(deployment, change.topic, change.settings),
+    ]
 
 
 def _topic_deletion(deployment: Deployment, query: LossQuery) -> list[Loss]:

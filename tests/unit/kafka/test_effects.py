@@ -8,6 +8,7 @@ from bdops.components.kafka.reassign.moves import PartitionMove
 from bdops.components.kafka.reassign.targets import MoveLimits, move_targets
 from bdops.components.kafka.snapshots import carry
 from bdops.components.kafka.topics import plan
+from bdops.components.kafka.topics.losses import leaderless_partitions
 from bdops.core.loss import LossQuery
 from tests.unit.kafka.test_reassign import step_of
 from tests.unit.kafka.test_snapshot import metadata
@@ -28,6 +29,11 @@ def test_an_offset_committed_after_the_plan_cannot_be_recovered() -> None:
     wanted = dict.fromkeys(("t-0", "t-1", "t-2", "t-3"), 0)
     losses = replaced_offsets("g", committed, wanted, dict.fromkeys(committed, 5), "undo")
     assert [(x.amount, x.recovery) for x in losses] == [(1, "undo"), (1, None)]
+
+
+def test_allowing_unclean_elections_loses_an_unknown_amount_where_no_replica_leads() -> None:
+    (loss,) = leaderless_partitions({"t": {"partitions": [{"leader": 1}, {"leader": None}]}})
+    assert (loss.object, loss.amount, loss.recovery, loss.announced_by) == ("partition t-1", None, None, ())
 
 
 def test_a_deleted_topic_blocks_neither_apply_nor_restore() -> None:

@@ -14,7 +14,7 @@ from bdops.components.kafka.snapshots.read import opened_brokers
 from bdops.components.kafka.snapshots.restore import DELETES_RECORDS_AT, TOPIC, resource_label
 from bdops.components.kafka.snapshots.vault import Restoring
 from bdops.components.kafka.topic_ids import Ids
-from bdops.components.kafka.topics.losses import MEASURE_S, deleted_topics, expired_records
+from bdops.components.kafka.topics.losses import MEASURE_S, deleted_topics, expired_records, unclean_elections
 from bdops.components.kafka.topics.readers import readers_by_topic
 from bdops.core.loss import Loss, LossQuery
 from bdops.core.model import Deployment
@@ -47,6 +47,8 @@ def restore_losses(deployment: Deployment, query: LossQuery) -> Iterator[Loss]:
             label = resource_label(resource["type"], resource["name"])
             yield from _overwritten(f"configuration {label}", resource["previous"], recovery)
             yield from _expired(deployment, resource, label)
+            topic = resource["name"] if resource["type"] == TOPIC else None
+            yield from unclean_elections(deployment, topic, resource["changes"])
 
 
 def _recovery(query: LossQuery) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
+from typing import Any
 
 from bdops.components.kafka import retention
 from bdops.components.kafka.offsets.commit import logs
@@ -52,6 +53,28 @@ def expired_records(
     if amount == 0:
         return []
     return [Loss(object=f"topic {name}", kind="deleted", amount=amount, unit="records", rule="KAFKA_TOPIC_RETENTION")]
+
+
+def unclean_elections(deployment: Deployment, topic: str | None, settings: Mapping[str, str | None]) -> list[Loss]:
+    """Return the losses of allowing unclean elections for a topic, or (None) by default for all topics."""
+    if str(settings.get("unclean.leader.election.enable")).strip().lower() != "true":
+        return []
+    with opened_brokers(deployment, MEASURE_S) as brokers:
+        topics = brokers.any(
+            lambda c, d: described_topics(c, d, None if topic is None else [topic]),
+            time.monotonic() + request_timeout(MEASURE_S),
+        )
+    return leaderless_partitions(topics)
+
+
+def leaderless_partitions(topics: Mapping[str, Any]) -> list[Loss]:
+    """Return a loss for each partition without a leader: an unclean election drops what its lagging replicas lack."""
+    return [
+        Loss(object=f"partition {partition_name(name, number)}", kind="deleted", amount=None, unit="records")
+        for name, topic in topics.items()
+        for number, partition in enumerate(topic["partitions"])
+        if partition["leader"] is None
+    ]
 
 
 def _count_older(brokers: Brokers, topic: str, count: int, cutoff_ms: int, deadline: float) -> int | None:
