@@ -17,8 +17,8 @@ from bdops import __version__
 
 ROOT = Path(__file__).parent.parent
 DIST = ROOT / "dist"
-MAX_INSTALL_MIB = 63
-"""Of a plain install, without bytecode. It keeps the size from growing. The aim of 60 MB is missed (RESULTS.md)."""
+MAX_INSTALL_MIB = 275
+"""Of a plain install, without bytecode. The planner's libraries are three quarters of it."""
 PYTHON = "{}.{}".format(*sys.version_info[:2])
 PLAN = ("kafka", "rebalance", "--balance", "count", "--state")
 

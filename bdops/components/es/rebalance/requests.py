@@ -17,7 +17,7 @@ from bdops.core.shell import command
 from bdops.errors import NotAuthorised, StateUnknown, Unreachable
 from bdops.readings.reading import read_all
 
-if TYPE_CHECKING:  # a restart loads this module, and must work without the extra `planner`
+if TYPE_CHECKING:  # a restart loads this module, and the planner is slow to import
     from bdops.components.es.rebalance.aims import Loads
 
 AT_ONCE = 500
