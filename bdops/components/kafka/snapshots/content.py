@@ -12,11 +12,16 @@ resources: the configs of groups and of client metrics subscriptions, by `group 
 from __future__ import annotations
 
 import gzip
+import io
 import json
+import zlib
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
+
+from bdops.core.units import format_size
+from bdops.user_files.reading import MAX_DATA_BYTES
 
 FORMAT = "bdops_kafka_metadata"
 VERSION = 1
@@ -91,10 +96,21 @@ def is_compressed(data: bytes) -> bool:
     return data.startswith(_GZIP)
 
 
+def _decompress(data: bytes) -> bytearray:
+    """Raises ValueError as soon as the content exceeds the size limit."""
+    content = bytearray()
+    with gzip.GzipFile(fileobj=io.BytesIO(data)) as file:
+        while chunk := file.read(COMPRESS_BYTES):
+            content += chunk
+            if len(content) > MAX_DATA_BYTES:
+                raise ValueError(f"its content exceeds the limit of {format_size(MAX_DATA_BYTES)}")
+    return content
+
+
 def loads(data: bytes) -> Metadata:
     """Raises ValueError when it is not one, OtherVersion when it is one of a version that this bdops does not know."""
     try:
-        body = json.loads(gzip.decompress(data) if is_compressed(data) else data)
+        body = json.loads(_decompress(data) if is_compressed(data) else data)
         if not isinstance(body, dict) or FORMAT not in body:
             raise ValueError("not a snapshot of Kafka's metadata")
         if body[FORMAT] != VERSION:
@@ -108,7 +124,7 @@ def loads(data: bytes) -> Metadata:
             unread=dict(body["unread"]),
             notes=tuple(body["notes"]),
         )
-    except (KeyError, TypeError, AttributeError, OSError, EOFError) as e:
+    except (KeyError, TypeError, AttributeError, OSError, EOFError, RecursionError, zlib.error) as e:
         raise ValueError(f"not a snapshot of Kafka's metadata: {type(e).__name__}: {e}") from None
 
 
