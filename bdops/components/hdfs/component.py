@@ -14,6 +14,7 @@ from bdops.components.hdfs.gates import READINGS, RULES, gate_facts
 from bdops.components.hdfs.log_lines import MESSAGES
 from bdops.components.hdfs.ports import DOORS
 from bdops.components.hdfs.read import read_state
+from bdops.components.hdfs.standing import unresponsive_datanodes
 from bdops.components.hdfs.state import HdfsState, JournalNodeState, ZkfcState, instance_of
 from bdops.components.hdfs.usage.rules import RULES as TRASH_RULES
 from bdops.components.hdfs.views import LISTS, TRACES
@@ -40,9 +41,10 @@ def serving(state: HdfsState) -> Mapping[str, bool | None]:
     if state.datanodes is not None:
         for expected in state.expected_of("datanode"):
             answers[expected.name] = False
+        hanging = unresponsive_datanodes(state)
         for datanode in state.datanodes:
             if expected_one := instance_of(state, datanode):
-                answers[expected_one.name] = datanode.live
+                answers[expected_one.name] = None if datanode.live and expected_one.name in hanging else datanode.live
     return answers
 
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from bdops.components.hdfs.safe_mode import one_line, safe_mode_of, uncounted
-from bdops.components.hdfs.standing import STALE_S, HdfsView
+from bdops.components.hdfs.standing import STALE_S, HdfsView, unresponsive_datanodes
 from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, instance_of
 from bdops.components.hdfs.volumes import spread
 from bdops.core.result import Column, Report, Status, Table
@@ -189,7 +189,9 @@ def datanodes(state: HdfsState, *, with_problems: bool = False) -> Report:
         why = state.unread.get("datanodes", "absent from the state")
         return Report(status="unknown", summary=f"the DataNodes are not known: {why}")
     view = HdfsView(state)
+    hanging = unresponsive_datanodes(state)
     rows = [_datanode_row(state, d) for d in state.datanodes]
+    rows = [row | {"problem": row["problem"] or hanging.get(row["instance"])} for row in rows]
     seen = {e.name for d in state.datanodes if (e := instance_of(state, d))}
     rows += [
         {

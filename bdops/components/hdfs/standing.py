@@ -405,3 +405,8 @@ def _server_stands(server: NameNodeState | ZkfcState | JournalNodeState | None) 
     if server.error is None or server.error_kind == "answered":
         return UP
     return Stands("down" if server.error_kind == "not_running" else "silent", server.error)
+
+
+def unresponsive_datanodes(state: HdfsState) -> dict[str, str]:
+    """Return the error of each DataNode that was queried and did not answer in time, by instance."""
+    return {p.instance: p.error for p in state.datanode_probes or () if p.error and p.error_kind == "silent"}

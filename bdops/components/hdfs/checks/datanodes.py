@@ -11,7 +11,7 @@ from bdops.components.hdfs.decommission.agreement import conflicts
 from bdops.components.hdfs.decommission.proof import address
 from bdops.components.hdfs.decommission.stalls import held_up_by_writers, how_to_go_on
 from bdops.components.hdfs.places import finds_no_place
-from bdops.components.hdfs.standing import STALE_S
+from bdops.components.hdfs.standing import STALE_S, unresponsive_datanodes
 from bdops.components.hdfs.state import (
     RUNS,
     DataNodeState,
@@ -138,6 +138,7 @@ def _of_rack(state: HdfsState, dead: list[DataNodeState]) -> str | None:
 
 def _stale(state: HdfsState, limits: Limits) -> Verdict:
     findings, ages, silent = [], [], []
+    hanging = unresponsive_datanodes(state)
     for d in _expected_to_run(state):
         if d.contact_age_s is None:
             findings.append(finding_of(state, d, Severity.UNKNOWN, "when it was last heard of is not known"))
@@ -148,6 +149,8 @@ def _stale(state: HdfsState, limits: Limits) -> Verdict:
             detail = f"last heard of {format_duration(d.contact_age_s)} ago"
             findings.append(_silence(state, d, severity, detail))
             silent.append(d)
+        elif d.admin_state == "normal" and (error := hanging.get(name_of(state, d))):
+            findings.append(finding_of(state, d, Severity.UNKNOWN, f"its last heartbeat is recent, but: {error}"))
     oldest = max(ages, default=0.0)
     return Verdict(
         f"{plural(len(silent), 'stale DataNode')}; oldest heartbeat {format_duration(oldest)} ago",
