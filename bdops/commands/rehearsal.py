@@ -15,6 +15,7 @@ from typing import Literal, get_args
 from bdops.arguments import arguments_of
 from bdops.cli.doors import doors_of
 from bdops.cli.session import Session
+from bdops.core import shell
 from bdops.core.model import Cluster, Deployment, Host
 from bdops.core.plan import Plan, Step
 from bdops.core.playbook_step import PlaybookArguments
@@ -147,7 +148,7 @@ def _needs_of(session: Session, cluster: Cluster, step: Step, pool: SshPool) -> 
             if argv:
                 yield _Need(
                     host.name,
-                    command("sudo", *argv),
+                    shell.command("sudo", *argv),
                     partial(rights.missing_sudo, pool, host, argv, timeout_s=timeout_s),
                 )
     for i in instances:
