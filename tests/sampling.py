@@ -11,6 +11,7 @@ from bdops.lab.recipe import Recipe
 
 SLOW = {
     "lab/versions": "starts a lab of older versions",
+    "lab/test_canaries.py": "starts a lab with logins and TLS, and runs every command in every format",
     "lab/es/test_secure.py": "starts a lab with logins and TLS",
     "lab/kafka/test_secure.py": "starts a lab with logins and TLS",
     "lab/zk/test_kerberos.py": "starts a lab with a KDC",
