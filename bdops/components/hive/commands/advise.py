@@ -13,7 +13,6 @@ from bdops.cli.options import parse_time, value_of
 from bdops.cli.session import session_of
 from bdops.core.units import parse_size
 from bdops.errors import ConfigError, ExitCode, UsageError
-from bdops.user_files.reading import read_utf_8
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
@@ -95,6 +94,7 @@ def _variables(pairs: list[str] | None) -> dict[str, str]:
 
 def _script(path: Path | None) -> Script | None:
     from bdops.components.hive.advice.asked import Script
+    from bdops.user_files.reading import read_utf_8
 
     if path is None:
         return None
