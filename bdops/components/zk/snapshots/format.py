@@ -78,7 +78,7 @@ class Node:
     cversion: int
     aversion: int
     owner: int
-    owner_has_session: bool = False
+    owner_has_session: bool = field(default=False, kw_only=True)
     """The snapshot lists `owner` as a session. Only that tells a session of `myid` 255 from a TTL."""
 
     @property

@@ -283,7 +283,8 @@ def count_overwritten(deployment: Deployment, file: Path, under: str) -> int:
             requests = [(path, entry, client.get_async(path), client.get_acls_async(path)) for path, entry in batch]
             for path, entry, data, acl in requests:
                 with suppress(NoNodeError):
-                    live = _LiveZnode(*_result(data, path, NoNodeError), _result(acl, path, NoNodeError)[0])
+                    content, stat = _result(data, path, NoNodeError)
+                    live = _LiveZnode(content, stat, _result(acl, path, NoNodeError)[0])
                     count += not live.ephemeral and not (live.has_data(entry) and live.has_acl(entry))
     return count
 
@@ -340,7 +341,8 @@ def _create_async(client: KazooClient, path: str, entry: Entry) -> Any:
 
 
 def _existing(client: KazooClient, path: str, entry: Entry, overwrite: bool, total: Imported) -> None:
-    live = _LiveZnode(*_result(client.get_async(path), path), _result(client.get_acls_async(path), path)[0])
+    data, stat = _result(client.get_async(path), path)
+    live = _LiveZnode(data, stat, _result(client.get_acls_async(path), path)[0])
     same_data, same_acl = live.has_data(entry), live.has_acl(entry)
     if same_data and same_acl:
         total.same += 1
