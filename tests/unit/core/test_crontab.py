@@ -51,7 +51,9 @@ def test_a_time_of_a_day_or_a_week() -> None:
 
 lines = st.lists(
     st.one_of(
-        st.text(st.characters(exclude_characters="\n\r", exclude_categories=["Cs"]), max_size=20),
+        st.text(st.characters(exclude_characters="\n\r", exclude_categories=["Cs"]), max_size=20).filter(
+            lambda line: " bdops " not in line
+        ),
         st.sampled_from(
             ["", "# BEGIN", "# END bdopsy", "* * * * * true", "\udcff\udcfe", "# BEGINbdops x", "\r", "\x85"]
         ),
