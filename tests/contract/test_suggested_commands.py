@@ -52,16 +52,21 @@ def unquoted(source: str) -> Iterator[tuple[int, str]]:
                     yield node.lineno, found.replace(VALUE, "{}")
 
 
-def findings() -> list[str]:
-    """The lab's own servers have fixed names, so its code is left out."""
-    sources = (path for path in sorted(PACKAGE.rglob("*.py")) if "lab" not in path.relative_to(PACKAGE).parts)
+def findings(folder: Path) -> list[str]:
     return [
-        f"{path.relative_to(PACKAGE)}:{line}: {text}" for path in sources for line, text in unquoted(path.read_text())
+        f"{path.relative_to(PACKAGE)}:{line}: {text}"
+        for path in sorted(folder.glob("*.py"))
+        for line, text in unquoted(path.read_text())
     ]
 
 
-def test_every_value_in_a_suggested_command_is_quoted() -> None:
-    assert findings() == [], "build these with bdops.core.shell.command"
+FOLDERS = sorted({path.parent for path in PACKAGE.rglob("*.py") if "lab" not in path.relative_to(PACKAGE).parts})
+"""The lab's own servers have fixed names, so its code is left out."""
+
+
+@pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: str(folder.relative_to(PACKAGE.parent)))
+def test_every_value_in_a_suggested_command_is_quoted(folder: Path) -> None:
+    assert findings(folder) == [], "build these with bdops.core.shell.command"
 
 
 @pytest.mark.parametrize(
