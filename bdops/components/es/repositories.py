@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import datetime
 from typing import Any
 
 from bdops.components.es import parse
@@ -63,16 +62,20 @@ class RepositoryReader:
     def _reading(self, repository: Repository) -> Callable[[], Repository]:
         def read() -> Repository:
             # First, for the snapshots may take all the time that there is.
-            proved_at, failed_drill = self._drills(repository.name)
-            found = self._with_snapshots(repository)
+            drills = self._drills(repository.name)
+            found = self._with_snapshots(repository, {record.id for record in drills if record.failed_drill})
             if found.error:
                 return found
-            return replace(found, proved_at=proved_at, failed_drill=failed_drill, lacks=self._lacks(found.name))
+            proved_at = max((record.proved_at for record in drills if record.proved_at), default=None)
+            return replace(found, proved_at=proved_at, failed_drill=open_failure(drills), lacks=self._lacks(found.name))
 
         return read
 
-    def _with_snapshots(self, repository: Repository) -> Repository:
-        """The newest snapshots as far back as the newest good one with each index that lives, in pages."""
+    def _with_snapshots(self, repository: Repository, failed_drill: Collection[str]) -> Repository:
+        """The newest snapshots as far back as the newest good one with each index that lives, in pages.
+
+        Those that have failed a restore test are left out, so that no check and no deletion of an index relies on them.
+        """
         found: list[Snapshot] = []
         params: Params = {**NEWEST_FIRST, "size": SNAPSHOT_PAGE}
         error = damaged = None
@@ -81,7 +84,7 @@ class RepositoryReader:
             for _ in range(SNAPSHOT_PAGES):
                 body, params, why = self._ask_for(repository.name, "*", params, parse.snapshots)
                 damaged = damaged or why
-                found += body["snapshots"]
+                found += (snapshot for snapshot in body["snapshots"] if snapshot.name not in failed_drill)
                 if not body.get("next") or read_enough(found, to_back_up(self.indices())):
                     complete = True
                     break
@@ -122,13 +125,12 @@ class RepositoryReader:
             return found
         return ()
 
-    def _drills(self, name: str) -> tuple[datetime | None, str | None]:
-        """Return when a restore test last passed, and a failure that no later test has made up for."""
+    def _drills(self, name: str) -> list[SnapshotRecord]:
+        """Return the results of the last restore test that passed, and of the latest that failed."""
 
         def marks(pattern: str, size: int) -> list[SnapshotRecord]:
             found: list[SnapshotRecord] = self._ask_for(name, pattern, {**NEWEST_FIRST, "size": size}, drill_results)[0]
             return found
 
-        passed, failed = marks(PROVED_MARKS, 1), marks(FAILED_MARKS, SNAPSHOT_PAGE)
-        proved_at = max((record.proved_at for record in passed if record.proved_at), default=None)
-        return proved_at, open_failure((*failed, *(r for r in passed if r.id not in {f.id for f in failed})))
+        latest = {record.id: record for record in (*marks(PROVED_MARKS, 1), *marks(FAILED_MARKS, SNAPSHOT_PAGE))}
+        return list(latest.values())

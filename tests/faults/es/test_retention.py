@@ -11,6 +11,7 @@ import pytest
 from bdops.components.es.client import Node
 from bdops.components.es.lab.api import any_node
 from bdops.components.es.lab.load import repository_dir
+from bdops.components.es.repositories import RepositoryReader
 from bdops.components.es.snapshots import vault
 from bdops.components.es.snapshots.census import CLOCK_LAG
 from bdops.components.es.snapshots.parse import is_mark
@@ -60,6 +61,10 @@ def test_a_damaged_snapshot_an_emptied_index_and_a_restore_cost_no_last_copy(
     snapshots.fail_restore_test("damaged")
     assert not node.get("_cat/indices/bdops-drill-*", {"format": "json"}, timeout_s=60)
     assert "the drill of damaged failed" in bdops("es", "check", "-o", "json", timeout_s=120).stdout
+    reader = RepositoryReader(
+        lambda path, params, parse: parse(node.get(path, params, timeout_s=60)), tuple, lambda: 60
+    )
+    assert [[s.name for s in r.snapshots] for r in reader.read() if r.name == REPOSITORY] == [["intact"]]
 
     write(node, range(60), "delete")
     snapshots.create("empty", options=ONLY)
