@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import shutil
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -15,11 +16,9 @@ from kazoo.security import OPEN_ACL_UNSAFE, make_digest_acl
 from bdops.components.zk.client.create import create_container_async, create_ttl_async
 from bdops.components.zk.client.session import session
 from bdops.components.zk.lab import servers as zk
-from bdops.inventory.load import load_inventory
 from bdops.lab.lab import Lab
-from bdops.registry import settings
 from tests.conftest import Bdops
-from tests.lab.zk.test_upkeep import RISK, inventory_with, leader, new_server, with_node4
+from tests.lab.zk.test_upkeep import RISK, inventory_with, leader, new_server
 
 pytestmark = [pytest.mark.lab("zk"), pytest.mark.timeout(900)]
 TREE = "/loss-test"
@@ -53,8 +52,8 @@ def test_an_import_keeps_kinds_and_parents_and_leaves_out_sessions_of_myid_200(
     lab: Lab, run: Bdops, tmp_path: Path, eventually: Callable[..., Any]
 ) -> None:
     closed, first, second = [make_digest_acl("shop", "shop", all=True)], tmp_path / "1.json", tmp_path / "2.json"
-    inventory = load_inventory(Path(with_node4(lab, tmp_path, 200, "observer")), {"zk": settings("zk")})
-    node4 = [i for i in inventory.clusters[0].deployments[0].instances if i.host.name == "node4"]
+    member = lab.deployment("zk").instances[0]
+    node4 = [replace(member, host=replace(member.host, name="node4", address=lab.host("node4").address))]
     with new_server(lab, tmp_path / "new", 200, "observer"):
         eventually(lambda: zk.field(lab, "node4", "Mode"), 180)
         with session(node4, timeout_s=30) as owner, session(lab.deployment("zk").instances, timeout_s=30) as client:
