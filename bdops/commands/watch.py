@@ -19,7 +19,6 @@ import typer
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument, StatesOption, parse_time
 from bdops.cli.session import Session, session_of
-from bdops.core.extras import install_hint
 from bdops.errors import BdopsError, Unreachable, UsageError
 
 if TYPE_CHECKING:
@@ -77,6 +76,8 @@ def watch(
         if find_spec("textual"):
             _on_screen(session, watcher, count)
             return
+        from bdops.core.extras import install_hint
+
         session.say(f"Watching in plain lines. The full screen needs the extra `watch`. {install_hint('watch')}")
     _in_lines(watcher, count)
 
