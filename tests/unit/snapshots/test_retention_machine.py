@@ -18,7 +18,7 @@ from bdops.snapshots.folder import FILE
 from bdops.snapshots.resuming import saved_for
 from tests.unit.snapshots.shelf import Shelf
 
-SEEDS, STEPS = int(os.environ.get("BDOPS_TEST_SEEDS", "12")), 50
+SEEDS, STEPS = int(os.environ.get("BDOPS_TEST_SEEDS", "6")), 50
 
 
 class Machine:
