@@ -282,7 +282,7 @@ class LocatedBlocksProto(_message.Message):
     def __init__(self, fileLength: _Optional[int] = ..., blocks: _Optional[_Iterable[_Union[LocatedBlockProto, _Mapping]]] = ..., underConstruction: bool = ..., lastBlock: _Optional[_Union[LocatedBlockProto, _Mapping]] = ..., isLastBlockComplete: bool = ..., ecPolicy: _Optional[_Union[ErasureCodingPolicyProto, _Mapping]] = ...) -> None: ...
 
 class HdfsFileStatusProto(_message.Message):
-    __slots__ = ("fileType", "path", "length", "permission", "owner", "group", "modification_time", "block_replication", "blocksize", "locations", "fileId", "ecPolicy")
+    __slots__ = ("fileType", "path", "length", "permission", "owner", "group", "modification_time", "block_replication", "blocksize", "locations", "fileId", "ecPolicy", "flags")
     class FileType(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = ()
         IS_DIR: _ClassVar[HdfsFileStatusProto.FileType]
@@ -303,6 +303,7 @@ class HdfsFileStatusProto(_message.Message):
     LOCATIONS_FIELD_NUMBER: _ClassVar[int]
     FILEID_FIELD_NUMBER: _ClassVar[int]
     ECPOLICY_FIELD_NUMBER: _ClassVar[int]
+    FLAGS_FIELD_NUMBER: _ClassVar[int]
     fileType: HdfsFileStatusProto.FileType
     path: bytes
     length: int
@@ -315,7 +316,8 @@ class HdfsFileStatusProto(_message.Message):
     locations: LocatedBlocksProto
     fileId: int
     ecPolicy: ErasureCodingPolicyProto
-    def __init__(self, fileType: _Optional[_Union[HdfsFileStatusProto.FileType, str]] = ..., path: _Optional[bytes] = ..., length: _Optional[int] = ..., permission: _Optional[_Union[FsPermissionProto, _Mapping]] = ..., owner: _Optional[str] = ..., group: _Optional[str] = ..., modification_time: _Optional[int] = ..., block_replication: _Optional[int] = ..., blocksize: _Optional[int] = ..., locations: _Optional[_Union[LocatedBlocksProto, _Mapping]] = ..., fileId: _Optional[int] = ..., ecPolicy: _Optional[_Union[ErasureCodingPolicyProto, _Mapping]] = ...) -> None: ...
+    flags: int
+    def __init__(self, fileType: _Optional[_Union[HdfsFileStatusProto.FileType, str]] = ..., path: _Optional[bytes] = ..., length: _Optional[int] = ..., permission: _Optional[_Union[FsPermissionProto, _Mapping]] = ..., owner: _Optional[str] = ..., group: _Optional[str] = ..., modification_time: _Optional[int] = ..., block_replication: _Optional[int] = ..., blocksize: _Optional[int] = ..., locations: _Optional[_Union[LocatedBlocksProto, _Mapping]] = ..., fileId: _Optional[int] = ..., ecPolicy: _Optional[_Union[ErasureCodingPolicyProto, _Mapping]] = ..., flags: _Optional[int] = ...) -> None: ...
 
 class DirectoryListingProto(_message.Message):
     __slots__ = ("partialListing", "remainingEntries")

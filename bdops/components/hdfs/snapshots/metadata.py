@@ -11,8 +11,8 @@ from bdops.components.hdfs.snapshots.calls import CREATE_OR_REPLACE
 from bdops.errors import OperationFailed
 from bdops.hadoop.rpc import RemoteError
 
-HAS_ACL = 1 << 12
-"""The bit above the mode that a NameNode sets for a path with an ACL (FsPermissionExtension)."""
+ACL_FLAG, ACL_PERMISSION_BIT = 1, 1 << 12
+"""Hadoop 3 marks a path that has an ACL in the status's flags, Hadoop 2 above the mode (FsPermissionExtension)."""
 _TYPES = ("user", "group", "mask", "other")
 _USER, _GROUP, _MASK, _OTHER = range(4)
 
@@ -84,12 +84,13 @@ def read_metadata(namenode: NameNode, path: str) -> Metadata:
     if not info.HasField("fs"):
         raise OperationFailed(f"{path} does not exist", code="HDFS_NO_SUCH_PATH")
     status = info.fs
+    has_acl = status.flags & ACL_FLAG or status.permission.perm & ACL_PERMISSION_BIT
     xattrs = call(CLIENT, "getXAttrs", pb.GetXAttrsRequestProto(src=path), pb.GetXAttrsResponseProto).xAttrs
     return Metadata(
         owner=status.owner,
         group=status.group,
         mode=status.permission.perm & 0o1777,
-        acl=_read_acl(namenode, path) if status.permission.perm & HAS_ACL else (),
+        acl=_read_acl(namenode, path) if has_acl else (),
         xattrs={(x.namespace, x.name): x.value for x in xattrs},
         replication=None if status.HasField("ecPolicy") else status.block_replication or None,
     )
