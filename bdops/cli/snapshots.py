@@ -62,10 +62,12 @@ class Snapshots:
 
     def occasion(self) -> Occasion:
         """Who asks, why, and that it is now."""
+        from bdops.core.redaction import redact
         from bdops.jobs.launch import who
         from bdops.snapshots.planning import Occasion
 
-        return Occasion(who(), self.session.reason, datetime.now(UTC))
+        reason = self.session.reason
+        return Occasion(who(), reason and redact(reason), datetime.now(UTC))
 
     @contextmanager
     def site(self) -> Iterator[Site]:
@@ -295,7 +297,7 @@ def snapshots_app(
         if not session.reason:
             raise UsageError("why is it held?", hint="--reason 'audit 2026'")
         snapshots = Snapshots(session, component, selector, destination)
-        snapshots.change("hold", lambda vault: holding(vault, snapshot, session.reason))
+        snapshots.change("hold", lambda vault: holding(vault, snapshot, snapshots.occasion().reason))
 
     @verbs.command(help=f"Release a snapshot from its holds.\n\nExample: bdops {component} {word} release nightly-1")
     def release(

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import UTC, datetime
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
+from bdops.cli.snapshots import Snapshots
 from bdops.cli.throwaway import server_for
 from bdops.errors import ConfigError, OperationFailed
 from bdops.snapshots.record import SnapshotRecord, Status
@@ -77,3 +79,9 @@ def test_a_list_says_where_it_looked() -> None:
     now = datetime(2026, 3, 2, tzinfo=UTC)
     assert records_report([], now, "/backups").tables[0].empty == "no snapshots in /backups"
     assert records_report([record("a")], now, "/backups").facts["destination"] == "/backups"
+
+
+def test_a_password_in_a_reason_is_not_stored_with_a_snapshot() -> None:
+    session: Any = SimpleNamespace(reason="before rotating password=Canary123")
+    reason = Snapshots(session, "zk").occasion().reason or ""
+    assert (reason.startswith("before rotating"), "Canary123" in reason) == (True, False)
