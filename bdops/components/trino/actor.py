@@ -107,8 +107,8 @@ class TrinoActor(BaseActor):
             return
         if restart.DRAIN not in query.step.acts:
             yield from losses.coordinator_queries(self._recent_state(), server)
-            # A coordinator that hangs cannot list its tables. Its stop needs TRINO_QUERIES_RUNNING to be accepted.
-            yield from losses.memory_tables(self._memory_tables() or {})
+            if losses.must_count_memory_tables(self._recent_state(), server):
+                yield from losses.memory_tables(self._memory_tables())
         elif rule := next((rule for rule in (DRAIN_DEADLINE, NO_DRAIN) if rule in query.accepted), None):
             yield from losses.undrained_queries(server, rule)
 

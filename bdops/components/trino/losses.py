@@ -43,6 +43,17 @@ def undrained_queries(worker: Server, rule: str) -> Iterator[Loss]:
     yield Loss(object=f"queries on {worker.name}", kind="terminated", amount=amount or None, unit="queries", rule=rule)
 
 
+def must_count_memory_tables(state: TrinoState, coordinator: Server) -> bool:
+    """Whether the stop of a coordinator depends on the number of memory tables.
+
+    A coordinator that hangs cannot count them, and its stop needs TRINO_QUERIES_RUNNING to be accepted. Once all
+    workers are down, no query runs and the rows are gone.
+    """
+    workers = {expected.name for expected in state.expected or () if expected.worker}
+    down = {server.name for server in state.servers or () if server.failure == "refused"}
+    return not (coordinator.failure or state.mend_first or (workers and workers <= down))
+
+
 def memory_tables(counts: Mapping[str, int] | None) -> Iterator[Loss]:
     """Yield the tables of each memory catalog. `counts` is None if the coordinator did not list them."""
     if counts is None:

@@ -30,3 +30,12 @@ def test_a_kill_needs_consent_at_a_commit_or_under_another_name(stage: str, comm
 )
 def test_memory_tables_are_counted_or_unknown(counts: dict[str, int] | None, expected: list[object]) -> None:
     assert [(loss.amount, loss.rule) for loss in losses.memory_tables(counts)] == expected
+
+
+@pytest.mark.parametrize(
+    ("worker", "coordinator", "counts"),
+    [("active", "active", True), ("down", "active", False), ("active", "silent", False)],
+)
+def test_a_coordinator_that_serves_must_count_its_memory_tables(worker: str, coordinator: str, counts: bool) -> None:
+    state = state_of(worker, coordinator=coordinator)
+    assert losses.must_count_memory_tables(state, (state.servers or ())[0]) is counts
