@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from bdops.core.checks import CheckResult, run_checks
-from bdops.core.redaction import redact_data
+from bdops.core.redaction import redact, redact_data
 from bdops.core.shell import command
 from bdops.errors import ConfigError
 from bdops.readings.state_file import parse_state, state_schema
@@ -110,3 +110,24 @@ def test_the_search_tells_quoted_from_unquoted_names(form: str, tmp_path: Path) 
         assert unsafe_commands(unquoted, tmp_path), quotes
     quoted = suggested_commands([form.format(command("bdops kafka members", ODD_NAME))])
     assert (len(quoted), unsafe_commands(quoted, tmp_path)) == (1, [])
+
+
+@pytest.mark.parametrize(
+    "names",
+    [
+        ("""a pwd="x'y"$(touch X) #""",),
+        ("""pwd="x'";touch X #""",),
+        ("a pwd=", "b $(touch X) #"),
+        ("--password", """a\\'"$(touch X)" #"""),
+        ('\ta pwd="x', """b" $(touch X) #"""),
+        ("<value>'<$(touch X) #",),
+    ],
+)
+def test_redacting_a_suggested_command_does_not_undo_its_quoting(names: tuple[str, ...], tmp_path: Path) -> None:
+    before = "<name>password</name>: "
+    printed = redact(before + command("bdops kafka lag", *names)).removeprefix(before)
+    assert unsafe_commands([printed], tmp_path) == []
+
+
+def test_a_suggested_command_has_no_secret() -> None:
+    assert "hunter2" not in redact(command("tool", "a password='x hunter2'", "--password", "y hunter2"))
