@@ -7,11 +7,14 @@ from bdops.components.kafka.offsets.losses import replaced_offsets
 from bdops.components.kafka.reassign.moves import PartitionMove
 from bdops.components.kafka.reassign.targets import MoveLimits, move_targets
 from bdops.components.kafka.snapshots import carry
+from bdops.components.kafka.snapshots.losses import topic_risks
 from bdops.components.kafka.topics import plan
+from bdops.components.kafka.topics.difference import Live
 from bdops.components.kafka.topics.losses import leaderless_partitions
 from bdops.core.loss import LossQuery
 from tests.unit.kafka.test_reassign import step_of
 from tests.unit.kafka.test_snapshot import metadata
+from tests.unit.kafka.test_topics_file import live
 
 
 def test_only_replicas_without_a_replacement_are_lost() -> None:
@@ -34,6 +37,18 @@ def test_an_offset_committed_after_the_plan_cannot_be_recovered() -> None:
 def test_allowing_unclean_elections_loses_an_unknown_amount_where_no_replica_leads() -> None:
     (loss,) = leaderless_partitions({"t": {"partitions": [{"leader": 1}, {"leader": None}]}})
     assert (loss.object, loss.amount, loss.recovery, loss.announced_by) == ("partition t-1", None, None, ())
+
+
+def test_a_restore_has_the_risks_of_the_same_change_in_a_topics_file() -> None:
+    def rules(change: plan.Change, topic: Live) -> list[str]:
+        return [loss.rule for loss in topic_risks(change, topic, capped=True)]
+
+    grow, compacted = plan.Change(topic="t", partitions=9), {"cleanup.policy": "compact"}
+    assert rules(grow, live(compacted)) == ["KAFKA_TOPIC_KEYS"]
+    assert rules(grow, live()) == rules(grow, live(compacted, records=0)) == []
+    minimum = plan.Change(topic="t", settings={"min.insync.replicas": "3"})
+    assert rules(minimum, live({"min.insync.replicas": "1"}, in_sync=2)) == ["KAFKA_TOPIC_MIN_ISR"]
+    assert rules(minimum, live()) == []
 
 
 def test_a_deleted_topic_blocks_neither_apply_nor_restore() -> None:

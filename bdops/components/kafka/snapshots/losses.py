@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
 from bdops.arguments import arguments_of
+from bdops.components.kafka.min_isr import is_capped
 from bdops.components.kafka.offsets.losses import committed_offsets, replaced_offsets
 from bdops.components.kafka.snapshots.content import acl_text, quota_text
 from bdops.components.kafka.snapshots.read import opened_brokers
-from bdops.components.kafka.snapshots.restore import DELETES_RECORDS_AT, TOPIC, resource_label
+from bdops.components.kafka.snapshots.restore import DELETES_RECORDS_AT, MIN_ISR, TOPIC, resource_label
 from bdops.components.kafka.snapshots.vault import Restoring
 from bdops.components.kafka.topic_ids import Ids
+from bdops.components.kafka.topics.difference import Live
 from bdops.components.kafka.topics.losses import MEASURE_S, deleted_topics, expired_records, unclean_elections
+from bdops.components.kafka.topics.plan import CHANGE, Change, against
+from bdops.components.kafka.topics.read import live_topics
 from bdops.components.kafka.topics.readers import readers_by_topic
 from bdops.core.loss import Loss, LossQuery
 from bdops.core.model import Deployment
@@ -42,13 +46,43 @@ def restore_losses(deployment: Deployment, query: LossQuery) -> Iterator[Loss]:
     elif work.kind == "quotas":
         for quota in work.items:
             yield from _overwritten(f"quota of {quota_text(quota['entity'])}", quota["previous"], recovery)
+    elif work.kind == "add-partitions":
+        yield from _risks(deployment, [Change(topic=name, partitions=body["to"]) for name, body in work.items.items()])
     elif work.kind == "configs":
+        minimums = (r for r in work.items if r["type"] == TOPIC and r["changes"].get(MIN_ISR))
+        yield from _risks(
+            deployment, [Change(topic=r["name"], settings={MIN_ISR: r["changes"][MIN_ISR]}) for r in minimums]
+        )
         for resource in work.items:
             label = resource_label(resource["type"], resource["name"])
             yield from _overwritten(f"configuration {label}", resource["previous"], recovery)
             yield from _expired(deployment, resource, label)
             topic = resource["name"] if resource["type"] == TOPIC else None
             yield from unclean_elections(deployment, topic, resource["changes"])
+
+
+def _risks(deployment: Deployment, changes: Sequence[Change]) -> Iterator[Loss]:
+    if not changes:
+        return
+    names = [change.topic for change in changes]
+    with opened_brokers(deployment, MEASURE_S) as brokers:
+        live = live_topics(brokers, names, time.monotonic() + request_timeout(MEASURE_S), counted=names)
+        capped = is_capped(connection.release for connection in brokers.connections.values())
+    for change in changes:
+        if change.topic in live:
+            yield from topic_risks(change, live[change.topic], capped=capped)
+
+
+def topic_risks(change: Change, topic: Live, *, capped: bool) -> Iterator[Loss]:
+    """Yield as losses what the gate of `topics apply` would refuse about the same change."""
+    current = replace(change, id=topic.id, previous={key: topic.settings.get(key) for key in change.settings})
+    rules = {reason.rule for reason in against(CHANGE, current, topic, capped=capped)}
+    if (rule := "KAFKA_TOPIC_KEYS") in rules:
+        name = f"partitioning of compacted topic {change.topic}"
+        yield Loss(object=name, kind="overwritten", amount=None, unit="keys", rule=rule)
+    if (rule := "KAFKA_TOPIC_MIN_ISR") in rules:
+        name = f"writes with acks=all to topic {change.topic}"
+        yield Loss(object=name, kind="terminated", amount=None, unit="writes", rule=rule)
 
 
 def _recovery(query: LossQuery) -> str:

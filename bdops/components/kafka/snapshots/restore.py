@@ -162,7 +162,8 @@ class _Plan:
             if name in have and len(have[name]["partitions"]) < len(body["partitions"]):
                 grown[name] = _grown(body, len(have[name]["partitions"]), brokers)
         if grown:
-            self._add("add-partitions", listed(grown), grown, grown)
+            counts = ", ".join(f"{name} {body['from']} -> {body['to']}" for name, body in grown.items())
+            self._add("add-partitions", f"{counts} partitions, permanently", grown, grown)
         self._differing_topics(wanted, have)
 
     def _fewer_copies(self, new: Mapping[str, Any]) -> None:
