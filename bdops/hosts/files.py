@@ -31,6 +31,7 @@ from bdops.hosts.ssh_files import PIECE_BYTES, Remote, RemoteStat, open_remote
 
 Change = Literal["changed", "unchanged"]
 
+_SECRET_FILE = re.compile(r"pass|pwd?\b|secret|cred|token|key|auth|netrc|shadow|users", re.IGNORECASE)
 MAX_DIFF_BYTES = 256 * 1024
 PAGE_BYTES = 65536
 """Files in /proc and /sys report a size of 0 or one page, whatever they hold."""
@@ -139,7 +140,9 @@ def _backup_name(name: str) -> str:
 
 def _diff(remote: Remote, path: str, there: RemoteStat, source: LocalFile, end: float) -> list[str]:
     sizes = [f"{format_size(there.size_bytes)} are replaced by {format_size(source.size_bytes)}"]
-    if max(there.size_bytes, source.size_bytes) > MAX_DIFF_BYTES:
+    # A file such as `jmxremote.password` has secrets without names, which the redactor cannot find.
+    is_private = not there.mode & 0o044 or any(_SECRET_FILE.search(Path(name).name) for name in (path, source.path))
+    if is_private or max(there.size_bytes, source.size_bytes) > MAX_DIFF_BYTES:
         return sizes
     contents = b"".join(remote.read(path, there.size_bytes, deadline=end)), b"".join(_pieces(source.path))
     try:

@@ -46,6 +46,15 @@ def test_push_shows_a_diff_without_secrets_and_needs_consent(run, files):
     assert "7d" in old.read_text()
 
 
+@pytest.mark.parametrize(("name", "mode"), [("jmxremote.password", 0o644), ("x", 0o600)])
+def test_push_shows_no_content_of_a_password_file(run, files, tmp_path, name, mode):
+    old = tmp_path / name
+    old.write_text("monitor third-canary\n")
+    old.chmod(mode)
+    done = run("push", files[0], "node1", old, "--dry-run")
+    assert (done.returncode, "canary" in done.stdout + done.stderr) == (0, False)
+
+
 def test_push_keeps_the_replaced_file(run, files):
     new, old = files
     before = old.read_text()
