@@ -74,16 +74,16 @@ def unrequested(command: str, losses: Iterable[Loss]) -> list[Reason]:
 def limit_to_preview(plan: Plan, previewed: Iterable[Loss]) -> Plan:
     """Return a playbook step's plan with the losses that the operator confirmed in its preview.
 
-    Earlier steps change the cluster, as a new snapshot makes an older one expire. So a loss that was not previewed
-    counts as confirmed if the command asks for it or it can be recovered.
+    Earlier steps change the cluster. So a loss that was not previewed counts as confirmed if it can be recovered, or
+    if it is a snapshot that has expired because the playbook took a newer one.
     """
-    amounts = {loss.key: loss.amount for loss in previewed}
-    confirmed = []
-    for planned in plan.losses:
-        if planned.loss.key in amounts:
-            confirmed.append(replace(planned, loss=replace(planned.loss, amount=amounts[planned.loss.key])))
-        elif not unrequested(plan.command, [planned.loss]):
-            confirmed.append(planned)
+    by_key = {loss.key: loss for loss in previewed}
+    is_prune = "prune" in plan.command.split()
+    confirmed = [
+        replace(planned, loss=by_key.get(planned.loss.key, planned.loss))
+        for planned in plan.losses
+        if planned.loss.key in by_key or planned.loss.recovery or is_prune
+    ]
     return replace(plan, losses=tuple(confirmed))
 
 

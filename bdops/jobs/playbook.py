@@ -20,6 +20,7 @@ from bdops.core.actor import Act, ActContext, ActTable, RestartRules, StatelessA
 from bdops.core.loss import Effect, NoLoss, describe_loss
 from bdops.core.plan import Plan, Step
 from bdops.core.playbook_step import PlaybookArguments, Wait
+from bdops.core.redaction import redact_data
 from bdops.core.units import format_duration, plural
 from bdops.errors import BdopsError, OperationFailed
 from bdops.files import replacing
@@ -294,6 +295,7 @@ class PlaybookActor(StatelessActor):
 
     def _keep(self, step: Step, value: Mapping[str, Any]) -> None:
         """Write a result down, whole or not at all. Raises OperationFailed (JOURNAL_UNWRITABLE)."""
+        value = redact_data(value)
         text = json.dumps(value, ensure_ascii=False)
         if len(text.encode()) > MAX_RESULT_BYTES:
             kept = {k: v for k, v in value.items() if isinstance(v, bool | int | float) or len(json.dumps(v)) < 4096}

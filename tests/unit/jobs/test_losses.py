@@ -139,11 +139,18 @@ def test_a_playbook_step_is_held_to_its_preview(tmp_path):
     assert run(tables, limit_to_preview(plan(tables), previewed), tmp_path).error.code == LOSS_GREW
 
 
-@pytest.mark.parametrize(("command", "left"), [("sim delete", {}), ("sim apply", {"b": 1})])
-def test_a_loss_that_a_playbook_did_not_preview_needs_the_command_to_announce_it(command, left, tmp_path):
+@pytest.mark.parametrize(("command", "left"), [("sim prune", {}), ("sim delete", {"b": 1}), ("sim apply", {"b": 1})])
+def test_a_loss_that_a_playbook_did_not_preview_passes_only_in_a_prune(command, left, tmp_path):
     tables = Tables({"b": 1})
     run(tables, limit_to_preview(plan(tables, command, (DATA_LOSS,)), []), tmp_path)
     assert tables.rows == left
+
+
+def test_a_playbook_step_pauses_when_a_previewed_way_back_has_gone(tmp_path):
+    tables = Tables({"a": 5}, recovery="restore S")
+    previewed = [entry.loss for entry in plan(tables).losses]
+    tables.loss["recovery"] = None
+    assert run(tables, limit_to_preview(plan(tables), previewed), tmp_path).error.code == LOSS_GREW
 
 
 def test_a_version_1_plan_keeps_its_digest_and_is_still_refused_an_unannounced_loss(tmp_path):

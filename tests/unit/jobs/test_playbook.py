@@ -190,6 +190,14 @@ def children_are_over(folder: Path) -> bool:
     return all(j.is_over() for j in JobStore(folder).jobs() if j.journal_path.exists())
 
 
+def test_the_error_of_a_step_is_stored_without_its_secret(tmp_path: Path) -> None:
+    url = "jdbc:mysql://db/hive?password=canary-1"
+    play(Script(World(THREE), fails={url}), book([replace(step(url), name="look")]), tmp_path / "j")
+    (result,) = (tmp_path / "j" / "results").iterdir()
+    assert "jdbc:mysql://db/hive" in result.read_text()
+    assert "canary" not in result.read_text() + (tmp_path / "j" / "journal.jsonl").read_text()
+
+
 def test_a_playbook_goes_step_by_step_and_ends(tmp_path: Path) -> None:
     script = Script(World(THREE, setting="all"))
     outcome = play(script, book(WHOLE), tmp_path / "j")
