@@ -96,7 +96,7 @@ def test_a_drill_that_gets_no_node_ends(lab: Lab, bdops: Bdops) -> None:
     moving.set_settings(lab, LOW)
     failed = bdops("es", "snapshot", "drill", "base", "--yes", timeout_s=120)
     assert (failed.returncode, "low watermark" in failed.stderr) == (1, True), failed.stderr
-    assert not any_node(lab).get("_cat/indices/bdops-drill-*", {"format": "json"}, timeout_s=60)
+    assert not any_node(lab).get("bdops-drill-*", {"expand_wildcards": "all"}, timeout_s=60)
 
 
 @pytest.mark.thorough
