@@ -308,6 +308,7 @@ def test_the_history_has_no_secrets_and_is_private(lab: Lab, tmp_path: Path, mon
     (file,) = (tmp_path / "kafka").iterdir()
     assert file.stat().st_mode & 0o077 == 0
     assert set(json.loads(file.read_text().splitlines()[-1])) == {
+        "version",
         "at",
         "committed",
         "ends",
