@@ -192,8 +192,9 @@ def tablets(state: DorisState, *, only_problems: bool = False) -> Report:
         untold.append("this release counts no colocated tablet as unrecoverable")
     wrong = total["unhealthy"] or total["inconsistent"] or views or any(colocation.gaps(state))
     lost = total["unrecoverable"] or any(one.lost for one in views) or sourceless
+    unread = standing.has_unread_views(state) or colocation.untold(state)
     return Report(
-        status="critical" if lost else "warning" if wrong else "ok",
+        status="critical" if lost else "warning" if wrong else "unknown" if unread else "ok",
         summary=f"{state.cluster}/doris: {plural(total['tablets'], 'tablet')}, {total['unhealthy']} not healthy, "
         f"{total['unrecoverable']} {'; '.join(('unrecoverable' + standing.of_views(state), *untold))}",
         tables=tuple(tables),

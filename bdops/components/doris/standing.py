@@ -191,6 +191,11 @@ def lacking(database: Database) -> dict[str, int]:
     return {kind: n for kind, n in database.counts.items() if kind not in (*_WHOLE, LOST, INCONSISTENT)}
 
 
+def has_unread_views(state: DorisState) -> bool:
+    """Whether the tablets of some materialized views are unknown."""
+    return "views" in state.unread or any(view.error for view in state.views or ())
+
+
 def of_views(state: DorisState) -> str:
     """What a summary of tablets must add about materialized views, with its `; `. Empty where all are well."""
     untold = [one for one in state.views or () if one.error]

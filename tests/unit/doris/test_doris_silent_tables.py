@@ -60,7 +60,7 @@ def test_tablets_with_one_replica_are_counted(replicas: int, least: list[int], t
     [
         ("OK", "ok", "0 unrecoverable"),
         ("DEAD", "warning", "replica: shop.orders"),
-        (None, "ok", "not read: shop.orders"),
+        (None, "unknown", "not read: shop.orders"),
     ],
 )
 def test_the_tablets_of_a_view_are_looked_at(replica: str | None, status: str, said: str, tmp_path: Path) -> None:

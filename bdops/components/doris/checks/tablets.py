@@ -171,8 +171,7 @@ def _tablets(state: DorisState, limits: Limits) -> Verdict | None:
     summary = with_looks(summary, () if findings else _failing_moves(state))
     summary = with_looks(summary, islice(_unstable(state), 2))
     metrics = (limits["unhealthy"].metric(lacking), Metric("unrecoverable", lost))
-    unread_views = "views" in state.unread or any(view.error for view in state.views or ())
-    if (unread_views or colocation.untold(state)) and not findings:
+    if (standing.has_unread_views(state) or colocation.untold(state)) and not findings:
         return Verdict(summary, (), metrics, severity=Severity.UNKNOWN, hint="try again with a longer --timeout")
     if dead or not state.backends:
         steps = (before_a_start(state), _beside_the_dead(state) if dead and not lost else None)
