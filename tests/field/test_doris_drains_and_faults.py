@@ -105,7 +105,8 @@ def test_the_state_of_a_table_is_left_behind_only_without_its_job(
     held: str, jobs: dict[str, object], is_left: bool, tmp_path: Path
 ) -> None:
     state = seen(tmp_path, set_(table_states={"orders": held}, jobs=jobs))
-    assert wrong(state) == ({"JOBS": "warning"} if is_left else {})
+    otherwise = {"JOBS": "unknown"} if None in jobs.values() else {}
+    assert wrong(state) == ({"JOBS": "warning"} if is_left else otherwise)
     assert ("ADMIN SET TABLE shop.orders" in (judged(state)["JOBS"].hint or "")) is is_left
 
 
