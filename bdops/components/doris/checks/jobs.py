@@ -141,8 +141,9 @@ def _jobs(state: DorisState, limits: Limits) -> Verdict:
 
 
 def _has_no_such_jobs(state: DorisState, unread: Job) -> bool:
-    """A cluster with shared storage rejects the statements about backups."""
-    return bool(state.shares_storage) and unread.kind in ("backup", "restore")
+    """A cluster with shared storage rejects the statements about backups, as does any that does not support them."""
+    is_unsupported = bool(state.shares_storage) or "Unsupported operation" in (unread.error or "")
+    return is_unsupported and unread.kind in ("backup", "restore")
 
 
 def _step(state: DorisState, job: Job) -> str:
