@@ -34,6 +34,7 @@ _XML_LEAF = rf"</?property\b|<(?P<tag>[\w.:-]++)(?:\s[^<>]*+)?(?<!/)>(?P<text>(?
 _XML_ATTRIBUTE = r"""(?<=\s)(name|key|value)\s*+=\s*+("[^"]*+"|'[^']*+')"""
 
 _YAML_KEY = r"""(?:[\w./-]*/[\w.-]++:)?[ \t#+-]*+(?P<name>[\w.-]++|"[^"]*+"|'[^']*+')[ \t]*+:(?:[ \t]++|$)"""
+_YAML_FLOW_ENTRY = rf"[{{,] *+(?P<name>[\w.-]++): ++(?P<value>{QUOTED}|[^,{{}}\[\r\n]++)"
 
 
 def hide(text: str, spans: Iterable[Span]) -> str:
@@ -113,8 +114,15 @@ def _xml_attributes(text: str) -> Iterator[Span]:
 
 
 def redact_yaml(text: str) -> str:
-    """Redact YAML in block style. A nested key is judged by its whole path, and a value may span several lines."""
-    return hide(text, _yaml_values(text))
+    """Redact YAML. A nested key is judged by its whole path, and a value may span several lines."""
+    return hide(text, (*_yaml_values(text), *_yaml_flow_values(text)))
+
+
+def _yaml_flow_values(text: str) -> Iterator[Span]:
+    for line in re.finditer(r"\{[^\n]*+", text):
+        for entry in re.compile(_YAML_FLOW_ENTRY).finditer(text, *line.span()):
+            if may_name_secret(entry["name"]):
+                yield entry.span("value")
 
 
 def _yaml_values(text: str) -> Iterator[Span]:

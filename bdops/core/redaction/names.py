@@ -11,9 +11,12 @@ _LONGEST_NAME = 200
 _WORD = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
 _PASSWORD = r"\w*(?:pass ?(?:word|wd|phrase)s?|secrets?)|\w*(?:store|key|bind|root)(?:pass|pw)|pwd|creds|credentials?"
 _KEY = (
-    r"(?:api|private|secret|access|account|master|encryption|keystore|shared|signing|session|license|routing|sas) ?key"
+    r"(?:api|private|secret|access|account|master|encryption|keystore|truststore|json|shared|signing|session|license"
+    r"|routing|sas) ?key"
 )
-_OTHER = r"pass|\w*token|token (?:value|hmac)|super ?digest|(?:zookeeper|zk|basic|http) auth|user ?info|authorization"
+_OTHER = (
+    r"pass|pw|\w*token|token (?:value|hmac)|super ?digest|(?:zookeeper|zk|basic|http) auth|user ?info|authorization"
+)
 _AT_THE_END = re.compile(rf"\b(?:{_PASSWORD}|{_KEY}|{_OTHER})$|^fs azure (?:account key|sas) (?!.*provider)")
 _ANYWHERE = re.compile(rf"\b(?:{_PASSWORD}|{_KEY})\b")
 _ATTRIBUTE = re.compile(

@@ -26,7 +26,7 @@ class Verbatim(str):
 
 _SIGNS = re.compile(
     r"pass|key|pw|secret|token|cred|identified|user[_.]?info|user_|://|jdbc:|auth|digest|aes_|sig=|signature="
-    r"""|sas[._]|loginmodule|[ "'-]-[puw]"""
+    r"""|sas[._]|\$2[abxy]\$|loginmodule|[ "'-]-[puw]"""
 )
 """Lower-case text without any of these has no secret that can be recognized. Most text is done after this search."""
 
@@ -60,6 +60,8 @@ _PATTERNS = (
         "digest",
         r"""(?:\b(?:addauth|authorization:) digest |\bdigest:)[^\s:]{1,200}:([^\s:"'<`]+)""",
     ),
+    ("sshpass", rf"\bsshpass {{1,20}}-p({_WORD})"),
+    ("$2", r"(\$2[abxy]\$\d\d\$[./a-z0-9]++)"),  # A bcrypt hash.
     (" pass:", r" -pass\w{0,4} pass:(\S+)"),
     ("@", r"(?:://[^/\s:@]{0,200}:(?!\d{1,5}[;,]\w{1,40}=)|\bjdbc:oracle:\w{1,10}:[^/\s@]{1,200}/)([^/\s]{1,500})@"),
     ("s3", r"\bs3[an]?://[^/\s:@]{1,200}:(?!\d{1,5}/)([\w/+=%]{1,200})@"),  # An AWS secret may contain a slash.
@@ -118,10 +120,20 @@ def _is_secret_property(name: str, sign: str) -> bool:
 def _assigned_values(text: str) -> Iterator[Span]:
     done, values = 0, re.compile(_VALUE)
     for key in re.finditer(_ASSIGNMENT, text):
-        value = values.match(text, key.end()) if key.start() >= done and _may_assign_secret(key) else None
+        if key.start() < done or not _may_assign_secret(key):
+            continue
+        value = _rest_of_quoted_variable(key) or values.match(text, key.end())
         if value and _is_secret_value(key, value):
             done = value.end()
             yield value.span()
+
+
+def _rest_of_quoted_variable(key: re.Match[str]) -> re.Match[str] | None:
+    """In systemd's `Environment="DB_PASSWORD=two words"` the value runs to the closing quote."""
+    quote = key.string[key.start() - 1 : key.start()]
+    if quote not in ('"', "'") or key["quote"] or key["sign"] != "=" or not key["name"].isupper():
+        return None
+    return re.compile(rf"(?:[^{quote}\\\n]|\\.){{1,500}}+(?={quote})").match(key.string, key.end())
 
 
 def _may_assign_secret(key: re.Match[str]) -> bool:

@@ -177,3 +177,21 @@ def test_a_resolved_secret_is_removed_in_every_spelling(monkeypatch: pytest.Monk
     assert redact('rejected pink "cow"/7 at /x/pink%20%22cow%22%2F7') == "rejected *** at /x/***"
     assert redact(json.dumps(['pink "cow"/7'])) == '["***"]'
     assert redact("orange, oranges, zookeeper, abc") == "***, oranges, zookeeper, abc"
+
+
+@pytest.mark.parametrize(
+    ("text", "redacted"),
+    [
+        ("http-server.https.truststore.key=a b", "http-server.https.truststore.key=***"),
+        ("gcs.json-key=e30=", "gcs.json-key=***"),
+        ("gcs.json-key-file-path=/etc/key.json", "gcs.json-key-file-path=/etc/key.json"),
+        ("ELASTIC_PW=a b", "ELASTIC_PW=***"),
+        ('  hash: "$2y$12$88IFVl6IfIwCFh5aQYfOmuXVL9j2hz/GusQb35o.4sdTDAEMTOD.K"', '  hash: "***"'),
+        ("sshpass -phunter2 ssh node1", "sshpass -p*** ssh node1"),
+        ("ldap: {bind_password: two words, order: 1}", "ldap: {bind_password: ***, order: 1}"),
+        ("sasl: {user: a, password: {env: B}}", "sasl: {user: a, password: {env: B}}"),
+        ('Environment="ES_PASSWORD=two words" "A=b"', 'Environment="ES_PASSWORD=***" "A=b"'),
+    ],
+)
+def test_passwords_of_trino_opensearch_and_systemd(text: str, redacted: str) -> None:
+    assert redact_config(text) == redacted
