@@ -1,7 +1,7 @@
 """The last reading of each inventory, kept as Python keeps bytecode. Validating one was a third of a check's time.
 
-A kept reading is used only while the inventory's bytes, and the code that read them, are the same. It holds no secret:
-an inventory has references alone. Whatever goes wrong here, the inventory is read anew.
+A kept reading is used only while the inventory's bytes, and the code that read them, are the same. An inventory with
+a secret in it, such as a password among a Flink job's arguments, is not kept. After any error here it is read again.
 """
 
 from __future__ import annotations
@@ -44,9 +44,18 @@ def cached_inventory(path: Path) -> LoadedInventory:
     loaded = load_inventory(path, OnDemand(settings))
     # An ssh_config file may change by itself. Somebody may have saved the inventory while it was read.
     reads_more = any(host.ssh.config for cluster in loaded.clusters for host in cluster.hosts)
-    if file and not reads_more and _digest(path) == digest:
+    if file and _has_secret(loaded):
+        with suppress(OSError):
+            file.unlink()
+    elif file and not reads_more and _digest(path) == digest:
         _keep(file, digest, loaded)
     return loaded
+
+
+def _has_secret(loaded: LoadedInventory) -> bool:
+    from bdops.core.redaction import redact_data
+
+    return redact_data(loaded.clusters) != loaded.clusters
 
 
 def _digest(path: Path) -> str:

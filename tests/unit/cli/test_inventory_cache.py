@@ -152,3 +152,11 @@ def test_no_folder_is_made_in_the_home_of_another_user(file: Path, kept: Path, m
 def test_it_works_without_a_home(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("BDOPS_STATE_DIR", "~nobody-has-this-name/state")
     assert port(file) == 2181
+
+
+def test_an_inventory_with_a_password_in_a_jobs_arguments_is_not_kept(file: Path, kept: Path) -> None:
+    flink = "flink: {roles: {jobmanager: {hosts: node1}}, jobs: {etl: {args: [OPTION, hunter2]}}}"
+    for option, copies in (("--topic", 1), ("--password", 0)):
+        file.write_text(TEXT.replace("zk:", f"{flink.replace('OPTION', option)}, zk:"))
+        cached_inventory(file)
+        assert len(inodes(kept)) == copies
