@@ -39,7 +39,9 @@ _MECHANISMS = {
     "plain": "PLAIN", "scram": "SCRAM-SHA-512", "scram256": "SCRAM-SHA-256", "kerberos": "GSSAPI",
     "oauth": "OAUTHBEARER",
 }  # fmt: skip
-_RELEVANT = re.compile(r"(?:^|_)(?:ssl|tls|sasl|kerberos|listeners?|rack|myid|(?:broker|node|server)_id)(?:_|$)")
+_RELEVANT = re.compile(
+    r"(?:^|_)(?:ssl|tls|sasl|kerberos|listeners?|rack|myid|(?:broker|node|server|zookeeper|zk)_id)(?:_|$)"
+)
 
 
 class HostVariables:

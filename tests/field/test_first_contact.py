@@ -347,8 +347,8 @@ def test_an_inventory_of_ansible(tmp_path: Path) -> None:
     file = tmp_path / "hosts.ini"
     file.write_text("zoo1 ansible_host=192.168.1.101\n\n[zookeeper-nodes]\nzoo1 zookeeper_id=1\n")
     text, _ = import_inventory(file, "prod")
-    assert "hosts: '@zookeeper-nodes'" in text
-    assert "zoo1: {myid: 1}" in text
+    assert "zk: {hosts: '@zookeeper-nodes'}" in text
+    assert "zoo1: zookeeper_id is not imported" in text
     with pytest.raises(ConfigError) as caught:
         load_inventory(file, {})
     assert "import-ansible" in (caught.value.hint or "")
