@@ -6,7 +6,7 @@ PYTEST_ARGS ?=
 ON_SERVERS := tests/lab tests/faults -n 3 --dist loadgroup --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help setup demo test test-slow test-all fast prepared lint compiled unit lab-tests examples every-event mutations lowest generate site dist release clean
+.PHONY: help setup demo test test-slow test-canaries test-all fast prepared lint compiled unit lab-tests examples every-event mutations lowest generate site dist release clean
 
 help:  ## What can be made
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /  make \1\t/' | expand -t 20
@@ -22,6 +22,9 @@ test: prepared unit lab-tests  ## ruff, mypy, unit and contract tests, and the s
 test-slow: setup  ## The tests on real servers that take minutes each. CI runs them after `make test`
 	$(PYTEST) $(ON_SERVERS) -m "slow and not thorough and not alone" $(PYTEST_ARGS)
 	$(PYTEST) tests/lab -m "alone and not thorough" $(PYTEST_ARGS)
+
+test-canaries: setup  ## Of `make test-slow`, only the search for secrets and unsafe commands on a secured lab
+	$(PYTEST) tests/lab/test_canaries.py -m "not thorough" $(PYTEST_ARGS)
 
 test-all: test lowest test-slow dist examples mutations every-event  ## `make test`, what is left out of it, bdops killed at every event of every job: hours
 

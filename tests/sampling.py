@@ -38,7 +38,8 @@ SLOW = {
 
 
 def is_slow(item: pytest.Item) -> bool:
-    return item.nodeid.removeprefix("tests/").startswith(tuple(SLOW))
+    """The retention tests belong to `make test` wherever they are, because CI never leaves that out."""
+    return item.path.name != "test_retention.py" and item.nodeid.removeprefix("tests/").startswith(tuple(SLOW))
 
 
 ALONE = (
