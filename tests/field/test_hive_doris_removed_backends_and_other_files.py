@@ -69,7 +69,7 @@ def test_an_idle_writer_keeps_the_processors_busy() -> None:
 
 def test_loads_outlast_their_timeout_behind_a_slow_be(tmp_path: Path) -> None:
     # https://github.com/apache/doris/issues/5668
-    cluster = Cluster("0.15", transactions=[("PREPARE", 2 * HOUR, "")], ended=[("ABORTED", 20, SLOW_BE)] * 8)
+    cluster = Cluster("0.15", transactions=[("PREPARE", 2 * HOUR + 40, "")], ended=[("ABORTED", 20, SLOW_BE)] * 8)
     found = result(read(cluster, tmp_path), "DORIS_LOADS_FAILING")
     assert "always one BE" in (found.hint or "")
     assert "Kafka" not in (found.hint or "")
