@@ -231,7 +231,7 @@ def test_a_host_in_two_ranges_is_an_error_that_names_both(tmp_path: Path) -> Non
 
 def test_all_errors_of_a_file_come_together_in_its_order(tmp_path: Path) -> None:
     text = """
-version: 2
+version: 0
 clusters:
   a:
     hosts: {n1: {adress: x}, n1: {}}
