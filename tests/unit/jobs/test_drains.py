@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from bdops.core.actor import Act, ActContext, BaseActor, NextStart
+from bdops.core.loss import NoLoss
 from bdops.core.plan import STOP_TAKES_S, Step
 from bdops.drain import DRAIN_DEADLINE, STOP_TIMEOUT, Left, await_drained
 from bdops.errors import ExitCode, Unreachable
@@ -51,6 +52,7 @@ class Job:
         run.waiting = lambda step, what: self.waited.append(what)
         with simulated_services(self.world), pytest.MonkeyPatch.context() as patch:
             patch.setattr(SimActor, "act", lambda *_: Act(drain, undone=lambda step: self.takes_work))
+            patch.setattr(SimActor, "effects", lambda _: {"drain": NoLoss("It only waits.")})
             try:
                 return execute(run, Limits(), {})
             finally:
