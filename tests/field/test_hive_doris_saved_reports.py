@@ -190,7 +190,8 @@ def test_a_load_that_has_just_begun_is_no_trouble_of_its_database(tmp_path: Path
 
 def test_the_words_to_search_for_have_no_session_id(tmp_path: Path) -> None:
     done = bdops("hive", "log", str(FOLDER / "iceberg-jar-with-hive3-classes.txt"), home=tmp_path)
-    assert ("DateWritableV2" in done.stdout, "8aadf788" in done.stdout) == (True, False), done.stdout
+    words = done.stdout.partition("with your version: ")[2]
+    assert ("DateWritableV2" in words, "8aadf788" in words) == (True, False), done.stdout
 
 
 @pytest.mark.parametrize("name", ["like-state-leak", "spark-dead-be"])
