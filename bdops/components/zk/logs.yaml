@@ -751,13 +751,17 @@ refusing:
     The log names the client and the reason. With passwords: the client's JAAS section `Client` needs a `username`, and
     the password that the server has for it as `user_NAME` in its section `Server`. With Kerberos: look at the client's
     keytab, and at both clocks
+- means: 'the server refuses passwords: from 3.9.6 on FIPS mode, which is the default, forbids DIGEST-MD5'
+  marks: SaslServer will not use DIGEST-MD5
+  advice: Set `-Dzookeeper.fips-mode=false` in the Java options of all servers and restart them, or change to Kerberos
 - means: a client wants to log in (SASL), and this server takes no logins
   marks: [cnxn.saslServer is null, SaslServer failed to initialize, SaslServer is null]
   times: 3
   advice: >-
     For logins its JAAS file needs a section `Server`, and its zoo.cfg
     `authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider`. Then restart it. Without logins
-    start the client with `-Dzookeeper.sasl.client=false`
+    start the client with `-Dzookeeper.sasl.client=false`. From 3.9.6 on, DIGEST-MD5 also needs
+    `-Dzookeeper.fips-mode=false` on the server
 - means: a client logs in, or sets an ACL, with a scheme that it does not know
   marks: [No authentication provider for scheme, Missing AuthenticationProvider for]
   advice: >-
@@ -1072,9 +1076,6 @@ clients:
   advice: >-
     Somebody made the principal's keys anew: `klist -kte KEYTAB` and `kvno PRINCIPAL` must show the same number. Make
     the keytab of the server anew, and restart it
-- means: 'the server refuses passwords: from 3.9.6 on FIPS mode, which is the default, forbids DIGEST-MD5'
-  marks: [SaslServer will not use DIGEST-MD5, FIPS mode may have blocked DIGEST-MD5]
-  advice: Set `-Dzookeeper.fips-mode=false` in the Java options of all servers and restart them, or change to Kerberos
 - means: 'a client sends no password: from 3.9.4 on FIPS mode, which is the default, forbids it'
   marks: Client will not use DIGEST-MD5
   advice: >-

@@ -15,6 +15,7 @@ from bdops.arguments import arguments_of
 from bdops.components.zk import ensemble, members
 from bdops.components.zk.client.session import CONFIG_NODE, LOGIN_FAILED, session
 from bdops.components.zk.members import Change, line, reason
+from bdops.components.zk.removed import record_removed
 from bdops.components.zk.standing import in_step
 from bdops.components.zk.state import ZkState
 from bdops.core.actor import Act, ActContext, RestartRules
@@ -90,7 +91,8 @@ class Reconfigurer:
         # Here, and not by the engine's own wait: after a change of the leader all servers are away for a moment.
         until, were_up, in_a_row = monotonic() + self.rules.verify_timeout_s, in_step(state), 0
         while in_a_row < self.rules.stable_reads:
-            progress = members.arrived(self.read(), change, were_up)
+            state = self.read()
+            progress = members.arrived(state, change, were_up)
             in_a_row = in_a_row + 1 if progress.done else 0
             if not progress.done and monotonic() > until:
                 raise OperationFailed(
@@ -101,6 +103,10 @@ class Reconfigurer:
             if not progress.done:
                 context.waiting(progress.waiting_for)
             context.wait(self.rules.interval_s)
+        try:
+            record_removed(state, step.taken_down)
+        except OSError as e:
+            context.say(f"the members were changed, but the checks will still report the removed server: {e}")
 
 
 def _refusals(client: KazooClient) -> Iterator[Reason]:

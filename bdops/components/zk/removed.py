@@ -1,44 +1,51 @@
-"""Servers that `bdops zk members` has removed, and that the inventory still lists. The checks leave them out."""
+"""Servers that `bdops zk members` has removed, and that the inventory still lists. The checks leave them out.
+
+Each removal leaves an empty marker file in the state folder, named after the instance.
+"""
 
 from __future__ import annotations
 
-from contextlib import suppress
+import os
+from collections.abc import Iterable
 from dataclasses import replace
+from pathlib import Path
+from urllib.parse import quote
 
-from bdops.arguments import arguments_of
 from bdops.components.zk import ensemble
-from bdops.components.zk.members import RECONFIGURE, Change
 from bdops.components.zk.state import ZkState
 from bdops.core.checks import Check, Limits, Verdict
-from bdops.errors import BdopsError
+
+
+def record_removed(state: ZkState, changed: Iterable[str]) -> None:
+    """After a change of the members, mark the `changed` instances that left, and unmark the others. Raises OSError."""
+    outside = _outside(state)
+    for name in changed:
+        marker = _marker(name)
+        if name in outside:
+            marker.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+            marker.touch(mode=0o600)
+        else:
+            marker.unlink(missing_ok=True)
 
 
 def read_removed(state: ZkState) -> tuple[str, ...]:
-    """Return the inventory's servers that are no members, and that the last job about them has removed."""
+    """Return the inventory's servers that are no members because bdops has removed them."""
+    return tuple(sorted(name for name in _outside(state) if os.access(_marker(name), os.F_OK)))
+
+
+def _outside(state: ZkState) -> set[str]:
+    """Return the inventory's servers that the ensemble's configuration does not have."""
     voters = ensemble.configured(state)
     if voters is None or ensemble.reference(state) is None:
-        return ()
-    outside = {e.name for e in state.expected or ()} - voters - (ensemble.configured(state, "observer") or set())
-    return tuple(sorted(outside & _removed_by_jobs(state))) if outside else ()
+        return set()
+    return {e.name for e in state.expected or ()} - voters - (ensemble.configured(state, "observer") or set())
 
 
-def _removed_by_jobs(state: ZkState) -> set[str]:
-    from bdops.folders import state_dir
-    from bdops.jobs.store import JobStore
+def _marker(instance: str) -> Path:
+    from platformdirs import user_state_path
 
-    names = ensemble.ids(state)
-    has_left: dict[str, bool] = {}
-    for job in JobStore(state_dir()).jobs():  # The newest job comes first, and decides.
-        if "-zk-members-" not in job.id and "-undo-" not in job.id:
-            continue
-        with suppress(BdopsError):  # A job that cannot be read silences no check.
-            plan, progress = job.plan(), job.state()
-            for step in plan.steps if plan.cluster == state.cluster else ():
-                if RECONFIGURE in step.acts and progress.step(step.id).done:
-                    # A removed server that is down no longer reports its ID, so the step's own names count.
-                    joined = {names.get(member.id) for member in arguments_of(step, Change).joining}
-                    has_left = {name: name not in joined for name in step.taken_down} | has_left
-    return {name for name, left in has_left.items() if left}
+    state_dir = Path(os.environ.get("BDOPS_STATE_DIR") or user_state_path("bdops")).expanduser()
+    return state_dir / "zk-removed" / quote(instance, safe="")
 
 
 def without_removed(state: ZkState) -> ZkState:

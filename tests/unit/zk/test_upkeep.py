@@ -13,6 +13,7 @@ import pytest
 from bdops.components.zk import members
 from bdops.components.zk.commands import upkeep
 from bdops.components.zk.purge import _WHOLE, files_in, not_needed
+from bdops.components.zk.removed import read_removed, record_removed
 from bdops.components.zk.state import Member, ZkState
 from bdops.core.checks import Severity
 from bdops.errors import Refused, UsageError
@@ -105,3 +106,14 @@ def test_the_checks_leave_out_a_member_that_bdops_has_removed(condition: Any) ->
     results = checks_of(replace(state, removed=("prod/zk/node4",)))
     assert not [code for code, result in results.items() if result.objects and result.objects[0].object == "node4"]
     assert (results["ZK_CONFIG"].severity, results["ZK_SERVER_DOWN"].severity) == (Severity.OK, Severity.OK)
+
+
+def test_a_removal_is_remembered_until_the_server_joins_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("BDOPS_STATE_DIR", str(tmp_path))
+    four = state_of("leader", "follower", "follower", "follower")
+    three = replace(state_of("leader", "follower", "follower"), expected=four.expected)
+    assert read_removed(three) == ()
+    record_removed(three, ["prod/zk/node4"])
+    assert (read_removed(three), read_removed(four)) == (("prod/zk/node4",), ())
+    record_removed(four, ["prod/zk/node4"])
+    assert read_removed(three) == ()

@@ -20,7 +20,11 @@ from bdops.readings.state_file import load_state
 from tests.answers import checks_of
 from tests.unit.zk.kit import Condition, change, name_of, state_of
 
-SAVED = sorted(p for p in Path(__file__).parents[2].rglob("*.json") if '"component": "zk"' in p.read_text()[:200])
+SAVED = sorted(
+    p
+    for p in Path(__file__).parents[2].rglob("*.json")
+    if '"component": "zk"' in (text := p.read_text())[:200] and '"bdops_backup"' not in text  # not a snapshot's record
+)
 
 
 def is_quorum(groups: list[dict[str, int]], up: set[str]) -> bool:
