@@ -243,7 +243,7 @@ def test_the_way_back_leads_back(tmp_path: Path) -> None:
     ("change", "said"),
     [
         ({"component": "kafka"}, "no plan of bdops"),
-        ({"version": 2}, "no plan of bdops"),
+        ({"version": 2}, "has format version 2"),
         ({"moves": None}, "has no moves"),
         ({"moves": [["a", 0, 1, 1, [1], [99]]]}, r"at moves\[0\]"),
         ({"moves": [["a", 0, 1, 1, [1]]]}, r"at moves\[0\]"),
