@@ -35,11 +35,6 @@ def labs_dir() -> Path:
     return state_dir() / "labs"
 
 
-def snapshots_dir(cluster: str, component: str) -> Path:
-    """Where snapshots go that neither the inventory nor `--destination` gives a place."""
-    return state_dir() / "backups" / cluster / component
-
-
 def runtime_dir(lab_folder: Path) -> Path:
     """The short folder of a lab's sockets and pid files: a socket's path may have 107 characters at the most."""
     key = hashlib.sha256(str(lab_folder).encode()).hexdigest()[:10]

@@ -87,6 +87,7 @@ class Component(Generic[StateT]):
     `lists`: what `bdops watch` shows besides checks and servers. `traces`: what `bdops changes` learns from a state.
     `work`: the applications or jobs of a state that a word names, for `bdops why`.
     `kept_files`: the files of its servers that no job of another system may change. It never raises.
+    `has_file`: of a system that stores files, whether it has a path, within so many seconds. Raises BdopsError.
     `missing_right`: for a command that changes something (its words after the component's name), what the inventory's
     login is not allowed, without changing anything. None: nothing is known to be missing. Raises BdopsError.
     """
@@ -111,6 +112,7 @@ class Component(Generic[StateT]):
     traces: Traces[StateT] = field(default_factory=Traces)
     missing_right: Callable[[Deployment, str, float], str | None] | None = None
     kept_files: Callable[[Deployment, float], Sequence[KeptFile]] | None = None
+    has_file: Callable[[Deployment, str, float], bool] | None = None
     work: Callable[[StateT, str], Sequence[Work]] = lambda state, word: ()
     in_force: Callable[[Any], Any] | None = None
 

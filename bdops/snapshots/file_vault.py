@@ -13,12 +13,12 @@ from bdops.core.model import Deployment
 from bdops.core.plan import Step
 from bdops.core.shell import command
 from bdops.errors import OperationFailed, Refused
-from bdops.folders import snapshots_dir
 from bdops.snapshots.arguments import Deletion
 from bdops.snapshots.census import Census, Measure
 from bdops.snapshots.confirmation import deletable
 from bdops.snapshots.folder import SnapshotFolder
 from bdops.snapshots.holds import hold_before_losses
+from bdops.snapshots.places import default_folder
 from bdops.snapshots.record import CLEAN_UP, DELETE, SnapshotRecord, left_out_since
 from bdops.snapshots.restore_tests import testing
 
@@ -34,7 +34,7 @@ class FileVault:
     def of(cls, folder: Path | str | None, deployment: Deployment) -> Self:
         """Those in a folder; in one of bdops' own where none is named."""
         cluster, component = deployment.cluster, deployment.component
-        where = Path(folder).expanduser().absolute() if folder else snapshots_dir(cluster, component)
+        where = Path(folder).expanduser().absolute() if folder else default_folder(cluster, component)
         return cls(SnapshotFolder(where, component, cluster), deployment)
 
     @property

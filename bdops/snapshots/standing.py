@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Any, ClassVar, Protocol
 from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
 from bdops.core.model import Deployment
 from bdops.errors import BdopsError
-from bdops.folders import snapshots_dir
 from bdops.readings.reading import read_all
 from bdops.snapshots.checks import AGE, PROVED_AGE, age_limit, judge_newest, judge_proof
+from bdops.snapshots.places import default_folder
 
 if TYPE_CHECKING:
     from bdops.snapshots.record import SnapshotRecord
@@ -77,7 +77,7 @@ def read_folder(given: str | None, max_age_h: float, deployment: Deployment, *, 
 
 def failed_drill_in_default_folder(deployment: Deployment) -> str | None:
     """The inventory asks nothing of these snapshots, so only a failed restore test is reported."""
-    folder = snapshots_dir(deployment.cluster, deployment.component)
+    folder = default_folder(deployment.cluster, deployment.component)
     with suppress(OSError, BdopsError):
         if folder.is_dir():
             from bdops.snapshots.folder import SnapshotFolder

@@ -69,6 +69,13 @@ def kept_files(deployment: Deployment, timeout_s: float) -> list[KeptFile]:
     return ask(deployment, timeout_s)
 
 
+def has_file(deployment: Deployment, path: str, timeout_s: float) -> bool:
+    from bdops.components.hdfs.source import nameservice
+
+    with nameservice(deployment, timeout_s=timeout_s) as service:
+        return service.on_active(lambda namenode: namenode.exists(path))
+
+
 COMPONENT = Component(
     name="hdfs",
     title="HDFS",
@@ -86,6 +93,7 @@ COMPONENT = Component(
     messages=MESSAGES,
     entrance=Entrance(ask=discover, port="http_port", role="namenode"),
     kept_files=kept_files,
+    has_file=has_file,
     doors=DOORS,
     lists=LISTS,
     traces=TRACES,

@@ -6,9 +6,12 @@ from collections.abc import Iterator
 
 import pytest
 
+from bdops.components.flink.savepoints.presence import require_present
 from bdops.components.hdfs.lab import web as hdfs_web
 from bdops.components.hdfs.lab.faults import active as on_active
 from bdops.components.hdfs.snapshots import calls
+from bdops.core.model import Deployment
+from bdops.errors import OperationFailed
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.faults import jobs
@@ -65,3 +68,11 @@ def test_a_snapshot_that_fails_its_restore_test_replaces_no_other(lab: Lab, bdop
     assert "the drill of damaged failed" in bdops("hdfs", "check", "-o", "json", timeout_s=120).stdout
     snapshots.prune()
     assert names(lab) == {"intact", "damaged"}
+
+
+def test_a_savepoint_in_hdfs_is_confirmed_only_while_it_exists(lab: Lab, snapshots: Snapshots) -> None:
+    flink = Deployment(cluster=lab.name, component="flink", instances=(), settings=None)
+    hdfs_web.write(lab, f"{ROOT}/savepoint-1/_metadata", b"state")
+    require_present(f"hdfs://{ROOT}/savepoint-1", flink, [lab.deployment("hdfs")])
+    with pytest.raises(OperationFailed, match="is gone"):
+        require_present(f"hdfs://{ROOT}/savepoint-2", flink, [lab.deployment("hdfs")])

@@ -14,9 +14,9 @@ from bdops.components.kafka.state import KafkaState
 from bdops.components.zk.state import ZkState
 from bdops.core.checks import Severity, run_checks
 from bdops.core.model import Deployment
-from bdops.folders import snapshots_dir
 from bdops.registry import component, settings
 from bdops.snapshots.folder import FILE, SHA256, SnapshotFolder
+from bdops.snapshots.places import default_folder
 from bdops.snapshots.record import IN_PART, SnapshotRecord
 from bdops.snapshots.standing import MADE_AT, SnapshotStanding, failed_of, read_snapshots
 from tests.unit.snapshots.shelf import Shelf
@@ -134,7 +134,7 @@ def test_a_failed_restore_test_in_the_default_folder_is_reported(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("BDOPS_STATE_DIR", str(tmp_path))
-    shelf = Shelf(snapshots_dir("prod", "kafka"))
+    shelf = Shelf(default_folder("prod", "kafka"))
     shelf.create("one", {})
     shelf.fail_restore_test("one")
     deployment = Deployment(cluster="prod", component="kafka", instances=(), settings=settings("kafka").type())

@@ -13,6 +13,7 @@ from bdops.core.units import listed
 from bdops.errors import BdopsError, OperationFailed, StateUnknown
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.ssh_files import open_remote
+from bdops.snapshots.places import has_file
 
 METADATA = "_metadata"
 """The file that Flink writes last, and without which a savepoint cannot be restored."""
@@ -27,18 +28,11 @@ def require_present(url: str, flink: Deployment, neighbours: Sequence[Deployment
     if place.scheme in ("", "file"):
         present = _is_on_a_host(file, flink)
     elif place.scheme == "hdfs" and hdfs:
-        present = _is_in_hdfs(file, hdfs)
+        present = has_file(hdfs, file, request_timeout(LOOK_S))
     else:
         raise StateUnknown(f"the inventory gives bdops no access to {place.scheme}: storage", where=url)
     if not present:
         raise OperationFailed(f"{url} is gone, or has no {METADATA}", where=url, code="BACKUP_GONE")
-
-
-def _is_in_hdfs(file: str, hdfs: Deployment) -> bool:
-    from bdops.components.hdfs.source import nameservice
-
-    with nameservice(hdfs, timeout_s=request_timeout(LOOK_S)) as service:
-        return service.on_active(lambda namenode: namenode.exists(file))
 
 
 def _is_on_a_host(file: str, flink: Deployment) -> bool:

@@ -35,11 +35,11 @@ from bdops.core.plan import Step
 from bdops.core.shell import command
 from bdops.core.units import listed
 from bdops.errors import BdopsError, OperationFailed
-from bdops.folders import snapshots_dir
 from bdops.snapshots.arguments import Deletion
 from bdops.snapshots.census import Census, Measure
 from bdops.snapshots.confirmation import deletable
 from bdops.snapshots.folder import SnapshotFolder
+from bdops.snapshots.places import default_folder
 from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, DRILL, SnapshotRecord, content_of, snapshot_act
 from bdops.snapshots.restore_tests import testing
 
@@ -59,7 +59,7 @@ class FlinkVault:
     @classmethod
     def of(cls, folder: str | None, cluster: FlinkCluster, neighbours: Sequence[Deployment] = ()) -> FlinkVault:
         name, given = cluster.deployment.cluster, folder or cluster.settings.snapshot_dir
-        where = Path(given).expanduser().absolute() if given else snapshots_dir(name, "flink")
+        where = Path(given).expanduser().absolute() if given else default_folder(name, "flink")
         return cls(SnapshotFolder(where, "flink", name), cluster, neighbours)
 
     @property
