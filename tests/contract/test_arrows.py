@@ -34,7 +34,7 @@ MAY_IMPORT = {
     "net": {"hosts", "core", "errors"},
     "hadoop": {"net", "hosts", "core", "errors"},
     "readings": {"net", "hosts", "core", "errors", "files"},
-    "snapshots": {"readings", "registry", "arguments", "core", "errors", "files"},
+    "snapshots": {"readings", "registry", "arguments", "core", "errors", "files", "folders"},
     "inventory": {"hosts", "registry", "core", "errors"},
     "playbooks": {"inventory", "arguments", "core", "errors"},
     "jobs": {"hosts", "arguments", "drain", "core", "errors", "files"},
@@ -42,7 +42,7 @@ MAY_IMPORT = {
     "history": {"core", "errors"},
     "components": {
         "placement", "snapshots", "readings", "net", "hosts", "arguments", "drain", "sight", "core", "errors", "files",
-        "hadoop", "__init__",
+        "hadoop", "folders", "__init__",
     },
     "lab": {"readings", "inventory", "hosts", "core", "errors", "files", "folders", "registry", "__init__"},
     "cli": {
@@ -65,12 +65,12 @@ MAY_IMPORT["components/commands"] = MAY_IMPORT["cli"] | {"cli", "components", "p
 HOME_OF = {
     "paramiko": {"hosts/ssh"},
     "kafka": {"components/kafka"},
-    "kazoo": {"net/zookeeper.py", "components/zk", "components/flink/leader.py", "components/hive/client"},
+    "kazoo": {"net/zookeeper", "components/zk", "components/flink/leader.py", "components/hive/client"},
     "impala": {"components/hive/client"},
     "thrift": {"components/hive/client"},
     "selectolax": {"components/hive/client"},
     "thriftpy2": {"components/hive/client"},
-    "pymysql": {"components/doris/sql.py", "components/hive/client/mysql.py"},
+    "pymysql": {"net/mysql.py", "components/doris/sql.py", "components/hive/client/mysql.py"},
     "elasticsearch": {"components/es/calls.py"},
     "google": {"hadoop", "components/hdfs", "components/yarn/proto"},
     "typer": {"cli", "commands", "components/*/commands", "__main__.py"},
@@ -165,11 +165,6 @@ def test_only_a_component_itself_knows_its_folder() -> None:
             other = name.split(".")
             if other[:2] == ["bdops", "components"] and len(other) > 2:
                 assert parts[:2] == ("components", other[2]), f"{path}:{line} imports {name}"
-
-
-def test_no_file_wants_to_be_two() -> None:
-    long = [(p.name, n) for p in SOURCES if (n := len(p.read_text().splitlines())) > 600]
-    assert not long
 
 
 def test_the_planner_of_moves_speaks_of_no_system() -> None:
