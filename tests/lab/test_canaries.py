@@ -20,6 +20,7 @@ import pytest
 
 from bdops.commands.root import root_command
 from bdops.components.es.lab.api import any_node
+from bdops.components.es.lab.load import repository_dir
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import servers as kafka
 from bdops.components.zk.lab import servers as zk
@@ -134,12 +135,9 @@ def contents(files: Iterable[Path]) -> Iterator[tuple[str, bytes]]:
 
 
 def plant_in_kafka(secured: Secured) -> None:
-    from kafka import OffsetAndMetadata, TopicPartition
-
-    kafka_client.set_configs(secured.lab, "broker", "", {"reporter.password": f"{CANARY} {CANARY}"})
-    with kafka_client.admin(secured.lab) as admin:
-        beyond_the_end = {TopicPartition("orders", 0): OffsetAndMetadata(10**9, "", -1)}
-        admin.alter_group_offsets(ODD_NAME, beyond_the_end)
+    password = {"listener.name.plaintext.ssl.key.password": f"{CANARY} {CANARY}"}
+    kafka_client.set_configs(secured.lab, "broker", "1", password)
+    kafka_client.commit(secured.lab, ODD_NAME, "orders", {0: 10**9})  # Beyond the end, so that a check names it.
 
 
 def plant_in_es(secured: Secured) -> None:
@@ -267,7 +265,7 @@ def test_a_command_leaks_no_password_and_runs_no_name(
 def test_no_file_that_bdops_has_written_has_a_password(canaries: Canaries) -> None:
     """It comes last. Only the files of the servers and the lab's own passwords are left out."""
     lab = canaries.secured.lab
-    inputs = {lab.folder / "security", *(host.folder for host in lab.hosts)}
+    inputs = {lab.folder / "security", repository_dir(lab), *(host.folder for host in lab.hosts)}
     tops = (lab.folder.parent.parent, canaries.secured.scratch / "out", canaries.secured.home)
     files = [file for top in tops for file in top.rglob("*") if inputs.isdisjoint(file.parents)]
     assert {"journal.jsonl", "plan.json", "checks.prom"} <= {file.name for file in files}
