@@ -27,6 +27,7 @@ import pytest
 from hypothesis import HealthCheck, settings
 
 from bdops.components.zk.lab import servers as zk
+from bdops.core.redaction import known
 from bdops.lab import recipes, status
 from bdops.lab.lab import Lab
 from bdops.registry import COMPONENTS
@@ -125,6 +126,12 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 def home(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A home folder without anybody's configuration."""
     return tmp_path_factory.mktemp("home")
+
+
+@pytest.fixture(autouse=True)
+def forget_secrets() -> None:
+    """A process hides every secret that it has resolved. One test's password must not alter the next test's output."""
+    known._patterns = {}
 
 
 @pytest.fixture

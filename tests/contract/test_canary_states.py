@@ -14,7 +14,6 @@ from bdops.__main__ import run
 from bdops.cli.session import Session
 from bdops.commands.root import root_command
 from bdops.core.model import SecretRef
-from bdops.core.redaction import known
 from bdops.hosts.secrets import reveal
 from bdops.readings.state_file import load_state, save_state
 from bdops.registry import COMPONENTS, component
@@ -54,7 +53,6 @@ def _no_configuration(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     for variable in ("HOME", "XDG_CONFIG_HOME", "BDOPS_STATE_DIR"):
         monkeypatch.setenv(variable, str(tmp_path))
     monkeypatch.delenv("BDOPS_INVENTORY", raising=False)
-    monkeypatch.setattr(known, "_patterns", {})
 
 
 @pytest.mark.parametrize("name", COMPONENTS)

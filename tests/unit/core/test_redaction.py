@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.core.redaction import HIDDEN, known, redact, redact_config, redact_data, remember_secret
+from bdops.core.redaction import HIDDEN, redact, redact_config, redact_data, remember_secret
 from tests.canaries import CANARY, FILES
 
 SECRET = "hunter2"
@@ -170,8 +170,7 @@ def test_rows_and_argument_lists_are_redacted_by_the_names_in_them() -> None:
     ]
 
 
-def test_a_resolved_secret_is_removed_in_every_spelling(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(known, "_patterns", {})
+def test_a_resolved_secret_is_removed_in_every_spelling() -> None:
     for value in ('pink "cow"/7', "orange", "zookeeper", "abc"):
         remember_secret(value)
     assert redact('rejected pink "cow"/7 at /x/pink%20%22cow%22%2F7') == "rejected *** at /x/***"
