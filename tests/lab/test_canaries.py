@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import gzip
 import shlex
+import shutil
 import stat
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -160,7 +161,8 @@ def plant_in_files(secured: Secured, systems: list[str]) -> tuple[Path, dict[str
     for name, text in FILES.items():
         (servers / name).write_text(text)
     files = [*servers.iterdir(), zk.config_file(lab, "node1"), zk.jaas_file(lab, "node1")]
-    files += [kafka.config_file(lab, "node1")] if "kafka" in systems else []
+    if "kafka" in systems:  # Under another name, because an archive keeps one file of each name.
+        files.append(Path(shutil.copy(kafka.config_file(lab, "node1"), servers / "broker.properties")))
     line = (
         f"2026-03-01 12:00:00,000 ERROR java.io.IOException: cannot open jdbc:mysql://db/x?password={CANARY};{CANARY}\n"
     )
