@@ -41,8 +41,9 @@ def saved_states() -> list[tuple[str, Path]]:
     found = []
     for path in sorted(TESTS.rglob("*.json")):
         try:
-            name = json.loads(path.read_text()).get("component")
-        except (ValueError, AttributeError):
+            content = json.loads(path.read_text())
+            name = None if "bdops_backup" in content else content.get("component")  # A snapshot's record is no state.
+        except (ValueError, AttributeError, TypeError):
             continue
         if name in ("zk", "kafka", "hdfs", "es"):
             found.append((name, path))
