@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from threading import Event
 from typing import TYPE_CHECKING
 
 from bdops.components.zk.causation import CAUSATION, silence
@@ -45,15 +46,22 @@ def read_all(deployment: Deployment, *, timeout_s: float, readings: frozenset[st
     def wanted(reading: str) -> bool:
         return readings is None or reading in readings
 
+    refused: set[str] = set()
+    servers_are_read = Event()
+
     def is_down(name: str) -> bool:
-        return any(server.name == name and server.error_code == "ZK_REFUSED" for server in servers(reading.result()))
+        servers_are_read.wait(timeout_s)
+        return name in refused
 
     # Before the servers: a snapshot that ends in between would be ahead of them.
     marks = read_snapshot_marks(deployment, timeout_s=timeout_s) if wanted("backups") else None
     with ThreadPoolExecutor(1) as beside:
-        reading = beside.submit(read_state, deployment, timeout_s=timeout_s)
-        files = read_files(deployment, timeout_s=timeout_s, is_down=is_down) if wanted("files") else None
-    state = replace(reading.result(), files=files, snapshot_marks=marks, removed=read_removed(reading.result()))
+        # Python waits for the pool's thread when it exits, so a silent server there would hold up Ctrl-C.
+        files = beside.submit(read_files, deployment, timeout_s=timeout_s, is_down=is_down) if wanted("files") else None
+        state = read_state(deployment, timeout_s=timeout_s)
+        refused.update(server.name for server in servers(state) if server.error_code == "ZK_REFUSED")
+        servers_are_read.set()
+    state = replace(state, files=files.result() if files else None, snapshot_marks=marks, removed=read_removed(state))
     return replace(state, backups=read_snapshots(deployment, timeout_s=timeout_s)) if wanted("backups") else state
 
 
