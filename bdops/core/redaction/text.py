@@ -95,6 +95,8 @@ def redact(text: str) -> str:
     for sign, pattern in _PATTERNS:
         if sign in lower:
             text = hide(text, (found.span(1) for found in re.finditer(pattern, text, re.IGNORECASE)))
+    if "] from [" in text:
+        text = hide(text, _changed_settings(text))
     text = hide(text, _assigned_values(text))
     return hide(text, _option_values(text)) if "-" in text else text
 
@@ -115,6 +117,16 @@ def redact_as_in(error: str, statement: str) -> str:
 
 def _is_secret_property(name: str, sign: str) -> bool:
     return sign == "=" and "." in name and is_secret_name(name)
+
+
+def _changed_settings(text: str) -> Iterator[Span]:
+    """Elasticsearch logs `updating [NAME] from [OLD] to [NEW]`. The values may have brackets of their own."""
+    for change in re.finditer(r"\[([\w.-]++)\] from \[([^\r\n]*+)", text):
+        if may_name_secret(change[1]):
+            old, to, new = change[2].removesuffix("]").partition("] to [")
+            start = change.start(2)
+            yield start, start + len(old)
+            yield start + len(old + to), start + len(old + to + new)
 
 
 def _assigned_values(text: str) -> Iterator[Span]:

@@ -194,3 +194,15 @@ def test_a_resolved_secret_is_removed_in_every_spelling() -> None:
 )
 def test_passwords_of_trino_opensearch_and_systemd(text: str, redacted: str) -> None:
     assert redact_config(text) == redacted
+
+
+@pytest.mark.parametrize(
+    ("change", "redacted"),
+    [
+        ("[ldap.bind_password] from [] to [a; b]", "[ldap.bind_password] from [] to [***]"),
+        ("[ldap.bind_password] from [a]b] to [c] d]", "[ldap.bind_password] from [***] to [***]"),
+        ("[indices.breaker.limit] from [70%] to [80%]", "[indices.breaker.limit] from [70%] to [80%]"),
+    ],
+)
+def test_a_changed_setting_in_the_log_of_elasticsearch(change: str, redacted: str) -> None:
+    assert redact(f"[node1] updating {change}\n") == f"[node1] updating {redacted}\n"
