@@ -271,4 +271,9 @@ def test_no_file_that_bdops_has_written_has_a_password(canaries: Canaries) -> No
     tops = (lab.folder.parent.parent, canaries.secured.scratch / "out", canaries.secured.home)
     files = [file for top in tops for file in top.rglob("*") if inputs.isdisjoint(file.parents)]
     assert {"journal.jsonl", "plan.json", "checks.prom"} <= {file.name for file in files}
+    # A ZooKeeper snapshot must keep the digests in its ACLs to restore them. It is private, and has no password.
+    snapshots = [file for file in files if file.suffix == ".zksnap"]
+    assert {stat.S_IMODE(file.stat().st_mode) for file in snapshots} == {0o600}
+    assert not any(CANARY.encode() in file.read_bytes() for file in snapshots)
+    files = [file for file in files if file not in snapshots]
     assert canaries.leaks([("output", "".join(canaries.secured.said).encode()), *contents(files)]) == []
