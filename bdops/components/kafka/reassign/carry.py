@@ -29,6 +29,7 @@ from bdops.components.kafka.reassign.moves import (
 )
 from bdops.components.kafka.reassign.obstacles import READINGS
 from bdops.components.kafka.reassign.places import places
+from bdops.components.kafka.reassign.throttle import Setting
 from bdops.components.kafka.reassign.watch import Watch
 from bdops.components.kafka.snapshots.questions import broker_configs as dynamic_broker_configs
 from bdops.components.kafka.state import KafkaState
@@ -104,7 +105,7 @@ class Reassigner:
         self.rate_bytes_per_s = rate
         context.say(f"throttle: {throttle.words(rate)}")
 
-    def override(self, setting: throttle.Setting, context: ActContext) -> None:
+    def override(self, setting: Setting, context: ActContext) -> None:
         """Record what a setting was, then set it."""
         previous, broker = setting.previous, _broker(setting.object)
         if loan := context.borrowed(setting.object, setting.key):
