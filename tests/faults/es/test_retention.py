@@ -87,6 +87,8 @@ def test_snapshots_of_others_are_listed_in_pages_and_one_from_before_a_recreatio
     node = any_node(lab)
     for name in ("a", "b", "c", "d"):
         if name == "c":
+            # A snapshot from just before the new index may have either index, and then "a" rightly stays too.
+            time.sleep(2 * CLOCK_LAG.total_seconds())
             node.delete(INDEX, timeout_s=60)
         write(node, range(30) if name in "ac" else range(30, 31))
         time.sleep(CLOCK_LAG.total_seconds())

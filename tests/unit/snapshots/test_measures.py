@@ -44,6 +44,16 @@ def test_the_document_counts_of_many_indices_fit_into_marks() -> None:
     assert {m.object.removeprefix("index "): m.amount for m in measures} == pytest.approx(documents, rel=0.0003)
 
 
+@pytest.mark.parametrize(("gap_s", "kept"), [(5, {"b"}), (0.5, {"a", "b"})])
+def test_a_snapshot_from_just_before_a_recreation_does_not_replace_its_predecessor(
+    gap_s: float, kept: set[str]
+) -> None:
+    offsets = {"a": -60, "b": -gap_s, "c": 60}
+    records = [replace(ONE, id=id, what=("ledger",), taken_at=NOON + timedelta(seconds=s)) for id, s in offsets.items()]
+    live = {"ledger": LiveIndex(uuid="new", history=None, closed=False, shards=1, created_at=NOON)}
+    assert {drop.snapshot for drop in drops(es_census.censuses(records, {}, live))} == kept
+
+
 def test_an_elasticsearch_snapshot_with_a_mark_of_a_later_format_is_unknown() -> None:
     mark = listed(parse.mark_name("one", "lock", NOON), {"version": 2})
     found = parse.records("backups", {"snapshots": [listed("one", {}), listed("two", {}), mark]})
