@@ -45,6 +45,7 @@ def cluster(
     disk_gb: int = 1_600,
     larger: float = 0.0,
     largest_gb: float = 50.0,
+    shards_per_index: int | None = None,
     seed: int = 1,
 ) -> EsState:
     """So many nodes in each zone; a part of them (`larger`) has disks twice as large."""
@@ -59,7 +60,8 @@ def cluster(
     sizes: list[ShardSize] = []
     indices: list[Index] = []
     while len(shards) < copies:
-        index = Index(name=f"logs-{len(indices):05d}", shards=int(rng.choice(_SHARDS, p=_PARTS)), replicas=replicas)
+        primaries = shards_per_index or int(rng.choice(_SHARDS, p=_PARTS))
+        index = Index(name=f"logs-{len(indices):05d}", shards=primaries, replicas=replicas)
         indices.append(index)
         size = float(np.clip(rng.lognormal(np.log(largest_gb / 8), 1.2), largest_gb / 50_000, largest_gb))
         here = np.zeros(nodes)

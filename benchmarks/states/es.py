@@ -1,0 +1,190 @@
+"""Elasticsearch states. Scale 1 has 30 data nodes in three zones and 10,000 shards, replicas included.
+
+Shard counts are even, as Elasticsearch makes them, and disk usage is not.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Collection
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+from bdops.components.es.state import (
+    ClusterSettings,
+    Coordination,
+    EsState,
+    ExpectedNode,
+    Health,
+    License,
+    Lifecycle,
+    MasterStability,
+    PendingTasks,
+    Repository,
+    Server,
+    Shard,
+    Snapshot,
+    SnapshotPolicy,
+    Unassigned,
+)
+from benchmarks.states import NOW, scaled
+from tests.es_clusters import DEFAULTS, cluster
+
+SHAPES = ("usual", "skew", "many-small", "one-huge", "many-racks", "dead-servers", "under-replicated", "relocating")
+COMMANDS = ("why logs-00001", "can-stop node001", "rebalance --dry-run", "drain node001 --dry-run")
+VERSION = "8.19.21"
+MASTERS = 3
+GIB = 2**30
+
+
+def generate(scale: float, seed: int, shape: str) -> EsState:
+    """Return a state with every field that `es check` collects."""
+    nodes, copies = scaled(30, scale, at_least=6), scaled(10_000, scale, at_least=20)
+    zones = nodes // 2 if shape == "many-racks" else 3
+    layout: dict[str, Any] = {
+        "zones": [len(range(zone, nodes, zones)) for zone in range(zones)],
+        "shards_per_index": {"many-small": 1, "one-huge": copies // 2}.get(shape),
+        "larger": 0.3 if shape == "skew" else 0.0,
+    }
+    state = _healthy(cluster(copies=copies, disk_gb=20 * copies // nodes, seed=seed, **layout))
+    faults: dict[str, Callable[[EsState], EsState]] = {
+        "dead-servers": _with_dead_nodes,
+        "under-replicated": _without_replicas,
+        "relocating": _with_drain,
+    }
+    return _with_health(faults[shape](state) if shape in faults else state)
+
+
+def _healthy(placed: EsState) -> EsState:
+    """Add everything but the placement of shards."""
+    names = [member.name for member in placed.members or ()]
+    members = tuple(
+        replace(
+            member,
+            id=f"id-{member.name}",
+            ephemeral_id=f"start-{member.name}",
+            address=f"10.0.{n // 250}.{n % 250 + 1}:9300",
+            roles=("data", "ingest", "master") if n < MASTERS else ("data", "ingest"),
+            version=VERSION,
+        )
+        for n, member in enumerate(placed.members or ())
+    )
+    indices = tuple(
+        replace(index, created_at=NOW - timedelta(hours=30, minutes=n), created_by="8", tiers=("data_content",))
+        for n, index in enumerate(reversed(placed.indices or ()))
+    )[::-1]
+    ended_at = NOW - timedelta(hours=2)
+    snapshot = Snapshot(
+        name="nightly", state="SUCCESS", started_at=ended_at, ended_at=ended_at, indices=tuple(i.name for i in indices)
+    )
+    limits = {"cluster.max_shards_per_node": "1000", "cluster.routing.allocation.enable": "all"}
+    return replace(
+        placed,
+        taken_at=NOW,
+        cluster_uuid="bench-uuid",
+        master=names[0],
+        members=members,
+        indices=indices,
+        expected=tuple(
+            ExpectedNode(
+                instance=f"bench/es/{m.name}", name=m.name, host=m.name, rack=m.attributes["zone"], roles=m.roles or ()
+            )
+            for m in members
+        ),
+        servers=tuple(_running(server, master=names[0]) for server in placed.servers or ()),
+        settings=ClusterSettings(defaults={**DEFAULTS, **limits, "search.max_open_scroll_context": "500"}),
+        coordination=Coordination(voting=tuple(names[:MASTERS]), term=7),
+        snapshot_policy=SnapshotPolicy(),
+        repositories=(Repository(name="backups", snapshots=(snapshot,)),),
+        stability=MasterStability(status="green"),
+        pending_tasks=PendingTasks(count=0),
+        lifecycle=Lifecycle(indices="RUNNING", snapshots="RUNNING"),
+        license=License(type="basic"),
+        fields={indices[-1].name: 200},
+        **dict.fromkeys(("explanations", "recoveries", "cluster_blocks", "shutdowns", "followers"), ()),
+        **dict.fromkeys(("running_snapshots", "snapshot_deletions"), ()),
+    )
+
+
+def _running(server: Server, *, master: str) -> Server:
+    return replace(
+        server,
+        version=VERSION,
+        started_at=NOW - timedelta(days=20),
+        master=master,
+        cluster_uuid="bench-uuid",
+        heap_used_bytes=12 * GIB,
+        heap_max_bytes=30 * GIB,
+        certificates=(),
+        open_files=4_000,
+        most_files=65_535,
+        load=0.4,
+    )
+
+
+def _with_dead_nodes(state: EsState) -> EsState:
+    """Stop a tenth of the nodes. Shards with both copies on those nodes are lost."""
+    dead = {member.name for member in (state.members or ())[MASTERS::10]}
+    refused = {"error": "connection refused", "error_kind": "unreachable", "refused": True}
+    return replace(
+        _unassigned(state, [shard for shard in state.shards or () if shard.node in dead]),
+        members=tuple(member for member in state.members or () if member.name not in dead),
+        servers=tuple(
+            Server(instance=s.instance, name=s.name, **refused) if s.name in dead else s for s in state.servers or ()
+        ),
+    )
+
+
+def _without_replicas(state: EsState) -> EsState:
+    return _unassigned(state, [shard for shard in state.shards or () if not shard.primary])
+
+
+def _unassigned(state: EsState, lost: Collection[Shard]) -> EsState:
+    """Unassign these copies, and promote a replica where a primary is among them."""
+    gone = {(shard.index, shard.shard, shard.node) for shard in lost}
+    copies: dict[tuple[str, int], list[Shard]] = {}
+    for shard in state.shards or ():
+        if (shard.index, shard.shard, shard.node) in gone:
+            why = Unassigned(reason="NODE_LEFT", since=NOW - timedelta(minutes=20), last_node=f"id-{shard.node}")
+            shard = replace(shard, state="UNASSIGNED", node=None, unassigned=why)
+        copies.setdefault((shard.index, shard.shard), []).append(shard)
+    shards = tuple(
+        replace(shard, primary=position == 0)
+        for group in copies.values()
+        for position, shard in enumerate(sorted(group, key=lambda s: not s.is_active))
+    )
+    sizes = tuple(size for size in state.sizes or () if (size.index, size.shard, size.node) not in gone)
+    return replace(state, shards=shards, sizes=sizes)
+
+
+def _with_drain(state: EsState) -> EsState:
+    """Exclude a tenth of the nodes, each of which is sending two primaries to another node of its zone."""
+    assert state.settings is not None
+    members = state.members or ()
+    leaving = members[MASTERS::10]
+    staying = {m.attributes["zone"]: m.name for m in members if m not in leaving}
+    targets = {m.name: staying[m.attributes["zone"]] for m in leaving}
+    sent = Counter[str]()
+    shards = []
+    for shard in state.shards or ():
+        if shard.primary and shard.node in targets and sent[shard.node] < 2:
+            sent[shard.node] += 1
+            shard = replace(shard, state="RELOCATING", relocating_to=targets[shard.node], failed_moves=0)
+        shards.append(shard)
+    excluded = {"cluster.routing.allocation.exclude._name": ",".join(targets)}
+    return replace(state, shards=tuple(shards), settings=replace(state.settings, persistent=excluded))
+
+
+def _with_health(state: EsState) -> EsState:
+    inactive = [shard for shard in state.shards or () if not shard.is_active]
+    health = Health(
+        status="red" if any(shard.primary for shard in inactive) else "yellow" if inactive else "green",
+        nodes=len(state.members or ()),
+        data_nodes=len(state.members or ()),
+        active_shards=len(state.shards or ()) - len(inactive),
+        relocating_shards=sum(shard.state == "RELOCATING" for shard in state.shards or ()),
+        initializing_shards=0,
+        unassigned_shards=len(inactive),
+    )
+    return replace(state, health=health)
