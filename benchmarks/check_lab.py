@@ -1,7 +1,7 @@
 """Wall time of one `bdops check` of everything in a running lab: all components and hosts.
 
     bdops lab up && bdops lab load
-    python benchmarks/check_lab.py
+    python -m benchmarks.check_lab
 
 The requirement is at most 3 seconds on 2 cores.
 """
@@ -12,7 +12,7 @@ import json
 import os
 import sys
 
-from timing import BDOPS, arguments, chosen_lab, finished, medians, wall_s
+from benchmarks.timing import BDOPS, arguments, chosen_lab, finished, medians, wall_s
 
 BAR_S = 3.0
 

@@ -1,7 +1,7 @@
 """What `bdops SYSTEM check` takes beyond the time that its servers need to answer, on a running lab.
 
     bdops lab up trino && bdops lab load trino
-    python benchmarks/engine_check.py trino
+    python -m benchmarks.engine_check trino
 
 The requirement is at most 0.3 s, for the whole command: the start of Python and its imports count, and are also shown
 apart. The servers' time is that of the same reading in a warm process, less the CPU time that this process and its
@@ -19,10 +19,9 @@ import sys
 import time
 from datetime import UTC, datetime
 
-from timing import BDOPS, chosen_lab, cpu_s, medians, wall_s
-
 from bdops.readings.survey import Subject, observation
 from bdops.registry import component
+from benchmarks.timing import BDOPS, chosen_lab, cpu_s, medians, wall_s
 
 BAR_S = 0.3
 TIMEOUT_S = 30

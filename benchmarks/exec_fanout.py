@@ -1,6 +1,6 @@
 """One command on 100 hosts by `bdops exec`, by Ansible's raw module, clush and ssh: the same sshd, in one run.
 
-    python benchmarks/exec_fanout.py [--hosts 1000]
+    python -m benchmarks.exec_fanout [--hosts 1000]
 
 Of more than 100 hosts Ansible is left out, and `bdops check` of all of them has a bar of 20 s, as `bdops exec` has. The
 CPU of the sshd, with their children, is told apart: it is nobody's merit.
@@ -29,10 +29,9 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from timing import BDOPS
-
 from bdops.inventory.ranges import fold
 from bdops.lab.hosts import find_sshd
+from benchmarks.timing import BDOPS
 
 PORT = 22977
 FANOUT = 32

@@ -1,7 +1,7 @@
 """How long a terminal stays empty after Enter, for the commands that are used most, on a running lab.
 
     bdops lab up && bdops lab load
-    python benchmarks/first_output.py
+    python -m benchmarks.first_output
 
 The requirement is at most half a second.
 """
@@ -14,7 +14,8 @@ import time
 from functools import partial
 
 import pexpect
-from timing import BDOPS, arguments, chosen_lab, medians
+
+from benchmarks.timing import BDOPS, arguments, chosen_lab, medians
 
 BAR_S = 0.5
 COMMANDS = (

@@ -1,6 +1,6 @@
 """bdops at real size, without servers: 1,000 hosts, 300 brokers, 2 M replicas, 2,000 DataNodes, 500 nodes of ES.
 
-    python benchmarks/fleet.py [--runs 3]
+    python -m benchmarks.fleet [--runs 3]
 
 An inventory of two clusters is loaded, selectors are resolved, and states of one of everything (made here, with one
 broken rack switch in each) are saved and checked as `bdops check --state FILE` does: time, peak memory of the process,
@@ -21,13 +21,12 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from timing import BDOPS, arguments, medians
-
 from bdops.components.es import state as es
 from bdops.components.hdfs import state as hdfs
 from bdops.components.host import state as host
 from bdops.components.kafka import state as kafka
 from bdops.readings.state_file import save_state
+from benchmarks.timing import BDOPS, arguments, medians
 
 NOW = datetime(2026, 11, 26, 12, tzinfo=UTC)
 RACKS = 20

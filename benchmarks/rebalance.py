@@ -1,6 +1,6 @@
 """Plans of reassignments: each case in a fresh process from the layout's file to plan.json, replayed by the checker.
 
-`python benchmarks/rebalance.py [--only NAME] [--no-check]` prints, for each case, wall and CPU time, peak memory, what
+`python -m benchmarks.rebalance [--only NAME] [--no-check]` prints, for each case, wall and CPU time, peak memory, what
 moves, the gap to the proven bound, and whether the bar is met. The layouts come from
 `rebalance_generator.py` with a fixed seed. What stands beside it is in `rebalance_generate.py`.
 """
@@ -17,11 +17,11 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
-import rebalance_generator as generator
-from timing import BDOPS, answer_with_costs
 
 from bdops.components.kafka.planner.compact import write_compact
 from bdops.placement.model import Layout
+from benchmarks import rebalance_generator as generator
+from benchmarks.timing import BDOPS, answer_with_costs
 
 ROOT = Path(__file__).parents[1]
 BYTES = ("--balance", "bytes,count,leaders", "--tolerance", "bytes=5%,count=10%,leaders=10%")

@@ -19,12 +19,12 @@ from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
-from rebalance import CASES, Case, layout_of, run
 
 from bdops.components.kafka.lab.releases import RELEASES
 from bdops.folders import cache_dir
 from bdops.lab.jars import resolve
 from bdops.placement.model import Layout
+from benchmarks.rebalance import CASES, Case, layout_of, run
 
 KAFKA_UTILS = "kafka-utils==4.1.0"
 TIMEOUT_S = 1200

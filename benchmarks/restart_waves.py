@@ -1,6 +1,6 @@
 """Waves that are safe together against one by one, on simulated clusters: state in, waves out.
 
-    python benchmarks/restart_waves.py
+    python -m benchmarks.restart_waves
 
 48 brokers in three racks, three replicas in three racks, min.insync.replicas 2, and three controllers of their own.
 A wave is counted as one unit of time, as the brokers of a wave restart side by side.

@@ -1,6 +1,6 @@
 """CPU time of `bdops --help` and of a completion, against a Python that imports typer and nothing else.
 
-    python benchmarks/startup.py
+    python -m benchmarks.startup
 
 The requirement is a ratio of at most 1.6 for each.
 """
@@ -10,7 +10,7 @@ from __future__ import annotations
 import os
 import sys
 
-from timing import BDOPS, against, arguments, cpu_s, finished, medians
+from benchmarks.timing import BDOPS, against, arguments, cpu_s, finished, medians
 
 
 def main() -> int:

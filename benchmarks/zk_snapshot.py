@@ -1,6 +1,6 @@
 """A snapshot of 200,000 znodes against walks of the tree by a client (kazoo): wall time and peak memory.
 
-    python benchmarks/zk_snapshot.py
+    python -m benchmarks.zk_snapshot
 
 It brings up an ensemble of its own, with heaps that so many znodes fit into, and takes it down again. The walks read
 what a snapshot needs of each znode (data, stat, children), as tools do that have no access to the servers: one question
@@ -22,13 +22,13 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 from kazoo.client import KazooClient
-from timing import BDOPS
 
 from bdops.components.zk.client.session import session
 from bdops.components.zk.lab import servers as zk
 from bdops.components.zk.snapshots.format import summarise
 from bdops.lab import operations
 from bdops.lab.lab import Lab
+from benchmarks.timing import BDOPS
 
 BAR = 20.0
 OURS, ONE, MANY = "bdops zk snapshot create", "kazoo, one by one", "kazoo, 64 at once"
