@@ -14,22 +14,22 @@ from bdops.core.redaction.names import HIDDEN, is_placeholder, may_name_secret
 Span = tuple[int, int]
 
 QUOTED = (
-    r"""\\++"(?:[^"\\\n]|\\++(?!"))*+(?:\\++")?|\\'[^'\n]*+'?|&quot;(?:(?!&quot;).)*+(?:&quot;)?"""
-    r"""|"(?:[^"\\\n]|\\[\s\S])*+"?|'(?:''|\\'(?![\s,;)]|\Z)|[^'\n])*+'?"""
+    r"""\\++"(?>[^"\\\n]|\\++(?!"))*+(?:\\++")?|\\'[^'\n]*+'?|&quot;(?>(?!&quot;).)*+(?:&quot;)?"""
+    r"""|"(?>[^"\\\n]|\\[\s\S])*+"?|'(?>''|\\'(?![\s,;)]|\Z)|[^'\n])*+'?"""
 )
 """A quoted string, also one inside another string or in XML, and one whose end is missing."""
 
 _PREFIX = r"^(?:[\w./-]*/[\w.-]++:)?(?:\d++:)?[ \t#!+<>-]*+(?:export +|set +)?"
 """What comes before a key: the file and line of grep, the mark of diff, a comment sign."""
-_REST = r"(?P<value>(?:\\\r?\n|\\.|[^\r\n])*+)"
-_PROPERTY = _PREFIX + r"(?P<name>(?:[\w.-]|\\\S)++)(?P<sign>[ \t]*+=[ \t]*+|:(?=\S)|[ \t]++(?=\S++[ \t\r]*$))"
+_REST = r"(?P<value>(?>\\\r?\n|\\.|[^\r\n])*+)"
+_PROPERTY = _PREFIX + r"(?P<name>(?>[\w.-]|\\\S)++)(?P<sign>[ \t]*+=[ \t]*+|:(?=\S)|[ \t]++(?=\S++[ \t\r]*$))"
 
-_GAP = r"(?:\s|\\[nrt]?|//[^\n]*+|/\*(?:[^*]|\*(?!/))*+(?:\*/)?)*+"
-_JAAS_MODULE = r"(?i)(?:LoginModule|\.\w++)(?:\s|\\)++(?:required|requisite|sufficient|optional)\b"
+_GAP = r"(?>\s|\\[nrt]?|//[^\n]*+|/\*(?>[^*]|\*(?!/))*+(?:\*/)?)*+"
+_JAAS_MODULE = r"(?i)(?:LoginModule|\.\w++)(?>\s|\\)++(?:required|requisite|sufficient|optional)\b"
 _JAAS_OPTION = rf"""{_GAP}(?P<name>[\w.@$-]++|"[^"\n]*+")\s*+=\s*+(?P<value>{QUOTED}|[^\s;]++)"""
 _JAAS_USER = rf"""(?m){_PREFIX}(?://\s*+)?user_[\w.@-]++[ \t]*+=[ \t]*+(?P<value>(?=["']){QUOTED})"""
 
-_XML_TEXT = r"(?:<!\[CDATA\[(?:[^\]]|\](?!\]>))*+(?:\]\]>)?|<!--(?:[^-]|-(?!->))*+(?:-->)?|[^<])*+"
+_XML_TEXT = r"(?><!\[CDATA\[(?>[^\]]|\](?!\]>))*+(?:\]\]>)?|<!--(?>[^-]|-(?!->))*+(?:-->)?|[^<])*+"
 _XML_LEAF = rf"</?property\b|<(?P<tag>[\w.:-]++)(?:\s[^<>]*+)?(?<!/)>(?P<text>(?:(?<=<value>){_XML_TEXT}|[^<]*+))"
 _XML_ATTRIBUTE = r"""(?<=\s)(name|key|value)\s*+=\s*+("[^"]*+"|'[^']*+')"""
 

@@ -31,14 +31,14 @@ _SIGNS = re.compile(
 """Lower-case text without any of these has no secret that can be recognized. Most text is done after this search."""
 
 _ASSIGNMENT = r"""(?<![\w.-])(?P<name>[\w.-]++)(?P<quote>\\*+["'])? {0,20}+(?P<sign>=>?|:) {0,20}+"""
-_BARE = r"""(?:[^\s,;&"'<`]|[,;&]++(?![\w.-]{1,80}+=|amp;|[\s"'<`]|\Z)|["'<`](?=\w))++"""
+_BARE = r"""(?>[^\s,;&"'<`]|[,;&]++(?![\w.-]{1,80}+=|amp;|[\s"'<`]|\Z)|["'<`](?=\w))++"""
 """An unquoted value. A `;`, `,` or `&` belongs to it, unless another assignment or a space follows."""
 _VALUE = rf"""(?:-- [^'"]{{0,200}})?(?:{QUOTED})|\{{[^\s}}]{{1,200}}\}}[^\s,;&"'<]*|(?:<(?=\w++[^\w>]))?{_BARE}"""
 _THEN = r"""(?: {1,20}+|["'], ?+)(?!-)"""
 """Between an option and its value, in a command line or in a printed list."""
 _OPTION = rf"""(?<![^\s"'])(?P<name>--?[A-Za-z][\w.-]*+){_THEN}"""
 _WORD = rf"(?:{QUOTED}|[^\s`]+)"
-_ARGUMENTS = reduce(lambda inner, _: rf"(?:{QUOTED}|`[^`]*`|[^()]|\({inner}\)?)*+", range(6), "")
+_ARGUMENTS = reduce(lambda inner, _: rf"(?>{QUOTED}|`[^`]*`|[^()]|\({inner}\)?)*+", range(6), "")
 """Everything up to the bracket that closes a call."""
 
 _PATTERNS = (
@@ -71,7 +71,7 @@ _PATTERNS = (
         "authorization",
         r"""\bauthorization[\\"']{0,2} ?[:=] {0,20}[\\"'\[]{0,3}(?:basic|bearer|negotiate|apikey) {1,20}([^\s"'\]]+)""",
     ),
-    ("private key", r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----((?:[^-]|-(?!----))*+)"),
+    ("private key", r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----((?>[^-]|-(?!----))*+)"),
 )
 """A word that must be in the lower-case text, and a pattern whose group is the secret."""
 
@@ -145,7 +145,7 @@ def _rest_of_quoted_variable(key: re.Match[str]) -> re.Match[str] | None:
     quote = key.string[key.start() - 1 : key.start()]
     if quote not in ('"', "'") or key["quote"] or key["sign"] != "=" or not key["name"].isupper():
         return None
-    return re.compile(rf"(?:[^{quote}\\\n]|\\.){{1,500}}+(?={quote})").match(key.string, key.end())
+    return re.compile(rf"(?>[^{quote}\\\n]|\\.){{1,500}}+(?={quote})").match(key.string, key.end())
 
 
 def _may_assign_secret(key: re.Match[str]) -> bool:

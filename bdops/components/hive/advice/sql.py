@@ -29,9 +29,9 @@ logging.getLogger("sqlglot").setLevel(logging.CRITICAL)
 VARIABLE = re.compile(r"\$\{([^}$ ]+)}")
 """What Hive takes for one."""
 _IN_COMMENT = r"(?!/\*|\*/)[\s\S]"
-COMMENT = rf"--[^\r\n]*+|/\*(?!/)(?:{_IN_COMMENT}|/\*(?!/)(?:{_IN_COMMENT})*+\*/(?!\*))*+\*/(?!\*)"
+COMMENT = rf"--[^\r\n]*+|/\*(?!/)(?>{_IN_COMMENT}|/\*(?!/)(?>{_IN_COMMENT})*+\*/(?!\*))*+\*/(?!\*)"
 """Hive nests them. Not one with `/*/` or `*/*`: Hive and sqlglot may end that in different places."""
-QUOTED = r"""'(?:\\[\s\S]|[^'\\])*+'|"(?:\\[\s\S]|[^"\\])*+"|`[^`]*+`"""
+QUOTED = r"""'(?>\\[\s\S]|[^'\\])*+'|"(?>\\[\s\S]|[^"\\])*+"|`[^`]*+`"""
 _FRACTION = r"(?i:[0-9]+(?:\.[0-9]*(?:e[+-]?[0-9]+)?|e[+-][0-9]+)(?:bd|d|f)?)"
 """A keyword may follow it without a blank."""
 STRING = re.compile(r"""'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*["]""")
