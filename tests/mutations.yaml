@@ -216,25 +216,23 @@ Plans and their waves:
   old: 'ordered = sorted(candidates, key=lambda c: c.rank)'
   new: 'ordered = sorted(candidates, key=lambda c: c.name)'
   test: tests/unit/core/test_waves.py::test_each_rank_goes_rack_by_rack_and_who_may_not_go_alone_has_a_wave_of_its_own
-- file: bdops/core/waves.py
-  function: _Room.fits
+- file: bdops/core/constraints.py
+  function: Constraints.add
   change: a wave takes one more than a budget has
-  old: '>= b.spare'
-  new: '> b.spare'
-  test: tests/unit/core/test_waves.py::test_a_quorum_with_one_to_spare_goes_one_by_one
-- file: bdops/core/waves.py
-  function: _Room.fits
+  old: '>= spare'
+  new: '> spare'
+  test: tests/unit/core/test_waves.py::test_a_budget_for_thousands_of_instances_is_planned_and_proved
+- file: bdops/core/constraints.py
+  function: Constraints.__init__
   change: an instance that may not go alone goes with others
-  old: 'if name in self._index.bad_alone:'
-  new: 'if False:'
+  old: 'self._everyone & ~self._forbidden'
+  new: 'self._everyone'
   test: tests/unit/core/test_waves.py::test_each_rank_goes_rack_by_rack_and_who_may_not_go_alone_has_a_wave_of_its_own
-- file: bdops/core/waves.py
-  function: _Room.fits
+- file: bdops/core/constraints.py
+  function: Constraints._add_domain
   change: a wave takes two racks
-  old: |
-    == domain.domain_of[name]
-  new: |
-    is not None
+  old: everyone ^ own
+  new: own & ~everyone
   test: tests/unit/core/test_waves.py::test_each_rank_goes_rack_by_rack_and_who_may_not_go_alone_has_a_wave_of_its_own
 - file: bdops/core/waves.py
   function: plan_waves

@@ -84,9 +84,10 @@ def report(answer: Answer, summary: str, extra: dict[str, Any], notes: Sequence[
             "harm": r.harm,
             "instances": list(r.instances),
             "override": r.override,
-            "accepted": r in answer.accepted,
+            "accepted": is_accepted,
         }
-        for r in (*answer.reasons, *answer.accepted)
+        for is_accepted, reasons in ((False, answer.reasons), (True, answer.accepted))
+        for r in reasons
     ]
     columns = (
         Column("rule"), Column("verdict"), Column("count"), Column("first", "objects"), Column("harm"),

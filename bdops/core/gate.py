@@ -9,9 +9,13 @@ before each act cannot disagree.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import KW_ONLY, dataclass, field, replace
 from enum import Enum
+from fractions import Fraction
+from functools import cached_property
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from bdops.core.units import listed
@@ -96,8 +100,28 @@ class Member:
     capacity: float | None = 1
     load: float | None = 0
 
+    @property
+    def is_idle(self) -> bool:
+        return self.capacity == 0 and self.load == 0
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class PoolUsage:
+    """A pool's members that take work, with their `load` and `free` capacity, and what is not known of the pool.
+
+    `displaced` is the load on members that take no work, such as those that drain: it needs free capacity too.
+    The amounts are fractions, so that a sum does not depend on its order and the planner agrees with `Pool.lack`.
+    """
+
+    load: Mapping[str, Fraction]
+    free: Mapping[str, Fraction]
+    total_free: Fraction
+    displaced: Fraction
+    unknown_free: frozenset[str]
+    unknown_displaced: frozenset[str]
+
+
+@dataclass(frozen=True, kw_only=True)
 class Pool:
     """Servers that can do each other's work. `at_least` that take work must stay, with room for the load of the others.
 
@@ -114,33 +138,56 @@ class Pool:
     verdict: Permission = Permission.REFUSE
     acceptable: bool = False
 
+    @cached_property
+    def usage(self) -> PoolUsage:
+        working = {name: member for name, member in self.members.items() if member.capacity != 0}
+        displaced = {name: member.load for name, member in self.members.items() if name not in working}
+        free = {
+            name: Fraction(max(0.0, member.capacity * self.fill - member.load))
+            for name, member in working.items()
+            if member.capacity is not None and member.load is not None
+        }
+        return PoolUsage(
+            load={name: Fraction(member.load or 0) for name, member in working.items()},
+            free=dict.fromkeys(working, Fraction(0)) | free,
+            total_free=sum(free.values(), Fraction(0)),
+            displaced=sum((Fraction(load or 0) for load in displaced.values()), Fraction(0)),
+            unknown_free=frozenset(working.keys() - free.keys()),
+            unknown_displaced=frozenset(name for name, load in displaced.items() if load is None),
+        )
+
+    @property
+    def spare(self) -> int:
+        """How many of the members that take work may go, whatever their load."""
+        return max(0, len(self.usage.load) - self.at_least)
+
     def lack(self, going: Collection[str], in_flight: Collection[str] = ()) -> tuple[Permission, str] | None:
         """What the pool lacks when these go, in words; None: nothing. UNKNOWN when it depends on what is not told.
 
         `in_flight` are those of them that are being restarted: that their load is not told is no news.
         """
-        leaving = {n: m for n, m in self.members.items() if n in going}
-        working = {n: m for n, m in self.members.items() if m.capacity != 0}
-        staying = {n: m for n, m in working.items() if n not in leaving}
-        if len(staying) < min(self.at_least, len(working)):
-            return self.verdict, f"{len(staying)} of {len(self.members)} would take work, and {self.at_least} must"
-        if all(m.capacity == 0 and m.load == 0 for m in leaving.values()):
+        usage = self.usage
+        leaving = {name for name in going if name in usage.load}
+        staying = len(usage.load) - len(leaving)
+        if len(leaving) > self.spare:
+            return self.verdict, f"{staying} of {len(self.members)} would take work, and {self.at_least} must"
+        if all(self.members[name].is_idle for name in going if name in self.members):
             return None
-        # What is on a member that drains needs room on the same ones.
-        moving = {n: m.load for n, m in self.members.items() if n not in staying}
-        needed = sum(load or 0 for load in moving.values())
-        known = {n: (m.capacity, m.load) for n, m in staying.items() if m.capacity is not None and m.load is not None}
-        free = sum(max(0.0, capacity * self.fill - load) for capacity, load in known.values())
-        untold = [n for n, load in moving.items() if load is None and n not in in_flight]
+        needed = usage.displaced + sum(usage.load[name] for name in leaving)
+        free = usage.total_free - sum(usage.free[name] for name in leaving)
+        moving = chain(usage.unknown_displaced, leaving)
+        unknown = [name for name in moving if self.members[name].load is None and name not in in_flight]
         if needed > free:
-            if len(known) == len(staying):
-                room = f"the {len(staying)} that stay have {self._amount(free)} free"
+            if usage.unknown_free <= leaving:
+                room = f"the {staying} that stay have {self._amount(free)} free"
                 return self.verdict, f"{self._amount(needed)} of work would need another place, and {room}"
-            untold += staying.keys() - known.keys()
-        return (Permission.UNKNOWN, f"load or capacity is not told of {listed(sorted(untold), 4)}") if untold else None
+            unknown += usage.unknown_free - leaving
+        if unknown:
+            return Permission.UNKNOWN, f"load or capacity is not told of {listed(sorted(unknown), 4)}"
+        return None
 
-    def _amount(self, number: float) -> str:
-        return f"{number:,.0f} {self.unit}".strip()
+    def _amount(self, number: Fraction) -> str:
+        return f"{float(number):,.0f} {self.unit}".strip()
 
 
 @dataclass(frozen=True, slots=True)
@@ -160,7 +207,26 @@ class Obstacle:
     about: str | None = None
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+class _MemberIndex:
+    """Finds the sets that contain an instance. A plan asks about each of its instances, and there may be many sets."""
+
+    def __init__(self, sets: Iterable[frozenset[str] | None]) -> None:
+        positions: dict[frozenset[str] | None, list[int]] = defaultdict(list)
+        for position, members in enumerate(sets):
+            positions[members].append(position)
+        self._unrestricted = positions.get(None, [])
+        self._by_name: dict[str, list[list[int]]] = defaultdict(list)
+        for members, shared in positions.items():
+            for name in members or ():
+                self._by_name[name].append(shared)
+
+    def positions(self, names: Iterable[str]) -> list[int]:
+        """Return the sorted positions of the sets that contain any of the names, or are None."""
+        groups = {group[0]: group for name in names for group in self._by_name.get(name, ())}
+        return sorted(chain(self._unrestricted, *groups.values()))
+
+
+@dataclass(frozen=True, kw_only=True)
 class GateFacts:
     """Everything that a component's gate knows of one state. `names` are the instances that it can speak about.
 
@@ -173,6 +239,22 @@ class GateFacts:
     pools: tuple[Pool, ...] = ()
     obstacles: tuple[Obstacle, ...] = ()
     notes: Mapping[str, str] = field(default_factory=dict)
+
+    def budgets_for(self, names: Iterable[str]) -> list[Budget]:
+        """Return the budgets that count any of these instances."""
+        return [self.budgets[position] for position in self._budget_index.positions(names)]
+
+    def obstacles_for(self, names: Iterable[str]) -> list[Obstacle]:
+        """Return the obstacles to a stop of any of these instances."""
+        return [self.obstacles[position] for position in self._obstacle_index.positions(names)]
+
+    @cached_property
+    def _budget_index(self) -> _MemberIndex:
+        return _MemberIndex(budget.members for budget in self.budgets)
+
+    @cached_property
+    def _obstacle_index(self) -> _MemberIndex:
+        return _MemberIndex(obstacle.instances for obstacle in self.obstacles)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -234,16 +316,13 @@ def judge(
     """
     chosen = frozenset(candidates)
     reasons = [*_strangers(facts, chosen)]
-    for obstacle in facts.obstacles:
-        if obstacle.about in in_flight:
-            continue
-        if obstacle.instances is None or obstacle.instances & chosen:
+    for obstacle in facts.obstacles_for(chosen):
+        if obstacle.about not in in_flight:
             hit = chosen if obstacle.instances is None else obstacle.instances & chosen
             reasons.append(_reason(obstacle, (obstacle.object,), hit))
-    for budget in facts.budgets:
+    for budget in facts.budgets_for(chosen):
         hit = budget.members & chosen
-        # An overdrawn budget is not hurt by those who are no part of it.
-        if hit and len(hit) > budget.spare:
+        if len(hit) > budget.spare:
             reasons.append(_reason(budget, budget.objects, hit))
     for domain in facts.domains:
         touched = {domain.domain_of[name] for name in (chosen | domain.down) & domain.domain_of.keys()}
@@ -258,7 +337,7 @@ def judge(
                     verdict=lack[0],
                     objects=(pool.name,),
                     harm=lack[1],
-                    instances=tuple(sorted(chosen & pool.members.keys())),
+                    instances=tuple(sorted(pool.members.keys() & chosen)),
                     acceptable=pool.acceptable,
                 )
             )

@@ -2,12 +2,25 @@
 
 from __future__ import annotations
 
+import random
 from itertools import combinations
 
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.core.gate import Answer, Budget, GateFacts, Obstacle, OneDomain, Permission, judge, worst_verdict
+from bdops.core.constraints import Constraints
+from bdops.core.gate import (
+    Answer,
+    Budget,
+    GateFacts,
+    Member,
+    Obstacle,
+    OneDomain,
+    Permission,
+    Pool,
+    judge,
+    worst_verdict,
+)
 from bdops.core.waves import Candidate, largest_safe_set, plan_waves
 
 NAMES = tuple(f"prod/x/node{i}" for i in range(1, 9))
@@ -31,10 +44,21 @@ def facts(draw: st.DrawFn) -> GateFacts:
     )
     racks = draw(st.dictionaries(st.sampled_from(NAMES), st.sampled_from(["r1", "r2", "r3"]), max_size=8))
     obstacles = draw(st.lists(st.sampled_from(NAMES), max_size=2))
+    down = draw(st.frozensets(st.sampled_from(NAMES), max_size=1))
+    amounts = st.sampled_from([0, 1, 2, 3, 5, 10, 10, 10, None])
+    pool = st.builds(
+        Pool,
+        rule=st.just("P"),
+        name=st.just("workers"),
+        members=st.dictionaries(st.sampled_from(NAMES), st.builds(Member, amounts, amounts)),
+        at_least=st.integers(0, 3),
+        fill=st.sampled_from([1.0, 0.7]),
+    )
     return GateFacts(
         names=frozenset(NAMES),
         budgets=tuple(budgets),
-        domains=(OneDomain(rule="R", domain_of=racks, harm="two racks"),) if racks else (),
+        domains=(OneDomain(rule="R", domain_of=racks, harm="two racks", down=down),) if racks else (),
+        pools=tuple(draw(st.lists(pool, max_size=2))),
         obstacles=tuple(
             Obstacle(rule="O", object=n, harm="no", verdict=Permission.WAIT, instances=frozenset({n}))
             for n in obstacles
@@ -199,3 +223,42 @@ def test_racks_without_common_partitions_go_as_one_wave_each() -> None:
     found = GateFacts(names=frozenset(names), budgets=budgets)
     waves = plan_waves([Candidate(name=n, rack=rack[n]) for n in names], found)
     assert len(waves) == 3
+
+
+@given(facts(), st.permutations([*NAMES, "unknown"]), st.frozensets(st.sampled_from(["A", "B"])))
+def test_the_planner_allows_exactly_what_the_gate_allows(
+    found: GateFacts, names: list[str], accepted: frozenset[str]
+) -> None:
+    constraints = Constraints(found, names, accepted)
+    selection = constraints.empty
+    for name in names:
+        is_safe = judge(found, (*constraints.names_in(selection), name), accepted).verdict is Permission.OK
+        assert constraints.allows(selection, name) == is_safe
+        if is_safe:
+            selection = constraints.add(selection, name)
+
+
+def test_a_budget_for_thousands_of_instances_is_planned_and_proved() -> None:
+    names = [f"dn{n}" for n in range(2000)]
+    found = GateFacts(names=frozenset(names), budgets=(Budget("COPIES", frozenset(names), 2, "no replica left"),))
+    best = largest_safe_set(names, found)
+    assert (best.names, best.proved) == (("dn0", "dn1"), True)
+    assert {len(wave) for wave in plan_waves([Candidate(name=name) for name in names], found)} == {2}
+
+
+def test_the_largest_set_of_a_large_pool_is_its_least_loaded_members() -> None:
+    members = {f"nm{n}": Member(10, 5) if n % 2 else Member(30, 5) for n in range(2000)}
+    found = GateFacts(names=frozenset(members), pools=(Pool(rule="ROOM", name="workers", members=members),))
+    best = largest_safe_set(list(members), found)
+    # 30,000 are free. All 1,000 small members take 10,000 of them, and each large one takes 30.
+    assert (len(best.names), best.proved) == (1666, True)
+    assert judge(found, best.names).verdict is Permission.OK
+
+
+def test_a_whole_rack_is_proved_to_be_the_largest_set_of_brokers() -> None:
+    rng = random.Random(1)
+    names = [f"b{n}" for n in range(90)]
+    replicas = [frozenset(rng.choice(names[rack::3]) for rack in range(3)) for _ in range(9000)]
+    found = GateFacts(names=frozenset(names), budgets=tuple(Budget("ISR", r, 1, "under min ISR") for r in replicas))
+    best = largest_safe_set(names, found)
+    assert (best.names, best.proved) == (tuple(names[::3]), True)
