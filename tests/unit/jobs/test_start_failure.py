@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from bdops.jobs import steps
 from bdops.jobs.start_failure import cause_of_failure, lines_since
+from tests.unit.jobs.simulation import World, carry_out, plan_of, simulated_services
 
 OLD = ["10:00 ERROR disk was full", "java.io.IOException: No space left", "\tat a.B.c(B.java:1)", "10:01 INFO ok"]
 BIND = [
@@ -39,3 +41,14 @@ def test_an_earlier_error_is_not_quoted_for_a_silent_start():
 )
 def test_the_cause_is_never_a_stack_frame(log, cause):
     assert cause_of_failure(log) == cause
+
+
+def test_a_failed_restart_quotes_no_error_from_before_it(tmp_path, monkeypatch):
+    world = World(["sim/sim/a", "sim/sim/b", "sim/sim/c"], end_at_once={"sim/sim/a"})
+    monkeypatch.setattr(steps, "ENDED_FOR_S", 0)
+    with simulated_services(world), monkeypatch.context() as patch:
+        patch.setattr(
+            steps.services, "log_tail", lambda *_: OLD if world.processes["sim/sim/a"] else [*OLD, "ERROR Bad config"]
+        )
+        outcome, _ = carry_out(world, plan_of(world), tmp_path / "journal")
+    assert outcome.error.hint.endswith("ERROR Bad config")

@@ -1,29 +1,36 @@
-"""The playbooks for hosts: engines go before the DataNode, and come after it."""
+"""The order and the conditions of the steps in the playbooks for hosts."""
 
 from __future__ import annotations
 
 from pathlib import Path
+from typing import Any
 
 import pytest
 
 from bdops.commands.operations import operations
+from bdops.core.checks import Severity
+from bdops.core.plan import Target
 from bdops.playbooks.load import load_playbook
 from bdops.playbooks.planning import Surroundings, parameters_of, targets_of
+from tests.field.test_reports import check
 
 DATANODE = {"name": "prod/hdfs/n1/datanode", "host": "n1", "component": "hdfs", "process": "datanode", "roles": []}
 
 
-def done(name: str, *engines: str) -> list[str]:
+def steps(name: str, instance: dict[str, Any], *engines: str) -> tuple[Target, ...]:
     book = load_playbook(Path(__file__).parents[3] / f"playbooks/{name}.yaml", operations())
     around = Surroundings(
         cluster="prod",
-        components=("hdfs", *engines),
+        components=(instance["component"], *engines),
         engines=engines,
         hosts=lambda _: [],
-        instances=lambda _: [DATANODE],
+        instances=lambda _: [instance],
     )
-    targets = targets_of(book, parameters_of(book, ["host=n1"]), around, operations())
-    return [t.args["do"] for t in targets if t.acts == ("operation",)]
+    return targets_of(book, parameters_of(book, ["host=n1"]), around, operations())
+
+
+def done(name: str, *engines: str) -> list[str]:
+    return [t.args["do"] for t in steps(name, DATANODE, *engines) if t.acts == ("operation",)]
 
 
 @pytest.mark.parametrize(
@@ -38,3 +45,13 @@ def test_engines_run_only_while_the_datanode_does(name: str, first: str, then: s
     did = done(name, "yarn")
     assert did.index(first) < did.index(then)
     assert not {"host drain", "host undrain"} & set(done(name))
+
+
+def test_a_replaced_controller_without_a_vote_fails_the_playbook() -> None:
+    controller = {**DATANODE, "component": "kafka", "process": "kafka", "roles": ["controller"]}
+    quorum = check("kafka-controller-with-a-new-disk", "KAFKA_QUORUM")
+    all_steps = steps("replace-dead-host", controller)
+    start = next(step.rank for step in all_steps if step.args["do"] == "kafka start")
+    waits = [step.args["wait"] for step in all_steps[start:] if step.acts == ("wait-for",)]
+    allowed = [Severity(wait["at_most"]).rank for wait in waits if quorum.code in (wait["codes"] or [quorum.code])]
+    assert min(allowed) < quorum.severity.rank
