@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).parents[2]
-PAGES = ["README.md", "docs/tour.md"]
+PAGES = ["README.md", "docs/quickstart.md"]
 
 pytestmark = [pytest.mark.lab("zk", "kafka", "hdfs", "es")]
 
@@ -28,7 +28,7 @@ def commands() -> list[str]:
 def nothing_is_left() -> Iterator[None]:
     """What the README's commands write goes where it says, and no further."""
     written = [Path("/tmp/bdops-backups"), Path("/tmp/bdops.prom"), Path("/tmp/kafka.json")]
-    assert all(str(path) in (ROOT / "docs/tour.md").read_text() for path in written)
+    assert all(str(path) in (ROOT / "docs/quickstart.md").read_text() for path in written)
     yield
     for path in written:
         shutil.rmtree(path) if path.is_dir() else path.unlink(missing_ok=True)
