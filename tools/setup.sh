@@ -2,7 +2,7 @@
 # All that bdops, its tests and its demo need: a virtual environment in .venv, a JDK, Maven and sshd.
 # On Debian and Ubuntu, as root or with sudo, what is missing is installed by apt; elsewhere it is named.
 # The optional lab of Trino needs Java 25 beside that JDK, which is not installed here: openjdk-25-jdk-headless, or
-# conda-forge's `openjdk=25` in ~/.cache/bdops/java/25 (docs/trino.md).
+# conda-forge's `openjdk=25` in ~/.cache/bdops/java/25 (docs/lab.md).
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

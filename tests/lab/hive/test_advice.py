@@ -1,4 +1,4 @@
-"""The advice and the problems of tables on the lab's warehouse. `-s` prints the counters that docs/hive.md has."""
+"""The advice and the problems of tables on the lab's warehouse. `-s` prints the counters behind docs/hive-advice.md."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Where Hive 2.3 differs. It needs Java 8 (docs/hive.md). The imported tests of later versions run here too."""
+"""Where Hive 2.3 differs. It needs Java 8 (docs/lab.md). The imported tests of later versions run here too."""
 
 from __future__ import annotations
 
@@ -76,7 +76,8 @@ NOT_HERE = (
     "NO_STATISTICS",
     "NEARLY_BROADCAST",
 )
-"""docs/hive.md says why."""
+"""Hive 2 rejects two of these queries itself, and answers the count from statistics. The uncompacted table has too few
+files here, missing statistics show as STALE_STATISTICS, and NEARLY_BROADCAST is missed."""
 
 
 @pytest.fixture(scope="module")

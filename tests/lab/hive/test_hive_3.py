@@ -1,4 +1,4 @@
-"""Where Hive 3.1 differs. It needs Java 8 (docs/hive.md). The tests of Hive 4 that are imported run here too."""
+"""Where Hive 3.1 differs. It needs Java 8 (docs/lab.md). The tests of Hive 4 that are imported run here too."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Hive 2 and 3 with tables on a real HDFS. They need Java 8 (docs/hive.md)."""
+"""Hive 2 and 3 with tables on a real HDFS. They need Java 8 (docs/lab.md)."""
 
 from __future__ import annotations
 

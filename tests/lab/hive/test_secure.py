@@ -268,7 +268,7 @@ def test_a_password_with_do_as(site: Site, eventually: Callable[..., Any]) -> No
     if site.lab.kerberos and release_of(site.lab).before_4:
         pytest.skip("Hive 2.3 and 3.1 fail at any password where their Hadoop has Kerberos: docs/hive.md")
     if site.lab.kerberos:
-        # This makes Hive load its code for passwords: docs/hive.md.
+        # This makes Hive load its SASL PLAIN provider. Unsafe in production: hosts of that domain need no password.
         settings["hive.server2.trusted.domain"] = "nowhere.invalid"
     password = {"file": str(security.password_file(site.lab, security.OPERATOR))}
     with site.changed(settings, eventually, auth="plain", user=security.OPERATOR, password=password):

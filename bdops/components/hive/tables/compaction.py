@@ -1,7 +1,7 @@
 """Where Hive's compaction does not keep a table's rows. Pure.
 
 Its worker builds a query, and writes the result through a table of its own.
-docs/hive.md says which losses were seen in Hive 4.0.1. Cases that are like them are refused untried.
+docs/hive.md lists the losses that were seen in Hive 4.0.1. Similar cases are refused untested.
 """
 
 from __future__ import annotations

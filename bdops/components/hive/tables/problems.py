@@ -50,7 +50,7 @@ GAINS = {
     "SMALL_FILES": "5 times fewer bytes read, from files of 10 rows; larger ones save mostly the time to open them",
     "MANY_PARTITIONS": "3.4 times fewer bytes read, from partitions of 10 rows; larger ones save mostly time",
 }
-"""What the remedy of a rule gave on the lab's warehouse, with equal results: the table in docs/hive.md."""
+"""What the remedy of a rule gave on the lab's warehouse, with equal results: see docs/hive-advice.md."""
 OLD_COUNTS = (
     "After ANALYZE, this Hive answers count(*) from the statistics, and misses files that other programs add later. "
     "If any write there, first set `hive.compute.query.using.stats=false` on each HiveServer2"
