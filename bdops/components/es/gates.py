@@ -67,7 +67,7 @@ RULES: Mapping[str, str] = {
     "ES_INDEX_ALLOCATION": "a copy could not come back, nor go elsewhere: allocation of its index is switched off, or "
     "filters, tiers, awareness, shards per node or full disks forbid it",
 }
-"""Every rule and what it means; docs/es.md has them as a table."""
+"""Every rule and what it means; docs/errors.md has them as a table."""
 
 _MOMENT = timedelta(minutes=5)
 _FOR_A_MOMENT = ("INDEX_CREATED", "INDEX_CLOSED", "INDEX_REOPENED")

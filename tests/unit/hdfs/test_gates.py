@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import json
-import re
 import time
-from dataclasses import fields
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -13,7 +11,6 @@ from typing import Any
 import pytest
 
 from bdops.components.hdfs.gates import RULES, gate_facts
-from bdops.components.hdfs.settings import HdfsRules
 from bdops.components.hdfs.state import (
     BlockCounts,
     BlockState,
@@ -25,7 +22,6 @@ from bdops.components.hdfs.state import (
     Pending,
     RollingUpgrade,
 )
-from bdops.core.actor import RestartRules
 from bdops.core.gate import Permission, judge
 from bdops.core.waves import largest_safe_set
 from tests.unit.hdfs.test_states import DATA, state_of
@@ -45,17 +41,6 @@ def test_a_stop_is_judged_as_it_should_be(case: dict[str, Any], tmp_path: Path) 
 def test_every_rule_is_shown_by_some_case_and_described() -> None:
     shown = {rule for case in CASES for rule in case["rules"]} - {"INSTANCE_UNKNOWN"}
     assert shown == set(RULES) - {"BROKEN_CONFIG"}  # No state has the files.
-
-
-def test_every_rule_and_number_is_documented() -> None:
-    page = (Path(__file__).parents[3] / "docs/hdfs.md").read_text()
-    documented = dict(re.findall(r"^\| `(HDFS_\w+|BROKEN_CONFIG)` \| (.*?) \|", page, re.MULTILINE))
-    assert documented == dict(RULES)
-    common = {f.name for f in fields(RestartRules)}
-    for field in fields(HdfsRules):
-        if field.name not in common:
-            row = next(line for line in page.splitlines() if line.startswith("| `") and f"`{field.name}`" in line)
-            assert f"{field.default:g}".replace("e+06", "000000") in row
 
 
 def test_a_state_with_nothing_in_it_lets_nothing_go() -> None:

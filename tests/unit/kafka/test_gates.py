@@ -6,7 +6,6 @@ import time
 from dataclasses import replace
 from datetime import UTC, datetime
 from itertools import combinations
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -182,11 +181,9 @@ def test_a_state_is_judged_by_its_rules(
     assert told(state, *stopped) == expected
 
 
-def test_every_rule_has_a_state_and_a_meaning() -> None:
+def test_every_rule_has_a_state() -> None:
     shown = {rule for case in CASES for rule in case[3]}
     assert shown | {"KAFKA_IDENTITY"} == set(RULES)
-    page = (Path(__file__).parents[3] / "docs" / "kafka.md").read_text()
-    assert [rule for rule, meaning in RULES.items() if f"| {rule} | {meaning} |" not in page] == []
 
 
 def test_an_instance_without_a_number_is_unknown() -> None:

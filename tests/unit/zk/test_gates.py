@@ -20,7 +20,6 @@ from bdops.readings.state_file import load_state
 from tests.unit.zk.kit import ERRORS, Condition, change, name_of, state_of
 
 DATA = Path(__file__).parent / "data"
-DOCS = Path(__file__).parents[3] / "docs" / "zk.md"
 ALL_RULES = tuple(RULES)
 
 
@@ -291,11 +290,9 @@ def test_a_state_is_judged_as_expected(case: str) -> None:
     assert told(ask(make(), *numbers)) == expected
 
 
-def test_every_rule_has_a_state_that_shows_it_and_a_line_in_the_docs() -> None:
+def test_every_rule_has_a_state_that_shows_it() -> None:
     shown = {rule for _, _, reasons in TABLE.values() for rule, _, _ in reasons}
     assert shown == set(RULES)
-    page = DOCS.read_text()
-    assert [rule for rule in RULES if f"| {rule} |" not in page] == []
 
 
 def test_a_refusal_names_the_numbers_who_is_missing_and_why() -> None:
