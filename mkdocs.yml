@@ -15,11 +15,31 @@ markdown_extensions:
 validation: {omitted_files: warn, absolute_links: warn, unrecognized_links: warn, anchors: warn}
 nav:
   - index.md
-  - Begin: [install.md, recipes.md, quickstart.md, lab.md]
-  - Your clusters: [inventory.md, hosts.md, security.md, versions.md, monitoring.md]
-  - Systems: [kafka.md, hdfs.md, es.md, zk.md, yarn.md, hive.md, hive-advice.md, flink.md, trino.md, doris.md]
-  - Changes: [safety.md, jobs.md, reports.md, playbooks.md, rebalance.md, moves.md]
+  - Get started: [install.md, quickstart.md, concepts.md, lab.md]
+  - Your clusters: [inventory.md, security.md, hosts.md]
+  - Guides:
+      - diagnose.md
+      - under-replicated.md
+      - rebalance.md
+      - rolling-restart.md
+      - backup.md
+      - monitoring.md
+      - recipes.md
+      - playbooks.md
+      - troubleshooting.md
+  - Changes: [safety.md, jobs.md, reports.md]
   - Snapshots: [snapshots.md, snapshots-kafka.md, snapshots-hdfs.md, snapshots-es.md, snapshots-zk.md]
-  - Trouble: [troubleshooting.md, checks.md, errors.md]
-  - Reference: [commands.md, diagnose.md, output.md, captures.md, limits.md, exit-codes.md, journal.md]
+  - Systems: [kafka.md, hdfs.md, es.md, zk.md, yarn.md, hive.md, flink.md, trino.md, doris.md]
+  - Reference:
+      - commands.md
+      - checks.md
+      - errors.md
+      - exit-codes.md
+      - output.md
+      - captures.md
+      - journal.md
+      - moves.md
+      - hive-advice.md
+      - versions.md
+      - limits.md
   - Development: [architecture.md, adding-a-component.md]

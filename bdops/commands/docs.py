@@ -45,7 +45,7 @@ def _contents(pages: Mapping[str, Path], examples: Mapping[str, Path]) -> Report
     rows = [{"page": name, "about": _read(file).partition("\n")[0].lstrip("# ")} for name, file in pages.items()]
     rows += [{"page": name, "about": "a schema" if ".schema." in name else "an example to copy"} for name in examples]
     table = Table(name="pages", columns=(Column("page"), Column("about")), rows=rows)
-    return Report(tables=(table,), summary="Begin with `bdops docs recipes`. `bdops docs CODE` explains a code.")
+    return Report(tables=(table,), summary="Begin with `bdops docs quickstart`. `bdops docs CODE` explains a code.")
 
 
 def _text(topic: str, pages: Mapping[str, Path], examples: Mapping[str, Path]) -> str:

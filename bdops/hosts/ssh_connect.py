@@ -70,7 +70,7 @@ def open_channel(host: Host, jump: Host, through: paramiko.Transport, timeout_s:
 def connect(host: Host, sock: Any, timeout_s: float) -> paramiko.Transport:
     """Key exchange, the host's key, authentication: a transport that is ready for commands.
 
-    Raises Unreachable and NotAuthorised; see docs/hosts.md for their codes.
+    Raises Unreachable and NotAuthorised; see docs/errors.md for their codes.
     """
     import paramiko
 

@@ -1,4 +1,4 @@
-"""The README's commands work as they are written."""
+"""The commands of the README and the quick start work as they are written."""
 
 from __future__ import annotations
 
@@ -36,11 +36,7 @@ def nothing_is_left() -> Iterator[None]:
 
 @pytest.mark.parametrize("command", commands())
 def test_a_command_of_the_readme_works(command: str, bdops) -> None:
-    """A restart is only planned here: tests/lab/zk/test_restart.py carries it out."""
-    argv = shlex.split(command)
-    if "restart" in argv and "--yes" in argv:
-        argv[argv.index("--yes")] = "--dry-run"
-    done = bdops(*argv, BDOPS_TIMEOUT="60s")
+    done = bdops(*shlex.split(command), BDOPS_TIMEOUT="60s")
     assert done.returncode == 0, f"bdops {command}\n{done.stdout}\n{done.stderr}"
     assert done.stdout
     assert "Traceback" not in done.stderr

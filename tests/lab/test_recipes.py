@@ -1,7 +1,7 @@
-"""The recipes of docs/recipes.md work as they are written, each from its first command to its way back.
+"""The manual's recipes work as they are written, from the first command to the rollback.
 
-A line `<!-- $ bdops ... -->` sets the scene, and readers do not see it. `BDOPS_RECORD=1` writes what the commands
-print into the page.
+A recipe is a section that begins with `<!-- recipe -->`. A line `<!-- $ bdops ... -->` is a setup step that readers
+do not see. `BDOPS_RECORD=1` writes the commands' output into the page.
 """
 
 from __future__ import annotations
@@ -23,7 +23,8 @@ from tests.contract.captures import screen
 from tests.contract.cli import environment
 from tests.labs import of_lab
 
-PAGE = Path(__file__).parents[2] / "docs/recipes.md"
+DOCS = Path(__file__).parents[2] / "docs"
+RECIPE = re.compile(r"^## ([^\n]*)\n\n<!-- recipe -->\n(.*?)(?=^## |\Z)", re.MULTILINE | re.DOTALL)
 STEP = re.compile(
     r"^<!-- \$ bdops (?P<scene>.*?) -->$"
     r"|^```yaml\n# (?P<file>[\w.-]+)\n(?P<text>(?s:.*?))^```$"
@@ -38,8 +39,10 @@ COLUMNS, MAX_LINES = 100, 14
 pytestmark = [pytest.mark.lab("zk", "kafka", "hdfs", "es"), pytest.mark.thorough, pytest.mark.timeout(1200)]
 
 
-def recipes() -> dict[str, str]:
-    return dict(re.findall(r"^## \d+\. (.*?)\n(.*?)(?=^## |\Z)", PAGE.read_text(), re.MULTILINE | re.DOTALL))
+def recipes() -> dict[str, tuple[Path, str]]:
+    """The page and the text of each recipe, by its title."""
+    pages = sorted(DOCS.glob("*.md"))
+    return {title: (page, text) for page in pages for title, text in RECIPE.findall(page.read_text())}
 
 
 def shortened(lines: list[str]) -> str:
@@ -81,7 +84,7 @@ def test_a_recipe_works(title: str, lab: Lab, home: Path, tmp_path: Path) -> Non
             assert " ".join(titles.split()) in " ".join(said.split()), f"bdops {line}\n{said}"
         return f"$ bdops {step['command']}\n{shortened(lines)}"
 
-    written = recipes()[title]
+    page, written = recipes()[title]
     seen = STEP.sub(follow, written)
     if record:
-        PAGE.write_text(PAGE.read_text().replace(written, seen))
+        page.write_text(page.read_text().replace(written, seen))

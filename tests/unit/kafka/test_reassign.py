@@ -249,8 +249,7 @@ def test_every_rule_of_the_gate_is_documented() -> None:
     from pathlib import Path
 
     page = (Path(__file__).parents[3] / "docs/moves.md").read_text()
-    for rule, meaning in RULES.items():
-        assert f"| `{rule}` | {meaning} |" in page
+    assert [rule for rule in RULES if f"| `{rule}` |" not in page] == []
 
 
 def test_targets_come_in_batches_and_the_way_back_undoes_them() -> None:

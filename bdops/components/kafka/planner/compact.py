@@ -1,7 +1,7 @@
 """The compact layout file: columns per topic, for millions of replicas.
 
 A state file has an object for every replica; here a topic is a handful of flat lists, which orjson reads and numpy
-takes over without a Python object per partition. docs/rebalance.md describes the format.
+takes over without a Python object per partition. docs/moves.md describes the format.
 """
 
 from __future__ import annotations
@@ -134,7 +134,7 @@ class _At:
         self.where = where
 
     def wrong(self, path: str, what: str) -> Exception:
-        return invalid(f"at {path or 'the top'}: {what}", self.where, hint="the format is in docs/rebalance.md")
+        return invalid(f"at {path or 'the top'}: {what}", self.where, hint="the format is in docs/moves.md")
 
     def keys(self, value: Any, known: set[str], path: str) -> None:
         if not isinstance(value, dict):
