@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import json
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date, datetime
 from enum import Enum
@@ -13,6 +14,11 @@ from typing import Any, TextIO
 from bdops.core.redaction import Verbatim, may_have_secret, redact_data
 
 VERSION = 1
+UNSAFE_CHARACTERS = re.compile("[\x7f-\x9f\u202a-\u202e\u2066-\u2069\ud800-\udfff]")
+"""Control codes and direction marks that a terminal obeys, and lone surrogates. Both formats can escape them."""
+
+_SCALARS = frozenset({str, int, float, bool, type(None)})
+_encode = json.JSONEncoder(ensure_ascii=False, check_circular=False).encode
 
 
 def envelope(
@@ -24,23 +30,24 @@ def envelope(
 
 def write_envelope(content: Mapping[str, Any], output: str, stream: TextIO) -> None:
     """Write the envelope as `json` or `yaml`. The data are redacted before they become text, so the text parses."""
+    content = redact_data(content)
     if output == "yaml":
-        import yaml
+        from bdops.render.yaml_output import write_yaml
 
-        yaml.SafeDumper.add_representer(Verbatim, yaml.SafeDumper.represent_str)
-        found = redact_data(plain(content))
-        text = yaml.safe_dump(found, sort_keys=False, allow_unicode=True)
-        # Where a code that a terminal obeys is left in it, all that is not ASCII is written as numbers.
-        is_harmless = text.translate(_OBEYED) == text
-        stream.write(Verbatim(text if is_harmless else yaml.safe_dump(found, sort_keys=False)))
+        write_yaml(content, stream)
         return
-    for piece in _json_pieces(redact_data(content)):
+    for piece in _json_pieces(content):
         stream.write(Verbatim(piece))
     stream.write("\n")
 
 
 def plain(value: Any) -> Any:
     """Any result as plain JSON values: dataclasses and mappings as objects, times as ISO 8601, sets sorted."""
+    kind = type(value)
+    if kind is dict:
+        return {str(k): v if type(v) in _SCALARS else plain(v) for k, v in value.items()}
+    if kind is list or kind is tuple:
+        return [v if type(v) in _SCALARS else plain(v) for v in value]
     if value is None or isinstance(value, (str, int, float, bool)):
         return value
     if isinstance(value, Enum):
@@ -60,15 +67,24 @@ def plain(value: Any) -> Any:
     raise TypeError(f"cannot show a {type(value).__name__}")
 
 
-def _json(value: Any) -> str:
-    """JSON leaves some codes as they are that a terminal obeys: in strings they may be written as numbers too."""
-    text = json.dumps(value, ensure_ascii=False)
+def redacted(value: Any) -> tuple[Any, str]:
+    """Return a plain value without secrets, and its JSON. One search of the JSON clears nearly every row."""
+    text = _encode(value)
     if may_have_secret(text):
-        text = json.dumps(redact_data(value), ensure_ascii=False)
-    return text.translate(_OBEYED)
+        value = redact_data(value)
+        text = _encode(value)
+    return value, text
 
 
-_OBEYED = {code: f"\\u{code:04x}" for code in (*range(0x7F, 0xA0), *range(0x202A, 0x202F), *range(0x2066, 0x206A))}
+def escape_unsafe(text: str) -> str:
+    """Write each of the unsafe characters as `\\uXXXX`. In `text` they must occur only within double quotes."""
+    if text.isascii() and "\x7f" not in text:
+        return text
+    return UNSAFE_CHARACTERS.sub(lambda found: f"\\u{ord(found[0]):04x}", text)
+
+
+def _json(value: Any) -> str:
+    return escape_unsafe(redacted(value)[1])
 
 
 def _json_pieces(value: Any, indent: int = 0) -> Iterator[str]:

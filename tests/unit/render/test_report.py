@@ -7,6 +7,8 @@ from collections.abc import Iterator
 
 import pytest
 import yaml
+from hypothesis import example, given
+from hypothesis import strategies as st
 
 from bdops.core.result import Column, Report, Table
 from bdops.errors import UsageError
@@ -44,6 +46,36 @@ def test_json_and_yaml_hold_the_same_data() -> None:
     assert as_json == as_yaml
     assert len(as_json["data"]["blocks"]) == 700
     assert as_json["data"]["nameservice"] == "ns"
+
+
+TEXTS = st.text() | st.text("0.1:-_ e\n#'\"\\\x1b\x85\u202e\u2028é")
+VALUES = st.recursive(
+    st.none() | st.booleans() | st.integers() | st.floats(allow_nan=False).map(lambda x: x + 0.0) | TEXTS,
+    lambda inner: st.lists(inner, max_size=3) | st.dictionaries(TEXTS, inner, max_size=3),
+    max_leaves=6,
+)
+
+
+@given(VALUES)
+@example(["no", "3.10", "1e3", "0x1f", "1:30", "2026-11-26", "~", "", "<<", "=", 1, 1.0, True, 1e17, "a: b", "- a"])
+@example(
+    {"ssl.key.password": "hunter2-hunter2", "url": "https://user:hunter2-hunter2@host/", "k" * 2000: "\u202e" * 9000}
+)
+def test_yaml_parses_to_the_same_values_as_json(value: object) -> None:
+    def as_text(output: str) -> str:
+        table = Table(name="rows", columns=COLUMNS, rows=[{"path": value}])
+        return shown(Report(facts={"fact": value}, tables=(table,)), output)
+
+    text = as_text("yaml")
+    assert repr(yaml.safe_load(text)) == repr(json.loads(as_text("json")))
+    assert not {"\x1b", "\x85", "\u202e"} & set(text)
+    assert "hunter2" not in text
+
+
+@pytest.mark.parametrize("output", ["json", "yaml"])
+def test_a_name_that_is_not_utf_8_is_escaped(output: str) -> None:
+    text = shown(Report(facts={"path": "/caf\udce9"}), output)
+    assert b"udce9" in text.encode()
 
 
 def test_an_empty_table_says_so_and_is_an_empty_list_in_json() -> None:
