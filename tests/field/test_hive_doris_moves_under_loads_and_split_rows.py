@@ -11,7 +11,7 @@ from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.gates import gate_facts
 from bdops.components.doris.lists import remains
 from bdops.components.doris.state import Database, DorisState, Loads, Repair
-from bdops.components.hive.advice import leads, reading, script
+from bdops.components.hive.advice import reading, script, writing
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Lock
 from bdops.components.hive.tables.facts import Table
@@ -28,7 +28,7 @@ def warned(text: str, source: str = "orc", target: str | None = None, column: st
     [query] = reading.queries_of(script.statements(text, database="d", name="q")[0])
     read = Table(database="d", name="people", format=source, columns={"address": column})
     filled = Table(database="d", name="t", format=target, columns={"address": column}) if target else None
-    return "\n".join(leads.split_rows(query, [read], filled))
+    return "\n".join(writing.split_rows(query, [read], filled))
 
 
 def fe_gone(hours: int) -> DorisState:

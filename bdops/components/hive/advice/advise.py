@@ -205,7 +205,7 @@ def _on_rows(hive: Hive, seen: Explained, prove_within_bytes: int | None) -> _Ro
         *writing.refusals(seen),
         *(f"its rows may be wrong: {told(note)}" for note in wrong),
         *trials.remarks,
-        *leads.split_rows(query, seen.scanned, seen.target),
+        *writing.split_rows(query, seen.scanned, seen.target),
         *(f"are rows missing? {told(note)}" for note in missing),
         *pitfalls.doubled_by_merge(query, tables),
         *writing.kept_by_overwrite(seen),

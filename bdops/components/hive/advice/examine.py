@@ -23,10 +23,9 @@ from bdops.components.hive.advice import (
     text_plan,
 )
 from bdops.components.hive.advice.explained import INDEX_FILTER, Explained, Flaw
-from bdops.components.hive.advice.joins import has_guessed_sizes
 from bdops.components.hive.advice.optimizer import CBO, passed_over
 from bdops.components.hive.advice.plan import Plan, inputs_in, plan_of, without_cbo
-from bdops.components.hive.advice.rules import BROADCAST_LIMIT
+from bdops.components.hive.advice.rules import BROADCAST_LIMIT, has_guessed_sizes
 from bdops.components.hive.advice.sql import Origin, Query, edited, only_limits, placed, unplaced
 from bdops.components.hive.advice.text_plan import AS_TEXT
 from bdops.components.hive.client.metastore import CallFailed, Metastore, any_metastore

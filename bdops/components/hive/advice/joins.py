@@ -12,8 +12,8 @@ from sqlglot.optimizer.scope import Scope
 from bdops.components.hive.advice import rules, sql
 from bdops.components.hive.advice.explained import Explained
 from bdops.components.hive.advice.plan import Flow
-from bdops.components.hive.advice.rules import BROADCAST_LIMIT
-from bdops.components.hive.tables.problems import MIB, is_outgrown
+from bdops.components.hive.advice.rules import BROADCAST_LIMIT, has_guessed_sizes
+from bdops.components.hive.tables.problems import MIB
 from bdops.core.units import format_size, listed
 
 SMALL_SIDE_BYTES = 10_000_000
@@ -113,11 +113,6 @@ def _has_range(seen: Explained, scope: Scope) -> bool:
 
     across = [(low, high) for low, high in pairs if aliases(low) and aliases(high) and aliases(low) != aliases(high)]
     return bool({low for low, _ in across} & {high for _, high in across})
-
-
-def has_guessed_sizes(seen: Explained) -> bool:
-    """Without a true count of its rows, Hive can take a table for a fortieth of its size. No task's heap holds that."""
-    return any(table.uncounted(part) or is_outgrown(table, part) for table in seen.scanned for part in table.parts)
 
 
 def _shuffled_sides(seen: Explained) -> list[Flow]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
 from itertools import accumulate
 
@@ -26,7 +26,6 @@ from bdops.components.hive.advice import (
 from bdops.components.hive.advice.explained import Explained
 from bdops.components.hive.advice.script import INCLUDE
 from bdops.components.hive.tables import statements
-from bdops.components.hive.tables.facts import Table
 from bdops.core.units import listed
 
 SEVERAL, WIDE, MANY_STEPS, LONG_LIST = 3, 30, 15, 500
@@ -34,10 +33,6 @@ LONG_RESULT, DEEP = 10_000, 30
 COLLECTING = frozenset({"collect_list", "collect_set", "percentile"})
 EXPLODING = re.compile(r"(?:explode|posexplode|inline)\b", re.IGNORECASE)
 ONE_ROW = re.compile(r"(?:json_tuple|parse_url_tuple)\b", re.IGNORECASE)
-MAKES_TEXT = re.compile(
-    r"create\s+(?:(?:temporary|external)\s+)*table\b(?!.*\bstored\s+(?:by|as\s+(?!\s|textfile)))",
-    re.IGNORECASE | re.DOTALL,
-)
 SLOW_THOUGH_SMALL = (
     "is it slow even on these? Then look at the start of its job: a new connection waits for a Tez session from YARN. "
     "Keep connections open, or let HiveServer2 keep sessions (`hive.server2.tez.initialize.default.sessions`)"
@@ -327,26 +322,3 @@ def _reused_with(tree: exp.Query, full_name: str) -> str | None:
                 return one.alias
             readers.add(one.alias.lower())
     return None
-
-
-def split_rows(query: sql.Query, scanned: Iterable[Table], target: Table | None) -> Iterator[str]:
-    """Where strings go into a text table from a format that can hold any character. Not about speed."""
-    if not (target.format == "text" if target else MAKES_TEXT.match(query.head)):
-        return
-    if target and not any(re.search("string|char|binary", kind) for kind in target.columns.values()):
-        return
-    named = {column.name for column in query.tree.find_all(exp.Column)}
-
-    def may_give_a_string(table: Table) -> bool:
-        others = {name for name, kind in table.columns.items() if not re.search("string|char", kind)}
-        reads_only_others = named and named <= {*others, *table.keys} and not query.tree.find(exp.Star)
-        is_direct = table.name in {one.name for one in query.tree.find_all(exp.Table)}
-        return len(others) < len(table.columns) and not (reads_only_others and is_direct)
-
-    names = [table.full_name for table in scanned if table.format != "text" and may_give_a_string(table)]
-    if names:
-        where = f"{target.full_name} is text" if target else "is the new table text, as by Hive's default? Then beware"
-        yield (
-            f"{where}: a line break in a string of {listed(names, 3)} can split its row, and a delimiter can shift its "
-            "columns, without an error. Take these out by regexp_replace, or write ORC or Parquet"
-        )

@@ -15,7 +15,7 @@ from bdops.components.hive.advice.rewrites import Newest
 from bdops.components.hive.advice.sql import Edit, Query
 from bdops.components.hive.tables import problems, statements
 from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.problems import MIB, Problem
+from bdops.components.hive.tables.problems import MIB, Problem, is_outgrown
 from bdops.core.units import format_size
 
 BUCKETS_MAY_DIFFER = (
@@ -366,3 +366,8 @@ def with_text(query: Query, finding: Flaw) -> Flaw:
 
 def names_of(tables: Sequence[Table]) -> str:
     return ", ".join(sorted(table.full_name for table in tables))
+
+
+def has_guessed_sizes(seen: Explained) -> bool:
+    """Without a true count of its rows, Hive can take a table for a fortieth of its size. No task's heap holds that."""
+    return any(table.uncounted(part) or is_outgrown(table, part) for table in seen.scanned for part in table.parts)

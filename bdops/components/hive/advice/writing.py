@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations
 
 from sqlglot import exp
@@ -15,6 +15,10 @@ from bdops.components.hive.tables.facts import Table
 from bdops.core.units import listed, plural
 
 _CREATE = re.compile(r"create (?:(?:or replace|temporary|external|transactional) )*table ")
+MAKES_TEXT = re.compile(
+    r"create\s+(?:(?:temporary|external)\s+)*table\b(?!.*\bstored\s+(?:by|as\s+(?!\s|textfile)))",
+    re.IGNORECASE | re.DOTALL,
+)
 _CHANGE = re.compile(r"\s*(?:update|delete\s+from|merge\s+into)\s+(?:(\w+)\.)?(\w+)")
 
 
@@ -243,3 +247,26 @@ def leads(seen: Explained) -> Iterator[str]:
         yield "ORDER BY sends all rows through one reducer, and a table keeps no order. SORT BY sorts each file"
     if seen.query.head in ("merge", "update", "delete") and not _of_change(seen):
         yield "each such change leaves files that readers must merge until a compaction: change many rows at once"
+
+
+def split_rows(query: sql.Query, scanned: Iterable[Table], target: Table | None) -> Iterator[str]:
+    """Where strings go into a text table from a format that can hold any character. Not about speed."""
+    if not (target.format == "text" if target else MAKES_TEXT.match(query.head)):
+        return
+    if target and not any(re.search("string|char|binary", kind) for kind in target.columns.values()):
+        return
+    named = {column.name for column in query.tree.find_all(exp.Column)}
+
+    def may_give_a_string(table: Table) -> bool:
+        others = {name for name, kind in table.columns.items() if not re.search("string|char", kind)}
+        reads_only_others = named and named <= {*others, *table.keys} and not query.tree.find(exp.Star)
+        is_direct = table.name in {one.name for one in query.tree.find_all(exp.Table)}
+        return len(others) < len(table.columns) and not (reads_only_others and is_direct)
+
+    names = [table.full_name for table in scanned if table.format != "text" and may_give_a_string(table)]
+    if names:
+        where = f"{target.full_name} is text" if target else "is the new table text, as by Hive's default? Then beware"
+        yield (
+            f"{where}: a line break in a string of {listed(names, 3)} can split its row, and a delimiter can shift its "
+            "columns, without an error. Take these out by regexp_replace, or write ORC or Parquet"
+        )
