@@ -33,17 +33,8 @@ def said(text: str, *settings: str) -> str:
     return "\n".join(line for line, _ in reports.lines(found))
 
 
-@pytest.mark.parametrize("key", ["mapred.reduce.tasks", "hive.exec.reducers.max"])
-def test_a_sort_by_is_one_task_only_by_a_setting(key: str) -> None:
-    # https://blog.katsuma.tv/2009/10/hive_order_by.html
-    text = said(FILTERED + "SORT BY k", key)
-    assert f"{key}=1 {'limits' if key.endswith('max') else 'sets'} the number of reducers" in text
-    assert "No setting" not in text
-
-
 def test_a_sort_by_is_not_taken_for_an_order_by() -> None:
     assert "ONE_REDUCER" not in said(FILTERED + "SORT BY k")
-    assert "changes nothing" in said(FILTERED + "ORDER BY k", "mapred.reduce.tasks")
 
 
 def test_a_partition_has_many_tiny_files() -> None:

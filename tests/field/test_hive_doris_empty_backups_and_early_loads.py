@@ -14,7 +14,6 @@ from bdops.components.hive.state import Lock, Query, Session
 from tests.field import test_hive_doris_waits_and_leftovers as waits
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, looks
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
-from tests.field.test_hive_scripts_and_plans import said as advised
 from tests.field.test_reports_hive_doris import result
 from tests.unit.hive.test_hive import HEALTHY, S4, changed
 
@@ -29,11 +28,6 @@ UNREADABLE = (
 
 def downloaded(md5: str) -> str:
     return f"[19: invalid md5 of downloaded file: /d/snapshot/1/2/3/0_68.dat, expected: {'4a' * 16}, get: {md5}]"
-
-
-def test_all_distinct_values_of_a_group_go_to_one_task() -> None:
-    # https://mr3docs.datamonad.com/docs/guides/performance/tuning-bi-query
-    assert "to one reducer" in advised("SELECT country, count(DISTINCT code) FROM orders GROUP BY country")
 
 
 def test_a_change_of_a_column_walks_the_partitions() -> None:

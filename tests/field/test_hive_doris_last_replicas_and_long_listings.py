@@ -30,10 +30,6 @@ SLOW = {
     # https://tracholar.github.io/wiki/hive/hive-window-function-question.html
     "SELECT id, array_search(score, cuts) FROM "
     "(SELECT id, score, percentile_approx(score, array(0.25, 0.5, 0.75)) OVER () cuts FROM scores) t": "WINDOW_OF_ALL",
-    # https://thinkbiganalytics.com/hadoop-performance-tuning-orc-snappy-heres-youre-missing/
-    "SELECT device, oid, ts, descr, count(DISTINCT val) FROM snmp GROUP BY device, oid, ts, descr": "bytes.per.reducer",
-    # https://iopenv.com/36E4UF78R/Troubleshooting-hsql-execution-issues-through-the-underlying-execution-process-of-hive
-    "SELECT a.id, likeness(a.address, k.address) FROM addr a JOIN known k ON a.city = k.city": "one key is frequent",
 }
 LISTING = 'select "PARTITIONS"."PART_ID" from "PARTITIONS" inner join "TBLS" on "TBLS"."TBL_NAME" = ?'
 OF_A_SCHEDULER = Session(id="s", user="ds", address="10.0.0.9", operations=0, age_s=600, idle_s=600)

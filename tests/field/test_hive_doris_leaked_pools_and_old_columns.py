@@ -16,7 +16,6 @@ from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.notes import notes
 from tests.field.test_hive_doris_before_an_alarm import looks
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
-from tests.field.test_hive_scripts_and_plans import said as advised
 from tests.field.test_reports_hive_doris import result
 from tests.unit.doris.answers import Be, Cluster
 from tests.unit.doris.stand_in import served
@@ -37,10 +36,6 @@ def test_a_server_holds_all_rows_of_a_select(how: str) -> None:
     assert "hive.fetch.task.caching" in advice
     assert "very many partitions" not in advice
     assert "hive.fetch.task.caching" not in said(HIVE.messages, thrown(error, f"{task}.executeInner", f"{task}.fetch"))
-
-
-def test_a_select_without_tasks_is_told_of_the_heap() -> None:
-    assert "hive.fetch.task.caching" in advised("SELECT * FROM wide WHERE c1 > 5")
 
 
 def test_the_master_of_an_application_outgrows_its_container() -> None:

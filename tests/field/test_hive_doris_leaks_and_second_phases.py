@@ -28,15 +28,7 @@ from tests.unit.hive.recorded import Recorded, load
 from tests.unit.hive.test_hive import HEALTHY, M1, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-ors-and-fetches.json.gz"
-BY_CITY = "SELECT c.cname, count(t.cookieid) FROM city c JOIN flow t {} GROUP BY c.cname"
-ANY_AREA = "(t.area1 = c.cname OR t.area2 = c.cname OR t.area3 = c.cname)"
-WEEK = "t.statdate BETWEEN '20140818' AND '20140824' AND platform = 'pc'"
 TOLD = {
-    # https://u72.net/daima/4h2.html
-    BY_CITY.format(f"ON {ANY_AREA} WHERE {WEEK}"): "Hive cannot join by an OR",
-    BY_CITY.format(f"WHERE {WEEK} AND {ANY_AREA}"): "Hive cannot join by an OR",
-    # http://www.javashuo.com/article/p-dochikfw-hc.html
-    "SELECT id FROM big_table WHERE name = 'nobody' LIMIT 100": "hive.fetch.task.conversion=none",
     # https://exchangetuts.com/hive-where-in-does-not-use-partition-1640452923161477
     "SELECT * FROM flow WHERE statdate IN ('20140818', '20140824')": "in 2 of 12 partitions",
 }

@@ -22,10 +22,6 @@ FILE = Path(__file__).with_name("data") / "hive-counts-and-single-rows.json.gz"
 SLOW = {
     # https://github.com/cweijan/vscode-database-client/issues/1683
     "SELECT count(*) FROM t": "COUNT_BY_SCAN",
-    # https://github.com/sql-machine-learning/sqlflow/issues/464
-    "INSERT INTO model VALUES (3, 'abc')": "starts a job",
-    # https://github.com/cloudera/impyla/issues/213
-    "INSERT INTO ev PARTITION (dt = '1') VALUES (3)": "LOAD DATA",
 }
 REFUSED = (
     "Could not connect to meta store using any of the URIs provided. Most recent failure: "

@@ -12,18 +12,13 @@ import pytest
 
 from bdops.components.doris import gates as doris_gates
 from bdops.components.hive import gates, restart, standing
-from bdops.components.hive.advice import reports
-from bdops.components.hive.advice.advise import advice
-from bdops.components.hive.advice.script import statements
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.core.java_families import meaning_of
 from bdops.core.log_messages import explain
 from tests.field.test_hive_doris_old_addresses_and_large_images import doris_advice, read, told
 from tests.unit.doris.answers import Cluster
-from tests.unit.hive.recorded import Recorded, load
 from tests.unit.hive.test_hive import HEALTHY, M1, changed
 
-FILE = Path(__file__).with_name("data") / "hive-reducers-by-hand.json.gz"
 SASL, STORE = "hive.metastore.sasl.enabled", "hive.cluster.delegation.token.store.class"
 SECURITY = "org.apache.hadoop.hive.metastore.security."
 
@@ -31,14 +26,6 @@ SECURITY = "org.apache.hadoop.hive.metastore.security."
 def hive_advice(text: str) -> str:
     assert HIVE.messages
     return " ".join(trouble.advice for trouble, _, _ in explain(text.splitlines(), HIVE.messages))
-
-
-def test_a_number_of_reducers_that_was_set_by_hand_is_named() -> None:
-    # https://www.justanalytics.com/blog/hive-tez-query-optimization
-    script = "SET mapred.reduce.tasks=38; SELECT kind, count(*) FROM visits GROUP BY kind"
-    found = advice(Recorded(load(FILE)), statements(script, database="web", name="q")[-1])
-    assert found
-    assert any("mapred.reduce.tasks=38" in line for line, _ in reports.lines(found))
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,6 @@ from bdops.components.doris.state import DorisState
 from bdops.components.hive.causation import CAUSATION
 from bdops.core.gate import judge
 from tests.field.test_hive_doris_waits_and_leftovers import said
-from tests.field.test_hive_scripts_and_plans import said as advised
 from tests.field.test_reports_hive_doris import result
 from tests.unit.doris.answers import Cluster
 from tests.unit.doris.stand_in import served
@@ -28,12 +27,6 @@ def read(cluster: Cluster, folder: Path) -> DorisState:
 
 def hint(state: DorisState, code: str) -> str:
     return result(state, code).hint or ""
-
-
-def test_distinct_counts_of_a_large_group() -> None:
-    # http://z3jjlzt.github.io/2017/08/29/
-    # The report has two. A real Hive shuffles them by the group's key, as in this recorded plan of one.
-    assert "count outside" in advised("SELECT country, count(DISTINCT code) FROM orders GROUP BY country")
 
 
 def test_a_metastore_whose_process_outlives_a_failed_start() -> None:

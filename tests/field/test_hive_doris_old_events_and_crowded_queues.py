@@ -13,7 +13,6 @@ from bdops.components.hive.state import Heap, HiveState, Process, Query
 from bdops.core.checks import Severity
 from tests.field.test_hive_doris_before_an_alarm import POOL, WELL, looks, with_rows
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
-from tests.field.test_hive_scripts_and_plans import said as advised
 from tests.field.test_reports_hive_doris import result
 from tests.unit.hive.test_hive import HEALTHY, M1, S4, changed
 
@@ -30,11 +29,6 @@ def hint(state: HiveState | doris.DorisState, code: str) -> str:
 def inserts(count: int) -> tuple[Query, ...]:
     sql = "INSERT INTO t SELECT * FROM s"
     return tuple(Query(id=f"q{n}", state="RUNNING", user="etl", sql=sql, elapsed_s=900) for n in range(count))
-
-
-def test_distinct_values_of_few_groups_go_to_few_reducers() -> None:
-    # http://developer.aliyun.com:443/article/741117
-    assert "one reducer" in advised("SELECT country, count(DISTINCT code) FROM orders GROUP BY country")
 
 
 def test_a_session_that_does_not_open_leads_to_yarn() -> None:

@@ -31,11 +31,6 @@ WITH = "WITH t AS (SELECT uid, grp, get_json_object(js, '$.b') b, score FROM log
 BY_B = "SELECT b k, count(*) FROM t WHERE score > 50000 GROUP BY b"
 ANEW = "anew for each use"
 TOLD = {
-    # http://k11i.biz/blog/2016/10/19/using-cte-on-hive/
-    f"{WITH}{BY_B} UNION ALL SELECT cast(uid AS string), count(*) FROM t WHERE b = 'x1' GROUP BY uid": ANEW,
-    # https://blog.youkuaiyun.com/godlovedaniel/article/details/145470147
-    "SELECT grp, id FROM (SELECT grp, id, row_number() OVER (PARTITION BY grp ORDER BY score DESC) rn FROM logs) t "
-    "WHERE rn <= 3": "one task sorts all rows of one PARTITION BY value",
     # https://www.infoq.com/articles/hive-performance-tuning-techniques/
     "SELECT max(score) FROM parts WHERE d = '2021-01-01'": "SMALL_FILES",
 }

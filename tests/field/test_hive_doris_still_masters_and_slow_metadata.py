@@ -25,9 +25,6 @@ from tests.unit.hive.test_hive import HEALTHY, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-buckets-and-crumbs.json.gz"
 TOLD = {
-    # https://mail-archive.com/user@hive.apache.org/msg23201.html
-    "SELECT a.amount, b.amount FROM visits a JOIN visits b ON a.consumer_id = b.consumer_id "
-    "WHERE a.record_date < '2025-01-03' AND b.record_date > '2025-01-01'": "both sides are sorted",
     # https://cloud.tencent.com/developer/article/2596807
     "SELECT note, count(*) FROM crumbs GROUP BY note": "SMALL_FILES",
     # http://data-slinky.com/2016/08/09/hive_faster.html
@@ -97,7 +94,6 @@ def test_a_closed_connection_to_hive_is_none_to_its_database() -> None:
 def test_a_slow_describe_leads_to_the_partitions() -> None:
     # https://github.com/open-metadata/OpenMetadata/issues/7359
     assert NO_STATISTICS in looks(ended("DESCRIBE cards", 128))
-    assert NO_STATISTICS in said("DESCRIBE visits")
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,6 @@ from bdops.components.hive.advice import reports
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Heap, Process
 from tests.field.test_hive_doris_before_an_alarm import WELL, first_be
-from tests.field.test_hive_doris_reused_queries_and_heaps import said as told_of
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
 from tests.unit.hive.queries import BAD
@@ -35,12 +34,6 @@ def pings(*sessions: int, pool: str = "Background", word: str = "sessionid") -> 
 
 def unread(code: str) -> str:
     return said(DORIS.messages, f"failed to initialize storage reader. tablet=12.1.a-b, res={code}, backend=10.0.0.3")
-
-
-def test_a_window_sorts_all_rows_to_keep_the_first() -> None:
-    # https://fensifuwu.com/technology/2219214.html
-    ranked = "SELECT grp, id, row_number() OVER (PARTITION BY grp ORDER BY score DESC) rn FROM logs"
-    assert "max(struct(" in told_of(f"SELECT grp, id FROM ({ranked}) t WHERE rn <= 3")
 
 
 def test_a_pool_of_clients_closes_no_connection() -> None:

@@ -48,35 +48,12 @@ SAID = [
         ("insert overwrite table dst partition(ds) select id,user_id,amount,country from log distribute by country"),
         "80% of the rows",
     ),
-    ("insert overwrite table flat select id,user_id,amount from log distribute by rand()", "lost or doubled"),
-    (
-        (
-            "set hive.merge.mapfiles=true; set hive.merge.mapredfiles=true; insert overwrite table flat select "
-            "id,user_id,sum(amount) from log group by id,user_id"
-        ),
-        "tezfiles=true",
-    ),
     ("select sum(a.amount), count(b.name) from log a left join dup b on a.amount=b.k", "100 of 1,000 rows"),
     ("select a.id,b.name from log a left join snap b on a.user_id=b.user_id where b.ds='2026-01-03'", "inner join"),
     ("select a.id,b.name from log a left join snap b on a.user_id=b.user_id", "one of the 3 partitions"),
     ("select id from dim where id not in (select user_id from log)", "gives no row at all"),
     ("insert overwrite table flat select id, amount, user_id from log", "amount into user_id"),
     ("insert overwrite table narrow select id, fee, code from log", "become NULL"),
-    (
-        (
-            "select count(*), max(b.name), max(c.ts) from old a join dim b on a.code=b.device join log c on "
-            "a.code=c.code"
-        ),
-        "not in sweep.old",
-    ),
-    (
-        "set hive.optimize.skewjoin=true; select max(b.name) from log a left join dim b on a.device=b.device",
-        "nothing on Tez",
-    ),
-    (
-        "select max(c.name) from log a left join dup b on a.id=b.k left join dim c on b.name=c.device",
-        "Join b with c first",
-    ),
     ("select sum(amount) from shop.events where ds>='2026-01-02' and ds<='20260105'", "wrong partitions"),
     ("select count(*) from months where m>='9'", "'10' falls"),
     ("select count(*) from log where user_id != null", "never true"),
@@ -86,7 +63,6 @@ SAID = [
         "year of the week",
     ),
     ("select id,user_id,amount from log union all select id,amount,user_id from shop.orders", "amount below user_id"),
-    ("insert overwrite table dst select id,user_id,amount,substr(ts,1,13) from log", "dynamic partitions"),
     ("select a.id,b.name from log a left join dim b on a.id=b.id and a.status=1", "drops no row"),
 ]
 NOT_SAID = [

@@ -32,7 +32,6 @@ from bdops.core.log_messages import explain
 from bdops.core.model import SecretRef
 from tests.field.test_reports_hive_doris import result
 from tests.unit.hive import recorded
-from tests.unit.hive.queries import BAD, GOOD
 from tests.unit.hive.recorded import Recorded
 from tests.unit.hive.test_hive import GONE, HANGS, HEALTHY, M1, M2, NOW, S3, S4, changed, failing, found, measured
 
@@ -292,26 +291,13 @@ def test_rules_on_the_shape_of_a_query(text: str, rules: list[str]) -> None:
     ("text", "said"),
     [
         ("SELECT 1 FROM orders a JOIN orders b ON a.code = b.id", "makes doubles of both"),
-        ("SELECT collect_list(code) FROM orders", "huge group"),
         ("SELECT id FROM orders WHERE id NOT IN (SELECT user_id FROM orders)", "NOT EXISTS"),
-        ("SELECT regexp_extract(code, '(a*)*b', 1) FROM orders", "regexp_extract"),
-        ("SELECT x FROM orders LATERAL VIEW explode(split(code, 'a')) t AS x", "multiplies"),
-        ("SELECT country, count(*) FROM orders GROUP BY country WITH CUBE", "grouping set"),
-        ("INSERT OVERWRITE TABLE t PARTITION (country) SELECT id, country FROM orders", "DISTRIBUTE BY"),
+        ("SELECT x FROM orders LATERAL VIEW explode(split(code, 'a')) t AS x", "Without OUTER"),
     ],
 )
-def test_a_note_names_what_often_slows_such_a_query(text: str, said: str) -> None:
+def test_a_note_warns_of_wrong_rows(text: str, said: str) -> None:
     assert said in " ".join(advised(text).notes)
     assert said not in " ".join(advised("INSERT INTO t PARTITION (ds='1') SELECT id FROM orders").notes)
-
-
-def test_a_shuffled_join_gets_a_word_on_skew_without_a_run() -> None:
-    assert "one key is frequent" in " ".join(advised(BAD["SKEWED_KEY"], BAD["SKEWED_KEY"]).notes)
-
-
-def test_where_no_rule_fits_it_says_how_to_go_on() -> None:
-    assert "print.summary" in advised(GOOD[0], GOOD[0]).notes[-1]
-    assert "print.summary" not in " ".join(advised(BAD["TEXT_FORMAT"], BAD["TEXT_FORMAT"]).notes)
 
 
 def test_a_slow_show_tables_leads_to_the_number_of_tables() -> None:

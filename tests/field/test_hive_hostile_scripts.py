@@ -26,12 +26,6 @@ GOOD = (
     "SET hive.map.aggr=false; SELECT country, sum(amount) FROM tiny GROUP BY country",
     "CREATE VIEW v AS SELECT * FROM events WHERE ds = (SELECT max(ds) FROM events)",
 )
-ONLY_A_NOTE = {
-    "SET mapred.reduce.tasks=1; SELECT code, sum(amount) FROM orders GROUP BY code": "mapred.reduce.tasks=1",
-    "SET hive.vectorized.execution.enabled=false; SELECT sum(amount) FROM orders": "enabled=false",
-    "SET hive.optimize.distinct.rewrite=false; SET hive.optimize.countdistinct=false; "
-    "SELECT count(DISTINCT code) FROM orders": "countdistinct=false",
-}
 NOT_AS_WRITTEN = {
     "SELECT own(code) FROM orders WHERE id + 1 = 7": "Write id = 6",
     "DELETE FROM orders WHERE id + 1 = 7": "Write id = 6",
@@ -157,13 +151,6 @@ def test_no_rows_of_a_part_of_the_data_prove_nothing() -> None:
 @pytest.mark.parametrize("text", GOOD)
 def test_a_good_query_gets_no_finding_by_a_guess(text: str) -> None:
     assert not advised(kept(), text, "shop").tips
-
-
-@pytest.mark.parametrize("text", ONLY_A_NOTE)
-def test_a_setting_whose_removal_halves_no_counter_is_a_note(text: str) -> None:
-    found = advised(kept(), text, "shop")
-    assert not found.tips
-    assert any(ONLY_A_NOTE[text] in note for note in found.notes)
 
 
 @pytest.mark.parametrize(("text", "database"), [("SELECT '\udcff'", "d"), ("SELECT 1", "d\udcff")], ids=["sql", "name"])

@@ -28,9 +28,6 @@ FILE = Path(__file__).with_name("data") / "hive-products.json.gz"
 FIRST = "SELECT id, x, y FROM reg LATERAL VIEW explode(a1) e1 AS x LATERAL VIEW "
 PRODUCT = "product of their lengths"
 TOLD = {
-    # https://whosebug.com/question/2582876
-    FIRST + "explode(a2) e2 AS y LATERAL VIEW explode(a3) e3 AS z": f"3 LATERAL VIEWs make of each row the {PRODUCT}",
-    FIRST + "OUTER posexplode(a2) e2 AS n, y": PRODUCT,
     # https://blog.csdn.net/index_test/article/details/126681005
     "SELECT r.id, b.val FROM reg r LEFT JOIN black b ON CASE WHEN b.u_type = 'PHONE' THEN val END = r.phone "
     "OR CASE WHEN b.u_type = 'IP' THEN val END = r.ip": "cannot join by an OR",

@@ -37,17 +37,6 @@ TOLD = {
     "SELECT z.mid, z.aid, z.count_date FROM z_count z JOIN (SELECT mid, aid, max(count_date) newest FROM z_count "
     "WHERE count_month IN (201511, 201512) GROUP BY mid, aid) n "
     "ON z.mid = n.mid AND z.aid = n.aid AND z.count_date = n.newest": "z has no condition on count_month",
-    # https://community.cloudera.com/t5/Community-Articles/Hive-insert-query-optimization/m-p/246566
-    "INSERT OVERWRITE TABLE final_data PARTITION (range_partition) "
-    "SELECT *, floor(creation_timestamp / 1000000000) FROM staging_data": "Add DISTRIBUTE BY",
-    # http://z3jjlzt.github.io/2017/08/26/ (on count(DISTINCT); the SETs give the plan of that time)
-    "SET hive.optimize.countdistinct=false; SET hive.optimize.distinct.rewrite=false; SET mapred.reduce.tasks=100; "
-    "SELECT count(DISTINCT uname) FROM t3": "one task may get all values of a DISTINCT",
-    # https://whosebug.com/question/6213493
-    REFILL + "DISTRIBUTE BY point_name": SCATTERS,
-    REFILL + "DISTRIBUTE BY rand()": SCATTERS,
-    REFILL + "CLUSTER BY point_name": SCATTERS,
-    "INSERT INTO traffic PARTITION (dt) SELECT * FROM traffic DISTRIBUTE BY dt": "Has it grown? SORT BY",
 }
 PROVED = {
     # http://architects.dzone.com/articles/limiting-joins-apache-hive

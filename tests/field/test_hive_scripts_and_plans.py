@@ -36,7 +36,6 @@ SCRIPTS = {
     "SELECT a, b FROM ev LATERAL VIEW own_rows(code, 1) x AS a, b": ALL,
     "CREATE TEMPORARY TABLE t AS SELECT id FROM ev; WITH w AS (SELECT * FROM t) SELECT max(id) FROM w": "t is not",
     "FROM (FROM ev MAP id, code USING 'cat' AS a, b) m INSERT INTO out1 REDUCE a, b USING 'cat' AS x, y": ALL,
-    "INSERT INTO out1 VALUES (1, 'select')": "leaves a file",
 }
 PARTITIONS = {
     f"SELECT e.id FROM ev e LEFT JOIN orders o ON e.id = o.id AND e.{DAY}": "put it in WHERE",
@@ -53,18 +52,10 @@ CAUSES = {
     "SELECT count(*) FROM acid": "answers from its statistics",
     "SELECT id, row_number() OVER (ORDER BY amount) FROM orders WHERE amount > 5": "ONE_REDUCER",
     "INSERT OVERWRITE TABLE out1 SELECT id, code FROM orders ORDER BY code": "ONE_REDUCER",
-    "SET mapred.reduce.tasks=1; SELECT code, sum(amount) FROM orders GROUP BY code": "sets the number of reducers",
     "SET hive.map.aggr=false; SELECT country, sum(amount) FROM orders GROUP BY country": "SWITCHED_OFF",
-    "SET hive.vectorized.execution.enabled=false; SELECT sum(amount) FROM orders": "row by row",
     "SET hive.execution.engine=mr; SELECT sum(amount) FROM orders": "MAP_REDUCE",
     "SELECT a.id FROM orders a JOIN orders b ON a.country = b.country": "JOIN_MULTIPLIES",
     "SELECT a.id FROM orders a JOIN orders b ON a.id = b.id OR a.code = b.code": "cannot join by an OR",
-    "SELECT max(a.code), max(b.code) FROM b4 a JOIN b3 b ON a.id = b.id": "in spite of buckets",
-    "INSERT INTO b4 SELECT id, code FROM orders": "has 4 buckets",
-    "SELECT country, count(DISTINCT code) FROM orders GROUP BY country": "all values of a group to one reducer",
-    "SELECT code, sum(amount) FROM orders GROUP BY code": "rows (32.9 MiB) by code to Reducer 2",
-    "SELECT id FROM orders WHERE code LIKE '%abc'": "LIKE is tried on each row",
-    "SELECT * FROM wide WHERE c1 > 5": "all 61 columns",
     "SELECT count(*) FROM gz WHERE s > 'a'": "gzip",
 }
 NO_FINDING = (

@@ -28,19 +28,9 @@ TOLD = {
     BY_USER.format("FULL") + "o.dt BETWEEN '20140211' AND '20140212'": "in a subquery",
     # https://qnetconfluence.cms.gov/display/DATA/How+to+use+Partition+Pruning+in+your+Hive+Queries
     "SELECT order_id FROM dd WHERE dt IN (SELECT dt FROM days)": "skips more partitions while it runs",
-    # https://blog.51cto.com/u_15064627/4228153
-    NULL_KEYS: "one key is frequent, often NULL",
-    # https://tracholar.github.io/wiki/hive/hive-full-join-optimization.html
-    "SELECT a.col1, b.col2, c.col3 FROM a FULL JOIN b ON a.id = b.id "
-    "FULL JOIN c ON coalesce(a.id, b.id) = c.id": CHAINED,
     # https://community.cloudera.com/t5/Support-Questions/The-best-approach-to-the-thousands-of-small-partitions/m-p/134259
     "SELECT max(v) FROM hist WHERE day BETWEEN '2010-01-01' AND '2010-04-30'": "a coarser key",
     "SELECT max(v) FROM hist WHERE day BETWEEN '2010-01-01' AND '2010-01-03'": "NOSCAN",
-    # https://ecweb.ecer.com/topic/en/detail-287995-optimizing_hive_sql_for_faster_iptocity_mapping.html
-    "SELECT i.id, r.city FROM ips i JOIN ranges r ON i.ip BETWEEN r.start_ip AND r.end_ip": RANGED,
-    "SELECT i.id, r.city FROM ips i, ranges r WHERE i.ip >= r.start_ip AND r.end_ip >= i.ip": RANGED,
-    # http://www.joefkelley.com/736/
-    "SELECT * FROM a ORDER BY rand() LIMIT 10000": SAMPLED,
     # https://geekdaxue.co/read/cuteximi@base/tybo1o
     "SELECT f.id, c.name FROM fin f LEFT JOIN city c ON f.cityid = c.city_id": "makes doubles of both",
     # https://luminousmen.com/post/get-hive-count-in-seconds/

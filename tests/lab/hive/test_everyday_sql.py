@@ -80,11 +80,8 @@ def test_a_condition_that_hive_drops_is_named(real: Hive, owner: Owner, source: 
         ("INSERT INTO tiny (code, country) SELECT {} FROM orders", "country, code", "code, country", "by position"),
         ("WITH o AS (SELECT {}, code FROM orders) INSERT INTO users SELECT * FROM o", "id", "user_id", "gets bigint"),
         ("SELECT t.id FROM tiny t LEFT {} JOIN users u ON t.id = u.user_id AND t.code = 'a'", "", "SEMI", "keeps them"),
-        ("SELECT id FROM {} GROUP BY id HAVING count(*) > 0 ORDER BY sum(amount)", "orders", "tiny", "Hive's guess"),
-        (TOTALS, "max(name)", "sum(amount)", "users is joined with"),
         (STAR, "o.id AND t.code = o.code AND t.amount = o.amount", "n AND t.code = name AND t.country = ds", "<=>"),
         ("SELECT rank() OVER (ORDER BY {}(id) DESC) FROM tiny GROUP BY code", "sum", "count", "NULLS LAST"),
-        ("INSERT INTO days PARTITION (ds) SELECT id, code FROM tiny WHERE code {} 'a'", ">", "=", "dynamic partitions"),
     ],
 )
 def test_a_note_comes_only_where_it_applies(

@@ -80,14 +80,6 @@ def test_a_column_that_an_old_partition_lacks_is_null_there(optional_bdops: Bdop
         assert ("may be wrong: read the notes" in " ".join(said.split())) is has_null, said
 
 
-def test_notes_on_the_rows_come_before_those_on_speed(optional_bdops: Bdops) -> None:
-    # https://jindouyun.cn/document/industry/details/251436
-    query = "SELECT user_id, concat_ws('|', collect_list(cast(id AS string))) FROM orders GROUP BY user_id"
-    said = optional_bdops("hive", "advise", query, "--database", "shop").stdout
-    notes = said.split("note: ")[1:]
-    assert (notes[0].startswith("collect_list promises no order"), len(notes) > 2) == (True, True), said
-
-
 @pytest.mark.parametrize(("partition", "constant", "left"), [("dt", ", '1'", 1), ("dt='1'", "", 0)])
 def test_a_dynamic_overwrite_without_rows_keeps_the_old_ones(
     optional_bdops: Bdops, owner: Owner, partition: str, constant: str, left: int
@@ -103,15 +95,6 @@ def test_a_dynamic_overwrite_without_rows_keeps_the_old_ones(
     assert len(owner.server.execute(f"SELECT id FROM {table}").rows) == left
     said = " ".join(optional_bdops("hive", "advise", insert, "--database", "shop").stdout.split())
     assert ("keeps its old ones" in said) is bool(left), said
-
-
-def test_wrong_rows_of_a_small_table_are_not_followed_by_advice_on_speed(optional_bdops: Bdops, owner: Owner) -> None:
-    table = owner.own("one_row")
-    owner.run(f"CREATE TABLE {table} STORED AS ORC AS SELECT 1 AS id")
-    for values, is_wrong in (("5, NULL", True), ("5", False)):
-        query = f"SELECT id FROM {table} WHERE id NOT IN ({values}) UNION ALL SELECT id FROM {table}"
-        said = " ".join(optional_bdops("hive", "advise", query, "--database", "shop").stdout.split())
-        assert ("may be wrong" in said, "where the time goes" in said) == (is_wrong, not is_wrong), said
 
 
 def test_a_new_column_without_cascade_gets_a_warning(optional_bdops: Bdops) -> None:
@@ -221,11 +204,7 @@ def test_doubted_rows_of_a_small_table_begin_the_summary(optional_bdops: Bdops) 
     for sign, is_wrong in (("|", True), (",", False)):
         asked = ("hive", "advise", f"SELECT split(code, '{sign}') FROM tiny", "--database", "shop", "-o", "json")
         told = optional_bdops(*asked).json["data"]
-        assert ("tables shop.tiny --problems --sample" in str(told)) is not is_wrong
-        assert (told["summary"].startswith("the rows of"), "no task is started" in str(told)) == (
-            is_wrong,
-            not is_wrong,
-        )
+        assert told["summary"].startswith("the rows of") is is_wrong
 
 
 def test_a_load_of_the_lab_makes_a_dropped_table_again(owner: Owner) -> None:

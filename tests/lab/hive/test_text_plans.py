@@ -16,7 +16,7 @@ from tests.lab.hive.test_advice import Owner, advised, owner, real
 from tests.unit.hive import recorded
 from tests.unit.hive.queries import BAD, GOOD, MORE_BAD
 from tests.unit.hive.recorded import Recorded, printed
-from tests.unit.hive.test_hive_text_plan import FILE, ORPHANS, QUERIES
+from tests.unit.hive.test_hive_text_plan import FILE, NEED_THE_OPTIMIZER, ORPHANS, QUERIES
 
 __all__ = ["owner", "real"]
 
@@ -68,5 +68,7 @@ def test_a_table_without_statistics_gets_the_notes_of_the_plan_that_runs(real: H
     for text, words, is_said in QUERIES:
         assert (words in printed(hive, text, "shop")) is is_said, text
         assert advised(real, text).files
+    for text in NEED_THE_OPTIMIZER:
+        assert advised(hive, text).files
     if os.environ.get("BDOPS_RECORD"):
         recorded.save(hive.kept, FILE)

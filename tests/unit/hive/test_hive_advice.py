@@ -62,10 +62,9 @@ def test_a_change_that_reads_more_is_told() -> None:
 
 
 def test_a_script_gets_a_note_once() -> None:
-    one = advised(GOOD[0])
+    one = replace(advised(GOOD[0]), notes=("first", "second"))
     again = replace(one, statement=replace(one.statement, name="q2"), notes=(*one.notes, "another"))
     said = [line for line, _ in reports.lines(one, again)]
-    assert one.notes
     assert [line for line in said if "  note: " in line] == [f"  note: {note}" for note in again.notes]
     assert said[-1].startswith("  as noted for q: ")
 

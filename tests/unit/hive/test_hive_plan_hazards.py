@@ -74,7 +74,7 @@ def test_the_values_of_an_update_or_a_merge_are_looked_at(hive: Recorded) -> Non
 def test_an_insert_has_tasks_where_its_select_has_none(hive: Recorded) -> None:
     text = "SELECT round(short + short, 1) FROM prices"
     said = (printed(hive, one, "plans") for one in (text, f"INSERT INTO prices (wide) {text}"))
-    assert [(VECTORIZED in one, "give bdops that SET" in one) for one in said] == [(False, True), (True, False)]
+    assert [VECTORIZED in one for one in said] == [False, True]
 
 
 @pytest.mark.parametrize(("text", "limit", "switch"), BROADCASTS)

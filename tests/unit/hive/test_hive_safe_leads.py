@@ -5,9 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-import sqlglot
 
-from bdops.components.hive.advice import joins, keys, partitions, reading, results, writing
+from bdops.components.hive.advice import keys, partitions, reading, results, rules
 from bdops.components.hive.advice.explained import Explained
 from bdops.components.hive.advice.plan import Flow, Plan, Scan
 from bdops.components.hive.advice.sql import Origin, Statement
@@ -37,55 +36,6 @@ def shuffled(text: str) -> Explained:
 
 
 @pytest.mark.parametrize(
-    ("source", "may_be_cut"),
-    [
-        ("few s LEFT JOIN many m ON s.k = m.k", True),
-        ("many m RIGHT JOIN (SELECT * FROM shop.FEW) s ON s.k = m.k", True),
-        ("many m LEFT JOIN few s ON s.k = m.k", False),
-        ("few s RIGHT JOIN many m ON s.k = m.k", False),
-        ("few s FULL JOIN many m ON s.k = m.k", False),
-        ("few s JOIN many m ON s.k = m.k LEFT JOIN third t ON t.k = s.k", False),
-        ("few s LEFT JOIN many m ON s.k = m.k RIGHT JOIN many n ON n.k = s.k", False),
-        ("few s JOIN third t ON s.k = t.k FULL JOIN many m ON t.k = m.k", False),
-        ("third t LEFT JOIN few s ON s.k = t.k LEFT JOIN many m ON t.k = m.k", False),
-    ],
-)
-def test_a_side_whose_rows_are_all_kept_is_not_cut(source: str, may_be_cut: bool) -> None:
-    tree = sqlglot.parse_one(f"SELECT * FROM {source}", read="hive")
-    assert joins.keeps_only(tree, ["shop.few"], ["shop.many"]) == may_be_cut
-
-
-@pytest.mark.parametrize(
-    ("on", "may_go_first"),
-    [
-        ("c.r = r.id", True),
-        ("c.r = r.id AND c.d < r.d", True),
-        ("c.r = r.id AND o.d < r.d", False),
-        ("nvl(c.r, 0) = r.id", False),
-        ("c.r = r.id OR r.id = 0", False),
-        ("o.k = r.id", False),
-    ],
-)
-def test_two_tables_are_joined_first_only_if_their_on_needs_no_third(on: str, may_go_first: bool) -> None:
-    seen = shuffled(f"SELECT * FROM o LEFT JOIN c ON o.k = c.id LEFT JOIN r ON {on}")
-    assert ("Join c with r first" in " ".join(joins.of_text(seen))) == may_go_first
-
-
-@pytest.mark.parametrize(
-    ("source", "compiles"),
-    [
-        ("r", True),
-        ("(SELECT * FROM r) a JOIN (SELECT 1 k) b ON id = k", True),
-        ("r WHERE id > (SELECT avg(id) FROM r)", False),
-        ("(SELECT * FROM r EXCEPT SELECT * FROM s) a", False),
-    ],
-)
-def test_distribute_by_is_advised_only_where_hive_takes_it(source: str, compiles: bool) -> None:
-    said = " ".join(writing.leads(shuffled(f"INSERT INTO w PARTITION (p) SELECT id, p FROM {source}")))
-    assert ("Add DISTRIBUTE BY" in said, "threshold=1" in said) == (compiles, not compiles)
-
-
-@pytest.mark.parametrize(
     ("values", "said"),
     [
         (("9", "11", "0", NULL_PARTITION), "from p=0 to p=11"),
@@ -105,12 +55,6 @@ def test_is_not_null_keeps_no_nulls(condition: str, keeps: bool) -> None:
     assert ("keeps NULLs" in str(partitions.why_all(seen.query, seen.tables, TABLE))) == keeps
 
 
-def test_a_rolling_sum_is_seen_without_statistics() -> None:
-    text = "SELECT x.id, count(*) FROM r x JOIN r y ON x.p = y.p {} GROUP BY x.id"
-    said = (" ".join(joins.of_text(shuffled(text.format(one)))) for one in ("AND y.id BETWEEN x.id - 9 AND x.id", ""))
-    assert ["RANGE BETWEEN" in one for one in said] == [True, False]
-
-
 @pytest.mark.parametrize(
     ("condition", "is_counted"),
     [("a.n > b.n", True), ("b.n = 7", True), ("a.n = b.n", False), ("a.n IN (b.n)", False), ("b.id > 0", False)],
@@ -126,6 +70,11 @@ def test_a_key_is_counted_if_all_its_rows_are_shuffled(condition: str, is_counte
     assert any(key.table.name == "a" for key in keys.shuffled(seen)) is is_counted
 
 
+@pytest.mark.parametrize("clause", ["ON a.p = b.p OR a.id = b.id", "WHERE a.p = b.p OR a.id = b.id"])
+def test_the_remedy_of_a_cross_product_fits_its_condition(clause: str) -> None:
+    assert "cannot join by an OR" in rules.key_for_join(shuffled(f"SELECT 1 FROM r a JOIN r b {clause}"))
+
+
 def test_a_count_of_no_rows_rules_nothing_out() -> None:
     assert "not ruled out" in keys.spread(keys.Key((Origin(TABLE, "r", "id"),)), 0, 0, 0)
 
@@ -134,23 +83,6 @@ def test_a_range_of_timestamps_has_no_sure_unit() -> None:
     seen = shuffled("SELECT count(*) OVER (ORDER BY id RANGE 60 PRECEDING) FROM r")
     timed = replace(seen, tables={"d.r": replace(TABLE, columns={"id": "timestamp"})})
     assert ["unix_timestamp" in " ".join(map(str, results.notes(one))) for one in (timed, seen)] == [True, False]
-
-
-@pytest.mark.parametrize(
-    ("key", "is_the_same"),
-    [
-        ("coalesce(a.id, b.id)", True),
-        ("CASE WHEN a.id IS NULL THEN b.id ELSE a.id END", True),
-        ("if(a.id > 0, a.id, b.id)", False),
-        ("coalesce(a.id, -1)", False),
-        ("coalesce(a.p, b.p)", False),
-        ("a.p = c.p AND coalesce(a.id, b.id)", False),
-    ],
-)
-def test_full_joins_become_one_group_only_by_one_key(key: str, is_the_same: bool) -> None:
-    seen = shuffled(f"SELECT 1 FROM r a FULL JOIN r b ON a.id = b.id FULL JOIN r c ON {key} = c.id")
-    seen = replace(seen, plan=replace(seen.plan, shuffle_joins=2))
-    assert any("UNION ALL" in lead for lead in joins.of_text(seen)) == is_the_same
 
 
 @pytest.mark.parametrize(("order", "words"), [("p DESC", "p >="), ("r.p, id", "p <="), ("id, p", None), ("s.p", None)])

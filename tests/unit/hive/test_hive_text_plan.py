@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.advice import text_plan
+from bdops.components.hive.advice import examine, reading, text_plan
+from bdops.components.hive.advice.sql import Statement
 from tests.unit.hive import recorded
 from tests.unit.hive.recorded import Recorded, printed
 
@@ -15,15 +16,24 @@ QUERIES = (
     ("SELECT id FROM uncounted WHERE code > 2", "optimizer", False),
     ("SELECT id FROM uncounted WHERE code > 2 DISTRIBUTE BY id", "has distribute by", True),
     ("SELECT sum(b * coalesce(a, 0)) FROM uncounted", "computes or compares decimals", True),
-    ("SELECT t.code, u.a FROM tiny t JOIN uncounted u USING (id)", "(shop.uncounted)", True),
     (ORPHANS.replace("uncounted", r"(SELECT * FROM uncounted WHERE nvl(code, '') <> '\001')"), "u.code is NULL", True),
-    ("SELECT id FROM uncounted EXCEPT SELECT id FROM tiny", "(shop.uncounted)", True),
+)
+NEED_THE_OPTIMIZER = (
+    "SELECT t.code, u.a FROM tiny t JOIN uncounted u USING (id)",
+    "SELECT id FROM uncounted EXCEPT SELECT id FROM tiny",
 )
 
 
 @pytest.mark.parametrize(("text", "words", "is_said"), QUERIES)
 def test_the_notes_are_those_of_the_plan_that_runs(text: str, words: str, is_said: bool) -> None:
     assert (words in printed(Recorded(recorded.load(FILE)), text, "shop")) is is_said
+
+
+@pytest.mark.parametrize("text", NEED_THE_OPTIMIZER)
+def test_the_flows_of_a_text_plan_name_their_tables(text: str) -> None:
+    (query,) = reading.queries_of(Statement(name="q", text=text, database="shop"))
+    plan = examine.explained(Recorded(recorded.load(FILE)), query).plan
+    assert ("shop.uncounted",) in {flow.tables for flow in plan.flows}
 
 
 def test_a_plan_that_a_constant_has_cut_is_refused() -> None:

@@ -11,8 +11,6 @@ from bdops.components.hive.advice import (
     examine,
     facts,
     hazards,
-    hidden_nulls,
-    joins,
     keys,
     leads,
     lookups,
@@ -32,9 +30,8 @@ from bdops.components.hive.advice.explained import Explained, Flaw, Hazard
 from bdops.components.hive.advice.prove import NotRun, Proof, Prover
 from bdops.components.hive.advice.sql import Statement
 from bdops.components.hive.client.server import StatementFailed
-from bdops.components.hive.tables import sample
-from bdops.components.hive.tables.problems import MIB, Problem, copy_notes, is_outgrown
-from bdops.core.shell import command
+from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.tables.problems import Problem, copy_notes, is_outgrown
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,9 +52,9 @@ class Advice:
     `all_partitions` are those that its tables have.
     `scanned_bytes`, by table, heeds a LIMIT and counts each scan. It is complete if `is_sized`.
     `inlined` is that of its queries. `stops_at`: the rows of a LIMIT that ends its scans early, or 0.
-    `notes` say what was not looked at, and where else to look. `not_proved`: why a proof that was asked for is missing.
-    `has_leads`: some of the notes name what may make it slow.
-    `is_doubted`: some say that its rows may be wrong. `has_other_rows`: a run has shown that a setting changes them.
+    `notes` warn of wrong rows, and say what was not examined. `not_proved`: why a proof that was asked for is missing.
+    `is_doubted`: some notes say that its rows may be wrong.
+    `has_other_rows`: a run has shown that a setting changes them.
     `is_refused`: Hive will not take its INSERT or CREATE.
     """
 
@@ -73,7 +70,6 @@ class Advice:
     inlined: frozenset[str] = frozenset()
     notes: tuple[str, ...] = ()
     not_proved: str | None = None
-    has_leads: bool = False
     is_doubted: bool = False
     has_other_rows: bool = False
     is_refused: bool = False
@@ -89,8 +85,8 @@ def advice(
     """
     queries = () if leads.VIEW.match(statement.text) else reading.queries_of(statement)
     if not (each := [examine.explained(hive, query) for query in queries]):
-        lead = leads.without_a_plan(statement.text)
-        return Advice(statement=statement, notes=(lead,)) if lead else None
+        note = leads.without_a_plan(statement.text)
+        return Advice(statement=statement, notes=(note,)) if note else None
     tried = [_tried(hive, seen, prove_within_bytes) for seen in each]
     shared = multi_insert.together(hive, each)
     tips = sorted(dict.fromkeys((*(tip for one in tried for tip in one.tips), *map(Tip, shared.problems))), key=_rank)
@@ -104,11 +100,9 @@ def advice(
     has_way_round = any(one.was_tried for one in on_rows)
     is_doubted = bool(shared.losses) or any(one.is_doubted for one in on_rows)
     for seen, run, rows in zip(each, tried, on_rows, strict=True):
-        notes += (*seen.query.stands_for, *facts.of_export(seen), *facts.of_tables(seen), *rows.notes)
+        notes += (*seen.query.stands_for, *facts.of_tables(seen), *rows.notes, *facts.of_plan(seen))
         is_counted = measured and not run.not_proved and keys.are_all_counted(seen)
-        notes += _on_speed(seen, measured=measured, knows_keys=skew_found or is_counted, is_doubted=rows.is_doubted)
-    if any(tip.problem.rule == "NEARLY_BROADCAST" for tip in tips):
-        notes = [note for note in notes if not note.startswith(joins.BOTH_SHUFFLED)]
+        notes += _unexamined(seen, measured=measured, knows_keys=skew_found or is_counted)
     advised = (*notes, *(tip.problem.remedy for tip in tips))
     notes += (note for seen in each for note in optimizer.cautions(seen, advised))
     if any("UNION ALL" in said for said in advised):
@@ -118,12 +112,11 @@ def advice(
         notes.append("bdops has no rewrite of its own to prove")
     if repeats and prove_within_bytes is not None:
         notes[:0] = (note for seen in each for note in prove.repeated_keys(hive, seen, prove_within_bytes))
-    has_leads = bool(shared.notes) or any(next(leads.leads(seen), None) for seen in each)
     if not any(tip.stands for tip in tips):
         calls = [call for seen in each for call in conversions.calls(seen) if not call.compares]
         if calls and not measured and not is_doubted:
             notes.append(f"are values NULL or empty? --prove tries `{calls[0]}` on the first texts")
-        notes += _where_else(each, has_leads=has_leads, is_doubted=is_doubted)
+        notes += _below_thresholds([table for seen in each for table in seen.scanned])
     return Advice(
         statement=statement,
         tips=tuple(tips),
@@ -136,7 +129,6 @@ def advice(
         stops_at=max((seen.plan.limit for seen in each if seen.plan.stops_early), default=0),
         inlined=frozenset(text for seen in each for text in seen.query.inlined),
         notes=tuple(dict.fromkeys(notes)),
-        has_leads=has_leads,
         is_doubted=is_doubted,
         is_refused=any(any(writing.refusals(seen)) for seen in each),
         has_other_rows=any(one.is_shown for one in on_rows),
@@ -213,45 +205,26 @@ def _on_rows(hive: Hive, seen: Explained, prove_within_bytes: int | None) -> _Ro
         *pitfalls.lost_blanks(query, tables),
         *pitfalls.partial_order(query),
         *pitfalls.unordered_lists(query),
+        *pitfalls.misread_clauses(query, tables),
+        *writing.union_subfolders(seen),
     )
     is_shown = any(one.is_shown for one in outcomes.values())
     return _Rows(notes=notes, is_doubted=bool(wrong), was_tried=bool(outcomes), is_shown=is_shown)
 
 
-def _on_speed(seen: Explained, *, measured: bool, knows_keys: bool, is_doubted: bool) -> Iterator[str]:
-    yield from (lead for lead in leads.leads(seen) if not (knows_keys and lead == joins.FREQUENT_KEY))
-    if not is_doubted or not 0 < seen.size_bytes < MIB:
-        yield from facts.of_fetch(seen)
-    yield from facts.of_plan(seen)
+def _unexamined(seen: Explained, *, measured: bool, knows_keys: bool) -> Iterator[str]:
+    """Say which rules could not be evaluated, because they count rows."""
     if measured and not knows_keys:
         yield from keys.uncounted(seen)
     if not measured and not seen.query.unsure and prove.needs_a_run(seen, ()):
         yield "whether the order of the files or a frequent key slows it shows only with --prove"
 
 
-def _where_else(each: Sequence[Explained], *, has_leads: bool, is_doubted: bool) -> Iterator[str]:
-    """`is_doubted`: its rows may be wrong. On small tables, that note should not drown in advice on speed."""
-    scanned = [table for seen in each for table in seen.scanned]
-    if scanned and not any(table.parts for table in scanned):
-        return
-    whole = all(len(table.parts) >= len(table.partitions) for table in scanned)
-    is_counted = not any(
-        p.unreadable or table.uncounted(p) or is_outgrown(table, p) for table in scanned for p in table.parts
-    )
-    if scanned and whole and is_counted and not any(rules.is_large(table) or table.doubted for table in scanned):
-        where = "here" if all(part.accurate for table in scanned for part in table.parts) else "by their last count"
+def _below_thresholds(scanned: Sequence[Table]) -> Iterator[str]:
+    """Say so if all tables are known to be too small for the rules on speed."""
+    parts = [(table, part) for table in scanned for part in table.parts]
+    is_read_whole = all(len(table.parts) >= len(table.partitions) for table in scanned)
+    is_counted = not any(part.unreadable or table.uncounted(part) or is_outgrown(table, part) for table, part in parts)
+    if parts and is_read_whole and is_counted and not any(rules.is_large(table) or table.doubted for table in scanned):
+        where = "here" if all(part.accurate for _, part in parts) else "by their last count"
         yield f"its tables are small {where}, and most rules begin at {rules.MANY_ROWS:,} rows: ask on the real data"
-        if is_doubted:
-            return
-        yield from (*hidden_nulls.of_divisions(each[0]), *hidden_nulls.of_sums(each[0]))
-        if any(seen.plan.flows for seen in each):
-            yield leads.SLOW_THOUGH_SMALL
-        if name := next((table.full_name for table in scanned if sample.parts_to_read(table)), None):
-            yield (
-                "does it fail, or give odd values? Then the files may not fit their table: "
-                f"`{command('bdops hive tables', name, '--problems', '--sample')}` reads some rows"
-            )
-    if any(seen.plan.scans and not rules.is_export(seen) for seen in each):
-        has_leads = has_leads or any(any(facts.of_fetch(seen)) or any(facts.of_tables(seen)) for seen in each)
-        start = "is it none of these?" if has_leads else "no rule fits, which does not say that it is fast."
-        yield f"{start} {leads.WHERE_TIME_GOES}"

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bdops.components.hive import metadata
 from bdops.components.hive.advice import growth, reading, refusals, volume
 from bdops.components.hive.advice.advise import Advice, advice
 from bdops.components.hive.advice.asked import Asked, Script
@@ -88,8 +87,7 @@ def advised(deployment: Deployment, asked: Asked, doing: Callable[[str], None], 
             changed = list(changes(hive, before, after, asked.prove_within_bytes))
     if typed and not advices and not failed:
         hint = "give a statement that reads a table, without EXPLAIN. For the error of any other: `bdops hive log FILE`"
-        lead = next(filter(None, (metadata.why_it_took_long(one.text) for one in given)), None)
-        raise UsageError("there is no SELECT in it", hint=f"{hint}.\nIs it slow? {lead}" if lead else hint)
+        raise UsageError("there is no SELECT in it", hint=hint)
     advices = list(with_withheld(advices))
     if old is not None:
         old, advices = growth.counted_once(old), growth.counted_once(advices)

@@ -40,27 +40,6 @@ def notes(seen: Explained) -> Iterator[str]:
             )
 
 
-def of_divisions(seen: Explained) -> Iterator[str]:
-    """A lead for whoever looks for the cause of a NULL. It is no warning: most divisors are never 0."""
-    for one in seen.query.tree.find_all(exp.Div):
-        if _may_be_0(one.right, lineage.by_tree(seen.query, seen.tables), seen.query.tree):
-            divisor = shorten(one.right.unnest().sql("hive"), 60)
-            yield f"does it give NULLs? Hive gives one, and no error, wherever the divisor {divisor} is 0"
-            return
-
-
-def of_sums(seen: Explained) -> Iterator[str]:
-    """A lead like `of_divisions`: most columns have no NULL."""
-    for one in seen.query.tree.find_all(exp.Sum):
-        terms = one.this.unnest()
-        if isinstance(terms, exp.Add | exp.Sub) and all(isinstance(t, exp.Column) for t in terms.flatten()):
-            yield (
-                f"is {shorten(one.sql('hive'), 60)} off? It leaves out each row in which one of these is NULL. "
-                "Put nvl(column, 0) around each"
-            )
-            return
-
-
 def _tested(tree: exp.Expr) -> Iterator[exp.Expr]:
     """The values that are asked whether they are NULL. The optimizer does not look into nvl."""
     for one in tree.find_all(exp.Is, exp.Coalesce):

@@ -46,13 +46,6 @@ def findings(seen: Explained) -> Iterator[Flaw]:
     return map(Flaw, [*_sort_of_all(seen), *_windows(seen)] or [*_one_reducer(seen)] or _one_writer(seen))
 
 
-def leads(seen: Explained) -> Iterator[str]:
-    """What would be a finding if Hive's number of rows could be trusted."""
-    if _is_guessed(seen) and not any(_windows(seen)):
-        for one in [*_sort_of_all(seen), *_one_reducer(seen)][:1]:
-            yield f"{one.what}. That number is only Hive's guess. Are there really so many? {one.remedy[:-1]}"
-
-
 def _is_guessed(seen: Explained) -> bool:
     """No statistics tell what a HAVING keeps, or how many rows have no match in another table."""
     tree = seen.query.tree

@@ -31,6 +31,7 @@ _BARE_DAY = re.compile(r"(?<![\w.])(?:19|20)\d\d(?:-[01]?\d-[0-3]?\d|/[01]\d/[0-
 _KEEPS_NULLS = "`(a <> 1 OR a IS NULL)` keeps it, and for two columns `NOT (a <=> b)`"
 """With a value for b, that one can lose them: see `indexes.skipped_nulls`."""
 _SEVERAL_COLUMNS = 3
+_ONE_ROW = re.compile(r"(?:json_tuple|parse_url_tuple)\b", re.IGNORECASE)
 
 
 def notes(query: sql.Query) -> Iterator[str]:
@@ -59,6 +60,35 @@ def unordered_lists(query: sql.Query) -> Iterator[str]:
                 "sort_array(collect_list(struct(key, value))).col2, which also keeps NULL values"
             )
             return
+
+
+def misread_clauses(query: sql.Query, tables: Mapping[str, Table]) -> Iterator[str]:
+    """Warn of clauses that drop or misplace rows with a NULL, in the query and in its views."""
+    for source in (query, *lineage.views(query, tables).values()):
+        tree = source.tree
+        if any(isinstance(test.parent, exp.Not) and test.args.get("query") for test in tree.find_all(exp.In)):
+            yield (
+                "NOT IN with a subquery gives no row at all if the subquery has a NULL. NOT EXISTS ignores those "
+                "NULLs, and also keeps rows whose own value is NULL. Run bdops on that form too: Hive 4.0 loses rows "
+                "of some NOT EXISTS"
+            )
+        if any(map(_drops_empty_arrays, tree.find_all(exp.Lateral))):
+            yield "it has a LATERAL VIEW. Without OUTER it drops a row whose array is empty or NULL"
+        if lineage.nullable(source, tables, _descending_ranks(tree)) and "nulls" not in sql.words_of(source.text):
+            yield (
+                "it ranks with DESC by a column that can be NULL. Hive 4 puts such rows first, and older releases "
+                "put them last (`hive.default.nulls.last`). Write NULLS LAST or NULLS FIRST"
+            )
+
+
+def _drops_empty_arrays(view: exp.Lateral) -> bool:
+    is_literal = isinstance(view.this.this, exp.Array) and bool(view.this.this.expressions)
+    return not (view.args.get("outer") or is_literal or _ONE_ROW.match(view.this.sql("hive")))
+
+
+def _descending_ranks(tree: exp.Query) -> list[exp.Expr]:
+    ranks = (w for w in tree.find_all(exp.Window) if isinstance(w.this, exp.RowNumber | exp.Rank | exp.DenseRank))
+    return [key.this for window in ranks for key in window.find_all(exp.Ordered) if key.args.get("desc")]
 
 
 def dropped_nulls(query: sql.Query, tables: Mapping[str, Table]) -> Iterator[str]:

@@ -45,7 +45,6 @@ class Flow:
 
     `keys` is empty where the plan has only inner names for them. `counted`: the rows are not a mere guess.
     `work`: what the target does with them: `join`, `window`, `group` or `sort`. `limit`: each task sends only so many.
-    `in_union`: the source is one side of a UNION, and the numbers are those of all sides.
     `first_rows`: each task drops all but its first rows before it sends them, which the numbers do not show.
     """
 
@@ -59,7 +58,6 @@ class Flow:
     counted: bool
     work: str
     limit: int | None
-    in_union: bool = False
     first_rows: bool = False
 
 
@@ -256,7 +254,6 @@ def _flows(tez: Mapping[str, Any]) -> Iterator[Flow]:
                 counted=_counted(sink) or not grouped,
                 work=_work(reducer),
                 limit=next(limits, None),
-                in_union=(name, target) not in edges,
                 first_rows="TopN Hash Memory Usage:" in sink or sink in topped,
             )
 

@@ -282,11 +282,6 @@ def static_keys(query: Query) -> set[str]:
     return {key for key, has_value in partition_clause(query).items() if has_value}
 
 
-def fills_many_partitions(query: Query) -> bool:
-    """Whether it is an INSERT whose PARTITION clause has a key without a value."""
-    return not all(partition_clause(query).values())
-
-
 def target_of(query: Query) -> str | None:
     """The table that an INSERT fills, as `database.table`."""
     head = re.match(r"insert\s+(?:overwrite\s+table|into(?:\s+table)?)\s+([\w.]+)", query.head.lower().replace("`", ""))

@@ -35,8 +35,6 @@ def report(found: Advised) -> Report:
     said = [f"{plural(count, 'finding')}{on_what} in {plural(len(advices), 'query', 'queries')}"]
     wrong = [one.statement.name for one in advices if one.has_other_rows]
     doubted = [one.statement.name for one in advices if one.is_doubted and not one.has_other_rows]
-    if not (count or wrong or doubted) and any(one.has_leads for one in advices):
-        said.append("if it is slow, the notes name possible causes")
     facts: dict[str, Any] = {}
     grown = False
     if found.old is not None:

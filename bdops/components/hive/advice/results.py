@@ -71,8 +71,6 @@ def notes(seen: Explained) -> Iterator[Hazard | str]:
     yield from _unions(seen.query.tree)
     yield from pitfalls.notes(seen.query)
     yield from pitfalls.quoted_columns(seen.query, seen.tables)
-    yield from _by_chance(seen)
-    yield from _hashes(seen)
     yield from islice(_lost_by_indexes(seen), 1 if seen.uses_indexes else 0)
     if seen.plan.without_tasks and not seen.query.written:
         yield from (note for table in seen.scanned for note in rows_lost_in_blocks(table))
@@ -388,24 +386,3 @@ def _loss(given: str, wanted: str) -> str | None:
     if int(have[2]) - int(have[3] or 0) > int(room[2]) - int(room[3] or 0):
         return "large values become NULL" if have[1] == "decimal" else "long values are cut"
     return None
-
-
-def _by_chance(seen: Explained) -> Iterator[str]:
-    tree = seen.query.tree
-    ons = (join.args.get("on") for join in tree.find_all(exp.Join) if seen.plan.shuffle_joins)
-    clauses = (*tree.find_all(exp.Distribute, exp.Cluster), *ons) if seen.query.written else ons
-    if any(not call.this for one in clauses if one for call in one.find_all(exp.Rand)):
-        yield (
-            "rand() picks the task of each row. A mapper that is run again picks anew, so rows can be lost or "
-            "doubled without an error. In its place take `pmod(hash(id), n)` of a column with many values. In a "
-            "join, see that the value can meet no real key"
-        )
-
-
-def _hashes(seen: Explained) -> Iterator[str]:
-    old = [table.full_name for table in seen.scanned if table.old_hash]
-    if seen.plan.shuffle_joins and len(seen.plan.scans) > 2 and 0 < len(old) < len(seen.scanned):
-        yield (
-            f"`bucketing_version` is 2 in some of its tables, and not in {listed(old, 3)}. Hive 3 can then lose rows "
-            "of a join. If rows are missing there, join copies that were made with one version"
-        )

@@ -78,17 +78,12 @@ def statements(script: str, *, database: str, name: str, variables: Mapping[str,
             values[key] = value = re.sub(r"\s+--[^'\"\n]*$", "", value)
             settings = {one: said for one, said in so_far.settings.items() if one != key}
             passed = {key: value} if _SETTING.fullmatch(f"{key}={value}") else {}
-            merging = {key: value.lower()} if key.startswith("hive.merge.") else {}
             withheld = so_far.withheld - {key} | ({key} if _OF_A_RUN.fullmatch(key) and not passed else set())
-            so_far = replace(
-                so_far, settings=settings | passed, merging={**so_far.merging, **merging}, withheld=withheld
-            )
+            so_far = replace(so_far, settings=settings | passed, withheld=withheld)
         elif reset := _RESET.match(text):
-            keys = reset[1].partition("--")[0].split() or [*so_far.settings, *so_far.merging, *so_far.withheld]
-            settings, merging = (
-                {k: v for k, v in some.items() if k not in keys} for some in (so_far.settings, so_far.merging)
-            )
-            so_far = replace(so_far, settings=settings, merging=merging, withheld=so_far.withheld.difference(keys))
+            keys = reset[1].partition("--")[0].split() or [*so_far.settings, *so_far.withheld]
+            settings = {key: value for key, value in so_far.settings.items() if key not in keys}
+            so_far = replace(so_far, settings=settings, withheld=so_far.withheld.difference(keys))
         else:
             place = f"{name}:{line}"
             # Several statements may stand in one line.

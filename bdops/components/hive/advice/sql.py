@@ -58,7 +58,6 @@ class Statement:
     `changed`: the bare names of the tables that the script may write or alter before it.
     `variables`: those whose values were put into `text`.
     `functions`: those that the script makes before it; None where its session may have others.
-    `merging`: its `hive.merge` settings, which Hive does not get.
     `withheld`: the names of its other settings of Hive and Tez that Hive does not get.
     """
 
@@ -70,7 +69,6 @@ class Statement:
     changed: frozenset[str] = frozenset()
     variables: tuple[str, ...] = ()
     functions: frozenset[str] | None = None
-    merging: Mapping[str, str] = field(default_factory=dict)
     withheld: frozenset[str] = frozenset()
 
 
@@ -332,11 +330,6 @@ def is_null_in_totals(group: exp.Expr, key: Hashable, keys_in: Callable[[exp.Exp
     return (
         bool(group.find(*TOTALS)) and key in keys_in(group) and not (sets and all(key in keys_in(one) for one in sets))
     )
-
-
-def adds_up(call: exp.Expr) -> bool:
-    """Whether an aggregate of all rows follows from those of their parts."""
-    return isinstance(call, exp.Sum | exp.Count | exp.Min | exp.Max) and not call.find(exp.Distinct)
 
 
 def only_limits(tree: exp.Expr) -> bool:

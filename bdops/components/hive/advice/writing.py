@@ -1,4 +1,4 @@
-"""Leads on how a statement writes its rows, as those of `leads.py`. Pure."""
+"""Statements that write: which of them Hive refuses, and which lose or damage rows. Pure."""
 
 from __future__ import annotations
 
@@ -8,9 +8,8 @@ from itertools import combinations
 
 from sqlglot import exp
 
-from bdops.components.hive.advice import lineage, reading, rules, sql
+from bdops.components.hive.advice import reading, sql
 from bdops.components.hive.advice.explained import Explained
-from bdops.components.hive.tables import room
 from bdops.components.hive.tables.facts import Table
 from bdops.core.units import listed, plural
 
@@ -31,6 +30,12 @@ def _ends_in_union(node: exp.Expr | None) -> bool:
         source = next((one for one in node.iter_expressions() if isinstance(one, exp.From)), None)
         return not any(one.find(exp.AggFunc, exp.Window) for one in node.selects) and _ends_in_union(source)
     return _ends_in_union(node.this) if isinstance(node, exp.From | exp.Subquery) else isinstance(node, exp.Union)
+
+
+def union_subfolders(seen: Explained) -> Iterator[str]:
+    """Warn if the statement's own UNION ALL writes into subdirectories."""
+    if seen.query.written and _ends_in_union(seen.query.tree):
+        yield from subfolders(seen)
 
 
 def subfolders(seen: Explained) -> Iterator[str]:
@@ -157,96 +162,6 @@ def _of_columns(seen: Explained) -> Iterator[str]:
                     "Where Hive lacks that cast, write `if(false, a value of that type, NULL)`"
                 )
                 return
-
-
-def _fills_one(seen: Explained) -> bool:
-    """Whether the WHERE gives one value to each column that picks the partition."""
-    tree, keys = seen.query.tree, len(seen.target.keys) if seen.target else 0
-    equals = (one for one in sql.conditions(tree.args.get("where")) if isinstance(one, exp.EQ))
-    fixed = [one.this for one in equals if isinstance(one.expression, exp.Literal)]
-    if seen.query.head.count("(") > 1:  # With a list of columns, the keys need not come last.
-        return False
-    return bool(keys and fixed) and all(one.unalias() in fixed for one in tree.selects[-keys:])
-
-
-def _needs_cbo(seen: Explained) -> bool:
-    """Whether Hive may refuse it with a DISTRIBUTE BY, which turns the cost-based optimizer off."""
-    trees = lineage.trees(seen.query, seen.tables)
-    selects = (one for tree in trees for one in tree.find_all(exp.Select))
-    places = (one.find_ancestor(exp.From, exp.Join, exp.CTE, exp.Select, exp.Predicate) for one in selects)
-    as_value = any(isinstance(one, exp.Select | exp.Predicate) for one in places)
-    return as_value or any(tree.find(exp.Except, exp.Intersect, exp.Qualify) for tree in trees)
-
-
-def _by_partition(seen: Explained) -> str:
-    """How the rows of a partition get to one task."""
-    if _needs_cbo(seen):
-        value = "=true" if any(table.before_4 for table in seen.tables.values()) else ".threshold=1"
-        return f"Try `SET hive.optimize.sort.dynamic.partition{value}`: Hive may refuse this query with a DISTRIBUTE BY"
-    args = seen.query.tree.args
-    instead = ", with SORT BY in place of ORDER BY" if args.get("order") else ""
-    instead = ", in a SELECT around this one" if args.get("limit") else instead
-    return (
-        f"Add DISTRIBUTE BY on the partition columns{instead}. Use their names or aliases in the SELECT, and no "
-        "numbers. If a partition is too large for one task, add `pmod(hash(id), 10)` of a selected column. "
-        "For a column that is not selected, do it in a subquery"
-    )
-
-
-def leads(seen: Explained) -> Iterator[str]:
-    if not seen.query.written:
-        return
-    tree = seen.query.tree
-    names_none = seen.target and seen.target.keys and "(" not in seen.query.head
-    is_dynamic = reading.fills_many_partitions(seen.query) or (
-        names_none and not (tree.selects and isinstance(tree.selects[-1].unalias(), exp.Literal))
-    )
-    is_dynamic = is_dynamic and not _fills_one(seen)
-    if _ends_in_union(tree):
-        yield from subfolders(seen)
-    if seen.target and seen.target.bucket_columns:
-        yield (
-            f"{seen.target.full_name} has {seen.target.buckets} buckets, so at most as many reducers write each "
-            f"partition, and a frequent {', '.join(seen.target.bucket_columns)} holds up one. Few buckets make it slow"
-        )
-    if is_dynamic and not (tree.args.get("distribute") or tree.args.get("cluster")):
-        last = tree.selects[-1].unalias() if tree.selects else None
-        by = f", one for each value of {last.name} (the last column)" if isinstance(last, exp.Column) else ""
-        yield (
-            f"it writes dynamic partitions{by}, and each task may open a file in each. Are there many small files, "
-            f"or do tasks run out of heap? {_by_partition(seen)}. Thousands of partitions also "
-            "take long to move and register: write fewer at once, or take a coarser key"
-        )
-        if not any(table.before_4 for table in seen.tables.values()):
-            yield (
-                "Hive 4 may itself send the rows to a reducer by their partition, and a DISTRIBUTE BY then gains "
-                "nothing. Does EXPLAIN of the INSERT show that, and is that reducer slow? With few partitions, try "
-                "`SET hive.optimize.sort.dynamic.partition.threshold=-1`. It costs more files and more heap"
-            )
-    if clause := tree.args.get("distribute") or tree.args.get("cluster"):
-        if not clause.find(exp.Rand):
-            yield (
-                "DISTRIBUTE BY gives all rows of a value to one reducer. Has it few values, or a large one? "
-                "Add a column, unless a script or a reader needs those rows together"
-            )
-        if seen.target and seen.target.format in rules.INDEXED and not tree.args.get("sort"):
-            # Spread by another column, each task would leave a file in each partition.
-            spread = "" if is_dynamic else "DISTRIBUTE BY and "
-            yield (
-                f"DISTRIBUTE BY and CLUSTER BY change which rows lie together, and {seen.target.full_name} compresses "
-                f"well only where neighbours are alike. Has it grown? {spread}{room.IN_ORDER}"
-            )
-    elif not is_dynamic and tree.args.get("group") and seen.plan.result_rows >= rules.MANY_ROWS:
-        yield (
-            "each last reducer writes one file, and Hive counts them by the size that it expects. For more or fewer "
-            "files, set `hive.exec.reducers.bytes.per.reducer` lower or higher"
-        )
-    if tree.args.get("limit"):
-        yield "with a LIMIT, one reducer writes all rows"
-    elif tree.args.get("order") and seen.plan.result_rows < rules.MANY_ROWS:
-        yield "ORDER BY sends all rows through one reducer, and a table keeps no order. SORT BY sorts each file"
-    if seen.query.head in ("merge", "update", "delete") and not _of_change(seen):
-        yield "each such change leaves files that readers must merge until a compaction: change many rows at once"
 
 
 def split_rows(query: sql.Query, scanned: Iterable[Table], target: Table | None) -> Iterator[str]:
