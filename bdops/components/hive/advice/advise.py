@@ -12,7 +12,6 @@ from bdops.components.hive.advice import (
     facts,
     hazards,
     keys,
-    leads,
     lookups,
     multi_insert,
     optimizer,
@@ -21,6 +20,7 @@ from bdops.components.hive.advice import (
     reading,
     results,
     rules,
+    unplanned,
     volume,
     way_round,
     writing,
@@ -83,9 +83,9 @@ def advice(
     With `repeats` too, the smaller side of each join is searched for keys that repeat.
     Raises UsageError and StatementFailed for a statement that bdops or Hive cannot read, and Unreachable.
     """
-    queries = () if leads.VIEW.match(statement.text) else reading.queries_of(statement)
+    queries = () if unplanned.VIEW.match(statement.text) else reading.queries_of(statement)
     if not (each := [examine.explained(hive, query) for query in queries]):
-        note = leads.without_a_plan(statement.text)
+        note = unplanned.without_a_plan(statement.text)
         return Advice(statement=statement, notes=(note,)) if note else None
     tried = [_tried(hive, seen, prove_within_bytes) for seen in each]
     shared = multi_insert.together(hive, each)

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from bdops.components.hive.advice import leads, sql
+from bdops.components.hive.advice import sql, unplanned
 from bdops.components.hive.advice.advise import Advice
 from bdops.components.hive.advice.script import INCLUDE
 from bdops.components.hive.advice.sql import Statement
@@ -155,4 +155,4 @@ def _wording(statement: Statement) -> str:
 
 
 def is_view(statement: Statement) -> bool:
-    return bool(leads.VIEW.match(statement.text))
+    return bool(unplanned.VIEW.match(statement.text))

@@ -8,7 +8,7 @@ from itertools import chain
 
 from sqlglot import exp
 
-from bdops.components.hive.advice import examine, leads, prove, reading, sql
+from bdops.components.hive.advice import examine, prove, reading, sql, unplanned
 from bdops.components.hive.advice.comparison import compared
 from bdops.components.hive.advice.examine import Hive
 from bdops.components.hive.advice.explained import Explained
@@ -96,7 +96,7 @@ def _notes(old: Query, new: Query, proof: Proof) -> Iterator[str]:
 
 
 def _reads(statement: Statement) -> bool:
-    return bool(leads.VIEW.match(statement.text) or reading.queries_of(statement))
+    return bool(unplanned.VIEW.match(statement.text) or reading.queries_of(statement))
 
 
 def _explained(hive: Hive, statement: Statement) -> Explained:
