@@ -14,6 +14,7 @@ import pytest
 
 import bdops
 from bdops.cli.completing import TREE
+from tests.contract.captures import printed
 
 SOURCE = Path(bdops.__file__).parent
 ROOT = SOURCE.parent
@@ -87,6 +88,16 @@ def test_what_a_page_refers_to_is_there(page: Path) -> None:
         assert (DOCS / name).exists(), name
     for path in re.findall(r"`((?:bdops|tests|tools|inventory|playbooks|completions|monitoring|man)/[\w/.-]*)`", text):
         assert "NAME" in path or (ROOT / path).exists(), path
+
+
+def test_the_output_of_a_command_on_an_example_state_is_shown_unedited(tmp_path: Path) -> None:
+    run = re.compile(r"^\$ bdops (.*--state examples/.*)\n((?:[^$\n].*\n)*)", re.MULTILINE)
+    shown_runs = [found for page in PAGES for text in blocks(page, "") for found in run.findall(text)]
+    assert shown_runs
+    for command, output in shown_runs:
+        argv = [str(ROOT / word) if word.startswith("examples/") else word for word in shlex.split(command)]
+        lines = printed(argv, tmp_path, None).splitlines()
+        assert [line for line in output.splitlines() if line not in ("...", *lines)] == [], command
 
 
 # What docs/troubleshooting.md quotes -------------------------------------------------------------------------
