@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import json
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -95,8 +96,14 @@ def generated() -> Iterator[tuple[Path, str]]:
     yield ROOT / "docs/inventory.md", page.partition(REFERENCE_HEAD)[0] + REFERENCE_HEAD + "\n" + inventory_reference()
 
 
-def as_json(content: Any) -> str:
-    return json.dumps(content, indent=1, sort_keys=True) + "\n"
+def as_json(content: dict[str, Any]) -> str:
+    """Write compact JSON with one line for each definition or command, so that a diff names what changed."""
+
+    def members(mapping: dict[str, Any], dump: Callable[[Any], str]) -> str:
+        return "{\n" + ",\n".join(f"{json.dumps(key)}:{dump(mapping[key])}" for key in sorted(mapping)) + "\n}"
+
+    compact = partial(json.dumps, separators=(",", ":"), sort_keys=True)
+    return members(content, lambda value: members(value, compact) if isinstance(value, dict) else compact(value)) + "\n"
 
 
 def checks_page() -> str:
