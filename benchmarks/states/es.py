@@ -1,16 +1,19 @@
 """Elasticsearch states. Scale 1 has 30 data nodes in three zones and 10,000 shards, replicas included.
 
-Shard counts are even, as Elasticsearch makes them, and disk usage is not.
+In the usual shape, shard counts are even, as Elasticsearch makes them, and disk usage is not.
 """
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Collection
+from collections import Counter, defaultdict
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
+from random import Random
 from typing import Any
 
+from bdops.components.es.rebalance.moves import ShardMove
 from bdops.components.es.state import (
     ClusterSettings,
     Coordination,
@@ -29,9 +32,12 @@ from bdops.components.es.state import (
     Unassigned,
 )
 from benchmarks.states import NOW, scaled
-from tests.es_clusters import DEFAULTS, cluster
+from tests.es_clusters import DEFAULTS, after, cluster
 
-SHAPES = ("usual", "skew", "many-small", "one-huge", "many-racks", "dead-servers", "under-replicated", "relocating")
+SHAPES = (
+    *("usual", "random", "skew", "new-nodes", "mixed-disks", "many-small", "one-huge", "many-racks"),
+    *("dead-servers", "under-replicated", "relocating"),
+)
 COMMANDS = ("why logs-00001", "can-stop node001", "rebalance --dry-run", "drain node001 --dry-run")
 VERSION = "8.19.21"
 MASTERS = 3
@@ -40,20 +46,23 @@ GIB = 2**30
 
 def generate(scale: float, seed: int, shape: str) -> EsState:
     """Return a state with every field that `es check` collects."""
-    nodes, copies = scaled(30, scale, at_least=6), scaled(10_000, scale, at_least=20)
+    nodes, copies = scaled(30, scale, at_least=10), scaled(10_000, scale, at_least=20)
     zones = nodes // 2 if shape == "many-racks" else 3
     layout: dict[str, Any] = {
         "zones": [len(range(zone, nodes, zones)) for zone in range(zones)],
         "shards_per_index": {"many-small": 1, "one-huge": copies // 2}.get(shape),
-        "larger": 0.3 if shape == "skew" else 0.0,
+        "larger": 0.3 if shape == "mixed-disks" else 0.0,
     }
     state = _healthy(cluster(copies=copies, disk_gb=20 * copies // nodes, seed=seed, **layout))
-    faults: dict[str, Callable[[EsState], EsState]] = {
+    changes: dict[str, Callable[[EsState], EsState]] = {
+        "random": partial(_scattered, seed=seed, weights=[1.0] * nodes),
+        "skew": partial(_scattered, seed=seed, weights=[0.6 + 0.8 * n / nodes for n in range(nodes)]),
+        "new-nodes": partial(_scattered, seed=seed, weights=[float(n % 10 != 9) for n in range(nodes)]),
         "dead-servers": _with_dead_nodes,
         "under-replicated": _without_replicas,
         "relocating": _with_drain,
     }
-    return _with_health(faults[shape](state) if shape in faults else state)
+    return _with_health(changes[shape](state) if shape in changes else state)
 
 
 def _healthy(placed: EsState) -> EsState:
@@ -121,6 +130,22 @@ def _running(server: Server, *, master: str) -> Server:
         most_files=65_535,
         load=0.4,
     )
+
+
+def _scattered(state: EsState, *, seed: int, weights: Sequence[float]) -> EsState:
+    """Move each copy to a random node of its zone. `weights` has the relative chance of each node."""
+    rng = Random(seed)
+    zones = {member.name: member.attributes["zone"] for member in state.members or ()}
+    chances: dict[str, dict[str, float]] = defaultdict(dict)
+    for name, weight in zip(zones, weights, strict=True):
+        chances[zones[name]][name] = weight
+    sizes = state.sizes or ()
+    drawn = {zone: rng.choices(list(nodes), list(nodes.values()), k=len(sizes)) for zone, nodes in chances.items()}
+    moves = (
+        ShardMove(index=s.index, shard=s.shard, source=s.node, target=drawn[zones[s.node]][n], size_bytes=s.store_bytes)
+        for n, s in enumerate(sizes)
+    )
+    return after(state, moves)
 
 
 def _with_dead_nodes(state: EsState) -> EsState:
