@@ -12,7 +12,7 @@ from functools import reduce
 
 from bdops.core.redaction.formats import QUOTED, Span, hide, redact_jaas, redact_properties, redact_xml
 from bdops.core.redaction.known import without_known
-from bdops.core.redaction.names import HIDDEN, is_secret_name, may_name_secret
+from bdops.core.redaction.names import HIDDEN, is_placeholder, is_secret_name, may_name_secret
 
 
 class Verbatim(str):
@@ -34,6 +34,9 @@ _ASSIGNMENT = r"""(?<![\w.-])(?P<name>[\w.-]++)(?P<quote>\\*+["'])? {0,20}+(?P<s
 _BARE = r"""(?>[^\s,;&"'<`]|[,;&]++(?![\w.-]{1,80}+=|amp;|[\s"'<`]|\Z)|["'<`](?=\w))++"""
 """An unquoted value. A `;`, `,` or `&` belongs to it, unless another assignment or a space follows."""
 _VALUE = rf"""(?:-- [^'"]{{0,200}})?(?:{QUOTED})|\{{[^\s}}]{{1,200}}\}}[^\s,;&"'<]*|(?:<(?=\w++[^\w>]))?{_BARE}"""
+_CLAUSE_ENDS = ":)]}"
+_MORE_WORDS = rf"""(?>(?<![:)\]}}]) (?![-(\[{{"'<`]|[\w.-]{{1,80}}+=){_BARE})*+"""
+"""A password may have spaces. It ends at the next assignment, option, quote or bracket, or with its clause."""
 _THEN = r"""(?: {1,20}+|["'], ?+)(?!-)"""
 """Between an option and its value, in a command line or in a printed list."""
 _OPTION = rf"""(?<![^\s"'])(?P<name>--?[A-Za-z][\w.-]*+){_THEN}"""
@@ -135,9 +138,18 @@ def _assigned_values(text: str) -> Iterator[Span]:
         if key.start() < done or not _may_assign_secret(key):
             continue
         value = _rest_of_quoted_variable(key) or values.match(text, key.end())
-        if value and _is_secret_value(key, value):
-            done = value.end()
-            yield value.span()
+        if value and value[0].rstrip(_CLAUSE_ENDS) != HIDDEN and _is_secret_value(key, value):
+            done = _end_of_value(key["name"], value)
+            yield value.start(), done
+
+
+def _end_of_value(name: str, value: re.Match[str]) -> int:
+    """Return where a secret ends. Tokens and keys are generated, so only an unquoted password can have more words."""
+    if not re.search(r"(?i)pass|pw|secret", name) or is_placeholder(value[0]) or re.match(QUOTED, value[0]):
+        return value.end()
+    words = re.compile(_MORE_WORDS).match(value.string, value.end())
+    assert words is not None
+    return value.end() + len(words[0].rstrip(_CLAUSE_ENDS))
 
 
 def _rest_of_quoted_variable(key: re.Match[str]) -> re.Match[str] | None:
@@ -173,6 +185,8 @@ def _is_secret_value(key: re.Match[str], value: re.Match[str]) -> bool:
         return is_quoted or (is_mixed and len(word) >= 16)
     if name.lower().endswith("s") and not name.lower().endswith("pass"):  # "new passwords: alice, bob"
         return is_quoted
+    if "." in name and name.endswith("_password"):  # Elasticsearch's `bind_password` and `secure_password`.
+        return True
     is_last = value.string[value.end() : value.end() + 1] in ("", "\n", "\r", ",")
     return is_quoted or is_mixed or (is_last and ("." in name or name.isalpha()))
 

@@ -206,3 +206,23 @@ def test_passwords_of_trino_opensearch_and_systemd(text: str, redacted: str) -> 
 )
 def test_a_changed_setting_in_the_log_of_elasticsearch(change: str, redacted: str) -> None:
     assert redact(f"[node1] updating {change}\n") == f"[node1] updating {redacted}\n"
+
+
+@pytest.mark.parametrize(
+    ("line", "redacted"),
+    [
+        ("10:00 INFO set ssl.key.password=correct horse battery", "10:00 INFO set ssl.key.password=***"),
+        ("10:00 INFO ssl.key.password = correct horse\r\nnext", "10:00 INFO ssl.key.password = ***\r\nnext"),
+        ("INFO {user=a, password=correct horse, port=1}", "INFO {user=a, password=***, port=1}"),
+        ("INFO login user=a password=correct horse port=1", "INFO login user=a password=*** port=1"),
+        ("INFO Config(password=correct horse) is loaded", "INFO Config(password=***) is loaded"),
+        ("INFO jdbc:mysql://db/x?password=correct horse&a=1 failed", "INFO jdbc:mysql://db/x?password=***&a=1 failed"),
+        ("INFO ldap.bind_password: correct horse", "INFO ldap.bind_password: ***"),
+        ("INFO bad password=a b (kafka.server.KafkaConfig)", "INFO bad password=*** (kafka.server.KafkaConfig)"),
+        ("cannot open 'x?password=correct horse': refused", "cannot open 'x?password=***': refused"),
+        ("INFO password=null and no keytab", "INFO password=null and no keytab"),
+        ("INFO token=abc123 has expired", "INFO token=*** has expired"),
+    ],
+)
+def test_an_unquoted_password_with_spaces_in_a_log_line(line: str, redacted: str) -> None:
+    assert (redact(line), redact(redacted)) == (redacted, redacted)
