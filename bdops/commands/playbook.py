@@ -10,6 +10,7 @@ import select
 import sys
 import tarfile
 import time
+from collections import Counter
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager
 from pathlib import Path
@@ -151,11 +152,22 @@ def _files(results: Mapping[str, Any]) -> list[tuple[str, str]]:
                 rest[key] = [{k: v for k, v in r.items() if k not in ("stdout", "stderr", "texts")} for r in rows]
             for row in rows:
                 of = f"{base}/{_file_name(str(row.get('host') or row.get('instance')))}"
-                texts = {**(row.get("texts") or {}), ".txt": (row.get("stdout") or "") + (row.get("stderr") or "")}
-                files += [(f"{of}{_file_name(n, '/')}", redact_config(text)) for n, text in texts.items() if text]
+                output = (row.get("stdout") or "") + (row.get("stderr") or "")
+                texts = (*(row.get("texts") or {}).items(), (".txt", output))
+                files += [(f"{of}{_file_name(n, '/')}", redact_config(text)) for n, text in texts if text]
         # Before it is JSON: a pattern that knows no quotes would leave none.
         files.append((f"{base}.json", json.dumps(redact_data(rest), indent=1, ensure_ascii=False) + "\n"))
-    return files
+    return _numbered(files)
+
+
+def _numbered(files: list[tuple[str, str]]) -> list[tuple[str, str]]:
+    """Give a repeated name a number, as the later file would replace the earlier one when the archive is unpacked."""
+    uses: Counter[str] = Counter()
+    numbered = []
+    for name, text in files:
+        uses[name] += 1
+        numbered.append((name if uses[name] == 1 else f"{name}~{uses[name]}", text))
+    return numbered
 
 
 def _file_name(text: str, before: str = "") -> str:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections import Counter
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import PurePosixPath
 
@@ -14,6 +15,7 @@ from bdops.hosts.ssh import SshPool
 
 TIMEOUT_S = 30.0
 MAX_BYTES = 512 * 1024
+_OWN_NAMES = ("log.txt", "stacks.txt", "process")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -57,10 +59,17 @@ def gather(pool: SshPool, instance: Instance, *, lines: int, stacks: bool) -> Ev
         pid = found.process.pid if found.process else None
     except BdopsError as e:
         missing["log.txt" if "log.txt" not in texts else "process"] = e.message
-    for path in service.files:
-        have(PurePosixPath(path).name, file_argv(service, path))
+    for path, name in _file_names(service.files).items():
+        have(name, file_argv(service, path))
     if stacks and pid is not None:
         have("stacks.txt", stack_argv(service, pid))
     elif stacks:
         missing["stacks.txt"] = "no process"
     return Evidence(instance=instance.name, pid=pid, texts=texts, missing=missing)
+
+
+def _file_names(paths: Sequence[str]) -> dict[str, str]:
+    """Return each file's base name, or its whole path if another file has the same base name."""
+    names = {path: PurePosixPath(path).name for path in paths}
+    uses = Counter((*names.values(), *_OWN_NAMES))
+    return {path: name if uses[name] == 1 else str(PurePosixPath("/", path)) for path, name in names.items()}
