@@ -6,10 +6,11 @@ import configparser
 import math
 import posixpath
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 
-from bdops.core.model import Instance, Service
+from bdops.core.model import Instance
 from bdops.errors import BdopsError
 from bdops.hosts.service_acts import READ_TIMEOUT_S, service_of, ways_to_read
 from bdops.hosts.ssh import SshPool
@@ -33,21 +34,15 @@ class StopTimeout:
 
 def stop_timeout(pool: SshPool, instance: Instance) -> StopTimeout:
     """What the instance's service manager says. Raises ConfigError for an instance without a service."""
-    service = service_of(instance)
-
-    def output(*command: str) -> str:
-        for argv in ways_to_read(instance, command):
-            done = pool.run(instance.host, argv, timeout_s=READ_TIMEOUT_S)
-            if done.exit_status == 0 and done.stdout.strip():
-                return done.stdout
-        return ""
-
+    service, output = service_of(instance), partial(_output, pool, instance)
     try:
         if service.manager == "systemd":
             asked = "--property=LoadState,TimeoutStopUSec"
             return of_systemd(output("systemctl", "show", asked, "--", service.unit or ""))
         if service.manager == "supervisord":
-            return _read_supervisord(service, output)
+            if texts := supervisord_files(pool, instance):
+                return of_supervisord(service.unit or "", texts)
+            return StopTimeout(None, "the configuration of supervisord cannot be read")
     except BdopsError as e:
         return StopTimeout(None, e.message)
     return StopTimeout(None, "plain commands do not tell")
@@ -70,28 +65,40 @@ def of_systemd(output: str) -> StopTimeout:
 
 def of_supervisord(unit: str, texts: Sequence[str]) -> StopTimeout:
     """By the texts of its configuration files. `unit` is `program` or `group:program`."""
+    if (program := supervisord_program(unit, texts)) is None:
+        return StopTimeout(None, f"no file of supervisord that can be read has [program:{unit}]")
+    if (value := program.get("stopwaitsecs")) is None:
+        return StopTimeout(SUPERVISORD_DEFAULT_S, "stopwaitsecs")
+    if value.isdecimal():
+        return StopTimeout(float(value), "stopwaitsecs")
+    return StopTimeout(None, f"stopwaitsecs is {value}")
+
+
+def supervisord_program(unit: str, texts: Sequence[str]) -> Mapping[str, str] | None:
+    """Return the settings of a program, or None if the configuration files do not have it."""
     config = _parsed(texts)
-    for name in reversed(unit.split(":")):
-        if config.has_section(f"program:{name}"):
-            value = config.get(f"program:{name}", "stopwaitsecs", fallback=None)
-            if value is None:
-                return StopTimeout(SUPERVISORD_DEFAULT_S, "stopwaitsecs")
-            if value.isdecimal():
-                return StopTimeout(float(value), "stopwaitsecs")
-            return StopTimeout(None, f"stopwaitsecs is {value}")
-    return StopTimeout(None, f"no file of supervisord that can be read has [program:{unit}]")
+    sections = (f"program:{name}" for name in reversed(unit.split(":")))
+    return next((config[section] for section in sections if config.has_section(section)), None)
 
 
-def _read_supervisord(service: Service, output: Callable[..., str]) -> StopTimeout:
-    """supervisorctl does not print the setting, so its files are read."""
-    for path in (service.config,) if service.config else _SUPERVISORD_FILES:
-        if main := output("cat", "--", path):
+def supervisord_files(pool: SshPool, instance: Instance) -> list[str]:
+    """Return the configuration of an instance's supervisord, which supervisorctl does not print. Raises BdopsError."""
+    config = service_of(instance).config
+    for path in (config,) if config else _SUPERVISORD_FILES:
+        if main := _output(pool, instance, "cat", "--", path):
             folder = posixpath.dirname(path)
             named = _parsed([main]).get("include", "files", fallback="").split()
             patterns = [posixpath.join(folder, pattern.replace("%(here)s", folder)) for pattern in named]
-            included = output("sh", "-c", _PRINT_FILES, "sh", *patterns) if patterns else ""
-            return of_supervisord(service.unit or "", [main, included])
-    return StopTimeout(None, "the configuration of supervisord cannot be read")
+            return [main, _output(pool, instance, "sh", "-c", _PRINT_FILES, "sh", *patterns) if patterns else ""]
+    return []
+
+
+def _output(pool: SshPool, instance: Instance, *command: str) -> str:
+    for argv in ways_to_read(instance, command):
+        done = pool.run(instance.host, argv, timeout_s=READ_TIMEOUT_S)
+        if done.exit_status == 0 and done.stdout.strip():
+            return done.stdout
+    return ""
 
 
 def _parsed(texts: Sequence[str]) -> configparser.RawConfigParser:

@@ -127,7 +127,7 @@ class YarnActor(BaseActor):
         return any(m.instance == instance for m in standing.actives(state))
 
     def targets(self, state: YarnState, instances: Collection[str], verb: str) -> tuple[Target, ...]:
-        """Raises Refused where systemd would kill containers that cannot be drained."""
+        """Raises Refused where the service manager would kill containers that cannot be drained."""
         nodes = [i for i in self._deployment.instances if i.name in instances and NODE in i.roles]
         killed = containers.killed_along(self._pool, nodes) if verb == "restart" else {}
         busy = [w for w in standing.workers(state) if w.instance in killed and w.node and w.node.containers]

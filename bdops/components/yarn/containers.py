@@ -8,12 +8,13 @@ from functools import partial
 from bdops.components.yarn import client, parse
 from bdops.components.yarn.read import AT_ONCE, ODD, counters
 from bdops.core.actor import ActContext
-from bdops.core.model import Instance
+from bdops.core.model import Instance, Service
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed, plural
 from bdops.errors import OperationFailed
 from bdops.hadoop import doors
 from bdops.hosts.ssh import SshPool
+from bdops.hosts.stop_timeouts import supervisord_files, supervisord_program
 from bdops.readings.reading import read_all, why_unread
 
 CALL_S = 20.0
@@ -22,21 +23,35 @@ NOTICED_S = 3.0
 BY_USER = "yarn.webapp.filter-entity-list-by-user"
 """With it a NodeManager leaves out the applications that who asks may not view, and does not say so."""
 _KILL_ALL = ("KillMode=control-group", "KillMode=mixed")
+_FALSE = ("false", "no", "off", "0")
 
 
 def killed_along(pool: SshPool, nodes: Sequence[Instance]) -> dict[str, str]:
-    """The NodeManagers whose systemd unit ends all its processes at a stop, as it does by default; each with why."""
-    asked = {
-        i.name: partial(
-            pool.run, i.host, ("systemctl", "show", "--property=KillMode", "--", i.service.unit), timeout_s=CALL_S
-        )
-        for i in nodes
-        if i.service and i.service.manager == "systemd" and i.service.unit
+    """Return the NodeManagers whose service manager may stop their containers with them, each with the reason."""
+    requests = {
+        node.name: partial(_read_kill_mode, pool, node, node.service)
+        for node in nodes
+        if node.service and node.service.manager != "commands"
     }
-    limit_s = request_timeout(CALL_S) * (1 + len(asked) / AT_ONCE)
-    answers = read_all(asked, timeout_s=limit_s, at_once=AT_ONCE).values
-    reasons = {name: why_killed(answers[name].stdout if name in answers else "") for name in asked}
+    limit_s = request_timeout(CALL_S) * (1 + len(requests) / AT_ONCE)
+    answers = read_all(requests, timeout_s=limit_s, at_once=AT_ONCE).values
+    reasons = {name: answers.get(name, "the settings of its service manager could not be read") for name in requests}
     return {name: why for name, why in reasons.items() if why}
+
+
+def _read_kill_mode(pool: SshPool, node: Instance, service: Service) -> str | None:
+    unit = service.unit or ""
+    if service.manager == "supervisord":
+        return _why_supervisord_kills(supervisord_program(unit, supervisord_files(pool, node)))
+    show = ("systemctl", "show", "--property=KillMode", "--", unit)
+    return why_killed(pool.run(node.host, show, timeout_s=CALL_S).stdout)
+
+
+def _why_supervisord_kills(program: Mapping[str, str] | None) -> str | None:
+    if program is None:
+        return "its supervisord program was not found, and needs stopasgroup=false and killasgroup=false"
+    enabled = (key for key in ("stopasgroup", "killasgroup") if program.get(key, "false").lower() not in _FALSE)
+    return next((f"its supervisord program has {key}={program[key]}, and needs {key}=false" for key in enabled), None)
 
 
 def why_killed(shown: str) -> str | None:

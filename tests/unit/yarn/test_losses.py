@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
 from bdops.components.yarn import killing, losses, restart
-from bdops.components.yarn.containers import why_killed
+from bdops.components.yarn.containers import killed_along, why_killed
 from bdops.components.yarn.state import YarnState
 from bdops.core.loss import Destroys, LossQuery
+from bdops.core.model import Instance, Service
 from bdops.core.plan import Step, Target
+from bdops.hosts.ssh import SshPool
+from tests.sshd import own_address, running_sshd
 from tests.unit.yarn.kit import HEALTHY, changed, nm, rm, with_setting
 
 NO_DRAIN = HEALTHY
@@ -61,3 +65,25 @@ def test_an_application_that_has_ended_is_no_loss() -> None:
 @pytest.mark.parametrize(("shown", "killed"), [("KillMode=process\n", False), ("KillMode=mixed\n", True), ("", True)])
 def test_an_unknown_kill_mode_is_not_taken_for_safe(shown: str, killed: bool) -> None:
     assert (why_killed(shown) is not None) == killed
+
+
+def test_supervisord_must_be_known_to_stop_only_the_nodemanager(
+    tmp_path: Path, eventually: Callable[..., object]
+) -> None:
+    settings = {"plain": "", "off": "stopasgroup=false", "stop": "stopasgroup = Yes", "kill": "killasgroup=true ; all"}
+    config = tmp_path / "supervisord.conf"
+    config.write_text("".join(f"[program:{unit}]\n{line}\n" for unit, line in settings.items()))
+    with running_sshd(tmp_path, own_address(64), eventually) as host, SshPool([host]) as pool:
+        nodes = [
+            Instance(
+                cluster=unit,
+                component="yarn",
+                host=host,
+                roles=frozenset(),
+                settings=None,
+                service=Service(manager="supervisord", unit=unit, config=str(config)),
+            )
+            for unit in (*settings, "absent")
+        ]
+        killed = killed_along(pool, nodes)
+    assert {name.partition("/")[0] for name in killed} == {"stop", "kill", "absent"}
