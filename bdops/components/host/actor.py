@@ -80,7 +80,7 @@ class HostActor(StatelessActor):
             raise OperationFailed("the command has not ended yet", where=host.name, code="ACT_TIMEOUT")
         # A shutdown may kill the command, and clear the directory that has its exit status.
         was_killed = ended.exit_status is None or ended.exit_status in _KILLED
-        if (was_killed or ended.exit_status == 0) and self._reboots(host, command, boot_id):
+        if (was_killed or ended.exit_status == 0) and self._reboots(host, command, boot_id, context):
             reboot.await_reboot(self._pool, host, boot_id, context)
         elif ended.exit_status != 0:
             # The folder goes, so that a resume runs the command again.
@@ -88,11 +88,12 @@ class HostActor(StatelessActor):
             raise _failed(host, ended)
         forget_act(self._pool, host, context.act_id, timeout_s=READ_TIMEOUT_S)
 
-    def _reboots(self, host: Host, command: Command, boot_id: str) -> bool:
+    def _reboots(self, host: Host, command: Command, boot_id: str, context: ActContext) -> bool:
         return (
             reboot.requests_reboot(command.argv)
             or reboot.is_going_down(self._pool, host)
             or reboot.boot_id(self._pool, host) != boot_id
+            or reboot.script_reboots(self._pool, host, command.argv, boot_id, context)
         )
 
 

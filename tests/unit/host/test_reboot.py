@@ -16,6 +16,7 @@ from bdops.hosts.ssh import SshPool
 from bdops.jobs.executor import Limits, execute
 from bdops.jobs.journal import Journal
 from bdops.jobs.planning import Options, Part, make_plan
+from bdops.jobs.run import Context
 from tests.sshd import own_address, running_sshd
 from tests.unit.jobs.simulation import World, run_of
 
@@ -40,8 +41,8 @@ def maintain(tmp_path, eventually, monkeypatch):
         actor = HostActor(Cluster(name="sim", hosts=(host,), deployments=()), pool)
         plans = []
 
-        def run(command, accepted=()):
-            target = actor.command("node1", [command])
+        def run(*argv, accepted=()):
+            target = actor.command("node1", argv)
             part = Part(component="host", actor=actor, instances=(), names=(), targets=lambda *_: [target])
             plans.append(make_plan("host maintain node1", "sim", [part], pool, Options()).plan)
             journal = Journal(tmp_path / "journal.jsonl")
@@ -60,12 +61,35 @@ def test_the_job_goes_on_only_after_a_late_reboot(maintain, tmp_path):
     assert (outcome.exit_code, (tmp_path / "boot_id").read_text()) == (ExitCode.OK, "second\n")
 
 
+@pytest.mark.parametrize("words", [("{}",), ("sh", "{}"), ("sh", "-c", "true && {};")], ids=" ".join)
+def test_a_reboot_inside_a_script_is_awaited_without_systemd(maintain, tmp_path, monkeypatch, words):
+    def go_down_while_the_job_waits(self, what):
+        (tmp_path / "boot_id").write_text("second\n")
+
+    monkeypatch.setattr(Context, "waiting", go_down_while_the_job_waits)
+    patch = script(tmp_path / "patch.sh", script(tmp_path / "bin" / "reboot", "true"))
+    outcome = maintain(*(word.format(patch) for word in words))
+    assert (outcome.exit_code, (tmp_path / "boot_id").read_text()) == (ExitCode.OK, "second\n")
+
+
+def test_a_script_whose_reboot_is_not_due_ends_the_job_after_the_wait(maintain, tmp_path, monkeypatch):
+    monkeypatch.setattr(reboot, "SCRIPT_REBOOT_S", 0.2)
+    patch = script(tmp_path / "patch.sh", f"if false; then {tmp_path}/bin/reboot; fi")
+    assert maintain(patch).exit_code is ExitCode.OK
+
+
+def test_a_shutdown_that_only_the_runlevel_shows_pauses_the_job(maintain, tmp_path, monkeypatch):
+    monkeypatch.setattr(reboot, "REBOOT_TIMEOUT_S", 0.2)
+    script(tmp_path / "bin" / "runlevel", "echo 3 6")
+    assert maintain("true").exit_code is ExitCode.PAUSED
+
+
 def test_the_job_pauses_without_a_reboot_and_a_resume_does_not_repeat_the_command(maintain, tmp_path, monkeypatch):
     monkeypatch.setattr(reboot, "REBOOT_TIMEOUT_S", 0.5)
     command = script(tmp_path / "reboot", f"echo ran >>{tmp_path}/runs")
     outcome = maintain(command)
     assert (outcome.exit_code, outcome.error.code) == (ExitCode.PAUSED, NOT_REBOOTED)
-    assert maintain(command, (NOT_REBOOTED,)).exit_code is ExitCode.OK
+    assert maintain(command, accepted=(NOT_REBOOTED,)).exit_code is ExitCode.OK
     assert len((tmp_path / "runs").read_text().splitlines()) == 1
 
 
