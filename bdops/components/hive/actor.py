@@ -75,6 +75,7 @@ class HiveActor(BaseActor):
         self._instances = {i.name: i for i in deployment.instances}
         # Read once, not for each of a job's partitions.
         of_database = cache(partial(compaction_gate.locations, deployment))
+        self._aborted_writes = cache(partial(chores.aborted_writes, deployment))
         self._locations = lru_cache(maxsize=1)(
             lambda table: compaction_gate.locations_for(deployment, of_database(table.partition(".")[0]), table)
         )
@@ -153,7 +154,7 @@ class HiveActor(BaseActor):
             kills.KILL: Destroys("a query and its transaction", self._kill_losses),
             chores.COMPACT: Destroys("rows and files that Hive does not carry over", self._compaction_losses),
             mend.ANALYZE: NoLoss("it computes statistics from the rows, and changes no row"),
-            "restart": Destroys(stop.what, lambda query: (*self._stop_losses(query), *self._start_losses(query))),
+            "restart": Destroys(stop.what, self._restart_losses),
             "stop": stop,
             "start": Destroys("the result of a compaction that then runs twice", self._start_losses),
         }
@@ -172,6 +173,11 @@ class HiveActor(BaseActor):
     def _start_losses(self, query: LossQuery) -> Iterator[Loss]:
         return losses.started_metastore(self._recent_state(), self._recent_server(query.step))
 
+    def _restart_losses(self, query: LossQuery) -> Iterator[Loss]:
+        yield from self._stop_losses(query)
+        yield from self._start_losses(query)
+        yield from losses.restarted_metastore(self._recent_state(), self._recent_server(query.step))
+
     def _recent_server(self, step: Step) -> Server:
         return next(server for server in self._recent_state().servers or () if server.name == step.instance)
 
@@ -184,7 +190,8 @@ class HiveActor(BaseActor):
         self._measure_until = self._measure_until or time.monotonic() + request_timeout(MEASURE_S)
         if step.name not in self._risks and time.monotonic() < self._measure_until:
             self._compaction_risks(step)
-        return losses.compacted_rows(step.name, self._risks.get(step.name, ()))
+        yield from losses.compacted_rows(step.name, self._risks.get(step.name, ()))
+        yield from losses.aborted_deltas(step.name, self._aborted_writes(arguments_of(step, chores.Compact).table))
 
     def _compaction_risks(self, step: Step) -> dict[str, str]:
         args = arguments_of(step, chores.Compact)

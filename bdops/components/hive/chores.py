@@ -172,21 +172,22 @@ def _compact(deployment: Deployment, table: Table, args: Compact, context: ActCo
         else:
             context.say("its files are not counted anew, as the old ones are still there: run ANALYZE later")
     else:
-        aborted = _aborted_writes(deployment, table)  # First: the cleaner deletes their deltas, then forgets them.
+        # First: the cleaner deletes their deltas, then forgets them. Unknown ones count as left behind.
+        aborted = aborted_writes(deployment, table.full_name) or set()
         after = before and _listed(deployment, table)
         if ended.state == parse.UNCLEANED and _keeps_old_files(table):
             ended = replace(ended, state=OLD_FILES_KEPT)
         context.say(_outcome(ended, before, after and after.without(aborted), minor=args.minor))
 
 
-def _aborted_writes(deployment: Deployment, table: Table) -> set[int]:
-    """None are known where no metastore tells. Their deltas then count as left behind."""
+def aborted_writes(deployment: Deployment, table: str) -> set[int] | None:
+    """Return the IDs of a table's aborted writes, or None if no metastore of Hive 4 reports them."""
     with (
         suppress(BdopsError),
         any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore,
     ):
-        return metastore.aborted_write_ids(table.full_name)
-    return set()
+        return None if metastore.before_4 else metastore.aborted_write_ids(table)
+    return None
 
 
 def _outcome(ended: Compaction, before: Folder | None, after: Folder | None, *, minor: bool) -> str:

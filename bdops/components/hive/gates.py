@@ -23,6 +23,7 @@ STRAY_FILES, FOLDER_UNKNOWN, SHARED_FOLDER = "HIVE_STRAY_FILES", "HIVE_FOLDER_UN
 ROWS_LOST, FIELDS_LOST, LOCAL_TEZ = "HIVE_ROWS_LOST", "HIVE_FIELDS_LOST", "HIVE_LOCAL_TEZ"
 TABLES_UNKNOWN, DOUBLED_WRITES, UNKNOWN_WRITES = "HIVE_TABLES_UNKNOWN", "HIVE_DOUBLED_WRITES", "HIVE_UNKNOWN_WRITES"
 COPIED_DELTA, KILL_OVERWRITE = "HIVE_COPIED_DELTA", "HIVE_KILL_OVERWRITE"
+MANUAL_COMPACTION = "HIVE_MANUAL_COMPACTION"
 NO_START, START_UNKNOWN, OTHERS_JAMMED = "HIVE_NO_START", "HIVE_START_UNKNOWN", "HIVE_OTHERS_JAMMED"
 RULES = {
     **SERVER_RUNS_RULE,
@@ -47,6 +48,7 @@ RULES = {
     FIELDS_LOST: "a compaction drops what the files have and the table's columns do not show",
     LOCAL_TEZ: "Tez runs inside HiveServer2, or that is not told: a compaction can then leave its table empty",
     COMPACTING: "a metastore that starts would hand out a compaction that a HiveServer2 on its host may be running",
+    MANUAL_COMPACTION: "a compaction that somebody requests during a metastore's restart can run twice and double rows",
     DDL_RUNS: "a statement such as ALTER, DROP or MSCK is at work in a metastore, and may fail if that stops",
     TOKENS: "a metastore with Kerberos keeps its delegation tokens only in memory, and its stop ends them",
     **drain.RULES,
@@ -200,11 +202,16 @@ def _compacting(state: HiveState) -> Iterator[Obstacle]:
 
     Where metastores elect a leader by a lock, the stop of any of them can start the initiator of another.
     """
-    electing = {m.name for m in standing.servers(state, METASTORE) if m.conf.get(standing.ELECTION) == "lock"}
     for metastore in standing.initiators_beside_workers(state):
-        stops = frozenset({metastore.name} | (electing if metastore.name in electing else set()))
+        stops = initiator_starters(state, metastore)
         for name, harm, verdict in _compactions_at_risk(state, metastore):
             yield Obstacle(COMPACTING, name, harm, verdict, stops, acceptable=True)
+
+
+def initiator_starters(state: HiveState, metastore: Server) -> frozenset[str]:
+    """Return the metastores whose restart can start the initiator of this one."""
+    electing = {m.name for m in standing.servers(state, METASTORE) if m.conf.get(standing.ELECTION) == "lock"}
+    return frozenset({metastore.name} | (electing if metastore.name in electing else set()))
 
 
 def _compactions_at_risk(state: HiveState, metastore: Server) -> Iterator[tuple[str, str, Permission]]:

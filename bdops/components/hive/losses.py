@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 
-from bdops.components.hive.gates import COMPACTING, KILL_OVERWRITE, LONG_S
+from bdops.components.hive.gates import COMPACTING, KILL_OVERWRITE, LONG_S, MANUAL_COMPACTION, initiator_starters
 from bdops.components.hive.kills import Kill, may_overwrite
-from bdops.components.hive.settings import SERVER
-from bdops.components.hive.standing import hosts_of
+from bdops.components.hive.settings import METASTORE, SERVER
+from bdops.components.hive.standing import hosts_of, initiators_beside_workers, servers
 from bdops.components.hive.state import HiveState, Server
 from bdops.components.hive.waits import lost_worker, worker_of
 from bdops.core.loss import Loss
@@ -30,6 +30,16 @@ def compacted_rows(name: str, rules: Iterable[str]) -> Iterator[Loss]:
     """Yield a loss for each rule that the safety check of a compaction has found broken."""
     for rule in rules:
         yield Loss(object=f"rows of {name} that {rule} names", kind="deleted", amount=None, unit="rows", rule=rule)
+
+
+def aborted_deltas(name: str, write_ids: Collection[int] | None) -> Iterator[Loss]:
+    """Yield the deltas that the cleaner deletes unread. Files that were copied into one look like the write's own.
+
+    `write_ids` are the aborted writes of the table, or None if they are unknown.
+    """
+    if write_ids is None or write_ids:
+        deltas = f"any deltas of aborted writes in {name}, with files that were copied there"
+        yield Loss(object=deltas, kind="deleted", amount=None, unit="rows", announced_by=("compact", "tables"))
 
 
 def stopped_server(state: HiveState, server: Server) -> Iterator[Loss]:
@@ -72,6 +82,14 @@ def started_metastore(state: HiveState, server: Server) -> Iterator[Loss]:
         ):
             name = f"rows of {compaction.name}, which a second compaction can double"
             yield Loss(object=name, kind="overwritten", amount=None, unit="rows", rule=COMPACTING)
+
+
+def restarted_metastore(state: HiveState, server: Server) -> Iterator[Loss]:
+    """Yield the risk that no safety check can rule out: `ALTER TABLE ... COMPACT` at another metastore meanwhile."""
+    has_peer = any(peer != server and not peer.failure for peer in servers(state, METASTORE))
+    if has_peer and any(server.name in initiator_starters(state, m) for m in initiators_beside_workers(state)):
+        name = f"rows of a table compacted during the restart of {server.short} (stop the HiveServer2 there first)"
+        yield Loss(object=name, kind="overwritten", amount=None, unit="rows", rule=MANUAL_COMPACTION)
 
 
 def cut_statements(server: Server, *, drain_may_time_out: bool) -> Iterator[Loss]:

@@ -2,18 +2,25 @@
 
 from __future__ import annotations
 
+import shlex
 from dataclasses import replace
 
 import pytest
 
-from bdops.components.hive import losses, standing
+from bdops.components.hive import chores, losses, standing
+from bdops.components.hive.actor import HiveActor
+from bdops.components.hive.checks.metastores import _who_takes_threads
 from bdops.components.hive.gates import gate_facts
 from bdops.components.hive.kills import Kill
-from bdops.components.hive.state import Compaction, HiveState, Query, Server
+from bdops.components.hive.state import Compaction, HiveState, Process, Query, Server
 from bdops.components.hive.tables import copied_deltas
 from bdops.components.hive.tables.listing import Entry, Folder
 from bdops.core.gate import Permission
-from bdops.jobs.losses import unrequested
+from bdops.core.plan import Step
+from bdops.hosts.ssh import SshPool
+from bdops.jobs.losses import judge_plan, measure_plan, unrequested
+from tests.answers import deployment_of
+from tests.canaries import ODD_NAME
 from tests.unit.hive.test_hive import GONE, HEALTHY, M1, M2, S3, S4, changed
 
 SHARED = changed(HEALTHY, S3, names=("node1:10000",))
@@ -118,3 +125,48 @@ def test_a_covered_delta_is_a_copy_unless_hive_left_it(listed: Folder, cleaned: 
 def test_a_delta_with_the_row_ids_of_another_write(second: str, ids: tuple[int, ...], copied: list[str]) -> None:
     rows = [("hdfs://ns/t/delta_1_1_0000/bucket_00000", 1, 1, 512), (f"hdfs://ns/t/{second}/bucket_00000", *ids)]
     assert copied_deltas.foreign_deltas(folder(**{"delta_1_1_0000": 0, second: 0}), rows) == copied
+
+
+@pytest.mark.parametrize(
+    ("state", "refused"),
+    [
+        (SHARED, [M1]),
+        (changed(SHARED, M1, M2, settings={standing.ELECTION: "lock"}), [M1, M2]),
+        (changed(SHARED, S3, **GONE), []),
+        (changed(SHARED, M2, **GONE), []),
+        (HEALTHY, []),
+    ],
+    ids=["shared host", "election", "workers stopped", "no other metastore", "separate hosts"],
+)
+def test_a_restart_needs_consent_while_somebody_can_request_a_compaction(
+    state: HiveState, refused: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    actor = actor_of(replace(state, compactions=(DONE,)), monkeypatch)
+    steps = [Step(id=name, component="hive", name=name, instance=name, acts=("restart",)) for name in (M1, M2)]
+    verdicts = judge_plan("hive restart", steps, measure_plan({"hive": actor}, steps, ()), ())
+    assert [(step.name, [r.rule for r in answer.reasons]) for step, answer in verdicts] == [
+        (name, ["HIVE_MANUAL_COMPACTION"]) for name in refused
+    ]
+
+
+def actor_of(state: HiveState, monkeypatch: pytest.MonkeyPatch) -> HiveActor:
+    monkeypatch.setattr(HiveActor, "read", lambda self, timeout_s: state)
+    return HiveActor(deployment_of("hive", {"roles": {"metastore": {"hosts": ["node1"]}}}), SshPool())
+
+
+@pytest.mark.parametrize(("aborted", "amounts"), [(set(), []), ({2}, [None]), (None, [None])])
+def test_a_compaction_lists_the_deltas_of_aborted_writes(
+    aborted: set[int] | None, amounts: list[None], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(chores, "aborted_writes", lambda deployment, table: aborted, raising=False)
+    monkeypatch.setattr(HiveActor, "_compaction_risks", lambda self, step: {})
+    step = Step(id="1", component="hive", name="shop.t", acts=(chores.COMPACT,), args={"table": "shop.t"})
+    found = [planned.loss for planned in measure_plan({"hive": actor_of(HEALTHY, monkeypatch)}, [step], ())]
+    assert [loss.amount for loss in found] == amounts
+    assert unrequested("hive compact", found) == unrequested("hive tables", found) == []
+
+
+def test_the_hint_about_a_client_quotes_the_port() -> None:
+    metastore = replace(server(HEALTHY, M1), names=(f"node1:{ODD_NAME}",))
+    hint = _who_takes_threads(metastore, Process(name=M1, connections=10, clients={"10.0.0.1": 10}))
+    assert shlex.split(hint.split("`")[1]) == ["ss", "-tnp", "dport", "=", f":{ODD_NAME}"]

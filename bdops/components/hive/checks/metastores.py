@@ -15,6 +15,7 @@ from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import Heap, HiveState, Process, Server
 from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession
 from bdops.core.checks import Finding, Metric, Threshold
+from bdops.core.shell import command
 from bdops.core.units import format_duration, format_size, listed, plural
 
 WARM_S = 300
@@ -28,7 +29,7 @@ IDLE_S = 600
 CROWDED = 80
 """Per cent of the database's connections. No alarm: pools keep theirs open, so the number is steady."""
 WHO_HOLDS = (
-    "`ss -tnp dport = :{port}` on {client} shows which program holds them. If they only grow, it leaks: a restart of "
+    "`{ss}` on {client} shows which program holds them. If they only grow, it leaks: a restart of "
     "it frees them, and ends its work.\n"
     "- A HiveServer2 has one for each session: `bdops hive sessions`. A load balancer hides the clients behind it.\n"
     "- Are they all in use? Then raise `hive.metastore.server.max.threads`, or add a metastore."
@@ -136,7 +137,7 @@ def _who_takes_threads(metastore: Server, process: Process) -> str:
         return GAVE_UP.format(pid=process.pid or "PID")
     client, count = max(process.clients.items(), key=lambda pair: pair[1], default=("", 0))
     port = next((name.rpartition(":")[2] for name in metastore.names), "9083")
-    return WHO_HOLDS.format(port=port, client=client) if 3 * count > used else SPREAD
+    return WHO_HOLDS.format(ss=command("ss -tnp dport =", f":{port}"), client=client) if 3 * count > used else SPREAD
 
 
 def heaps(state: HiveState, *, full: Threshold, per_minute: Threshold, pause: Threshold) -> Part:
