@@ -185,8 +185,6 @@ def _is_secret_value(key: re.Match[str], value: re.Match[str]) -> bool:
         return is_quoted or (is_mixed and len(word) >= 16)
     if name.lower().endswith("s") and not name.lower().endswith("pass"):  # "new passwords: alice, bob"
         return is_quoted
-    if "." in name and name.endswith("_password"):  # Elasticsearch's `bind_password` and `secure_password`.
-        return True
     is_last = value.string[value.end() : value.end() + 1] in ("", "\n", "\r", ",")
     return is_quoted or is_mixed or (is_last and ("." in name or name.isalpha()))
 

@@ -153,6 +153,7 @@ def test_settings_about_secrets_stay(text: str) -> None:
         "SECRET_UNAVAILABLE: the file is missing",
         "secrets-0, password-resets-1: no leader",
         "cannot connect to vault-secret:9092",
+        "b.yaml:4: parameters.db_password: unknown field",
     ],
 )
 def test_names_of_topics_hosts_and_codes_stay_in_messages(text: str) -> None:
@@ -217,7 +218,7 @@ def test_a_changed_setting_in_the_log_of_elasticsearch(change: str, redacted: st
         ("INFO login user=a password=correct horse port=1", "INFO login user=a password=*** port=1"),
         ("INFO Config(password=correct horse) is loaded", "INFO Config(password=***) is loaded"),
         ("INFO jdbc:mysql://db/x?password=correct horse&a=1 failed", "INFO jdbc:mysql://db/x?password=***&a=1 failed"),
-        ("INFO ldap.bind_password: correct horse", "INFO ldap.bind_password: ***"),
+        ("INFO ldap.bind_password: c0rrect horse", "INFO ldap.bind_password: ***"),
         ("INFO bad password=a b (kafka.server.KafkaConfig)", "INFO bad password=*** (kafka.server.KafkaConfig)"),
         ("cannot open 'x?password=correct horse': refused", "cannot open 'x?password=***': refused"),
         ("INFO password=null and no keytab", "INFO password=null and no keytab"),
