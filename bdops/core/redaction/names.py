@@ -15,7 +15,8 @@ _KEY = (
     r"|routing|sas) ?key"
 )
 _OTHER = (
-    r"pass|pw|\w*token|token (?:value|hmac)|super ?digest|(?:zookeeper|zk|basic|http) auth|user ?info|authorization"
+    r"pass|pw|\w*token|token (?:value|hmac)|super ?digest|(?:zookeeper|zk|basic|http|cloud) auth|user ?info"
+    r"|authorization|secure url"
 )
 _AT_THE_END = re.compile(rf"\b(?:{_PASSWORD}|{_KEY}|{_OTHER})$|^fs azure (?:account key|sas) (?!.*provider)")
 _ANYWHERE = re.compile(rf"\b(?:{_PASSWORD}|{_KEY})\b")

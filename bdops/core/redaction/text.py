@@ -25,8 +25,8 @@ class Verbatim(str):
 
 
 _SIGNS = re.compile(
-    r"pass|key|pw|secret|token|cred|identified|user[_.]?info|user_|://|jdbc:|auth|digest|aes_|sig=|signature="
-    r"""|sas[._]|\$2[abxy]\$|loginmodule|[ "'-]-[puw]"""
+    r"pass|k(?:ey|init)|pw|sec(?:ret|ure_url)|token|cred|identified|user[_.]?info|user_|://|jdbc:|auth|aes_|eyj"
+    r"""|d(?:igest|elegation=)|sig(?:nature)?=|sas[._]|\$(?:2[abxy]|[56y])\$|loginmodule|[ "'-]-[puw]"""
 )
 """Lower-case text without any of these has no secret that can be recognized. Most text is done after this search."""
 
@@ -40,13 +40,17 @@ _MORE_WORDS = rf"""(?>(?<![:)\]}}]) (?![-(\[{{"'<`]|[\w.-]{{1,80}}+=){_BARE})*+"
 _THEN = r"""(?: {1,20}+|["'], ?+)(?!-)"""
 """Between an option and its value, in a command line or in a printed list."""
 _OPTION = rf"""(?<![^\s"'])(?P<name>--?[A-Za-z][\w.-]*+){_THEN}"""
+_NAME_AND_VALUE = rf"""\bname"?[=:] ?["']?([\w.-]++)["']?,[^(){{}}\n]{{0,60}}?\bvalue"?[=:] ?({QUOTED}|[^,()\n]++)"""
 _WORD = rf"(?:{QUOTED}|[^\s`]+)"
 _ARGUMENTS = reduce(lambda inner, _: rf"(?>{QUOTED}|`[^`]*`|[^()]|\({inner}\)?)*+", range(6), "")
 """Everything up to the bracket that closes a call."""
 
 _PATTERNS = (
-    ("identified", rf"\b(?<!unique index )identified (?:with \w+ )?by (?:password )?({QUOTED})"),
-    ("password", rf"(?:\bpassword ?\( ?|\b(?:with|encrypted|login) password )({QUOTED})"),
+    ("identified", rf"\b(?<!unique index )identified (?:with \w+ )?(?:by|as) (?:password )?({QUOTED})"),
+    ("password", rf"(?:\bpassword ?\( ?|\b(?:with|encrypted|login|(?:role|user) \S{{1,80}}) password )({QUOTED})"),
+    ("set password", rf"\bset password for \S{{1,200}} ?= ?({QUOTED})"),
+    ("machine", r"\bmachine \S{1,200} login \S{1,200} password (\S+)"),  # .netrc
+    ("echo", rf"\b(?:echo|printf) (?:-\w )?({QUOTED}|[^\s|]{{1,200}}+) ?\| ?(?:sudo )?[\w/]{{0,40}}(?:kinit|passwd)\b"),
     ("aes_", rf"\baes_(?:en|de)crypt\s{{0,20}}\(({_ARGUMENTS})"),
     *(
         (sign, rf"""\b{program}[ "'][^\n]{{0,500}}?(?<=[ "'])(?-i:{option}){_THEN}({_WORD})""")
@@ -54,6 +58,9 @@ _PATTERNS = (
             ("beeline", "beeline", "-p"),
             ("sshpass", "sshpass", "-p"),
             ("ldap", "ldap[a-z]{3,6}", "-w"),
+            ("ipmitool", "ipmitool", "-P"),
+            ("login", "(?:docker|podman) login", "-p"),
+            ("elasticsearch-users", "elasticsearch-users", "-p"),
             ("credential", "credential", "-value"),
         )
     ),
@@ -65,6 +72,10 @@ _PATTERNS = (
     ),
     ("sshpass", rf"\bsshpass {{1,20}}-p({_WORD})"),
     ("$2", r"(\$2[abxy]\$\d\d\$[./a-z0-9]++)"),  # A bcrypt hash.
+    ("$", r"(\$[56y]\$[./\w=$]{20,200}+)"),  # A hash of /etc/shadow.
+    ("eyj", r"\b(eyj[\w-]{8,2000}+\.eyj[\w-]++\.[\w-]*+)"),  # A JSON Web Token.
+    ("hadoop.auth", r"""\bhadoop\.auth=\S{0,500}?&s=([^\s&"';]+)"""),  # The signature of Hadoop's login cookie.
+    ("delegation=", r"[?&]delegation=([\w%=-]+)"),
     (" pass:", r" -pass\w{0,4} pass:(\S+)"),
     ("@", r"(?:://[^/\s:@]{0,200}:(?!\d{1,5}[;,]\w{1,40}=)|\bjdbc:oracle:\w{1,10}:[^/\s@]{1,200}/)([^/\s]{1,500})@"),
     ("s3", r"\bs3[an]?://[^/\s:@]{1,200}:(?!\d{1,5}/)([\w/+=%]{1,200})@"),  # An AWS secret may contain a slash.
@@ -74,7 +85,7 @@ _PATTERNS = (
         "authorization",
         r"""\bauthorization[\\"']{0,2} ?[:=] {0,20}[\\"'\[]{0,3}(?:basic|bearer|negotiate|apikey) {1,20}([^\s"'\]]+)""",
     ),
-    ("private key", r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----((?>[^-]|-(?!----))*+)"),
+    ("private key", r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY(?: BLOCK)?-----((?>[^-]|-(?!----))*+)"),
 )
 """A word that must be in the lower-case text, and a pattern whose group is the secret."""
 
@@ -100,6 +111,8 @@ def redact(text: str) -> str:
             text = hide(text, (found.span(1) for found in re.finditer(pattern, text, re.IGNORECASE)))
     if "] from [" in text:
         text = hide(text, _changed_settings(text))
+    if "value" in text:
+        text = hide(text, _named_values(text))
     text = hide(text, _assigned_values(text))
     return hide(text, _option_values(text)) if "-" in text else text
 
@@ -130,6 +143,11 @@ def _changed_settings(text: str) -> Iterator[Span]:
             start = change.start(2)
             yield start, start + len(old)
             yield start + len(old + to), start + len(old + to + new)
+
+
+def _named_values(text: str) -> Iterator[Span]:
+    """Kafka prints a setting as `ConfigEntry(name=NAME, value=VALUE, ...)`, and as JSON in its request log."""
+    return (entry.span(2) for entry in re.finditer(_NAME_AND_VALUE, text) if is_secret_name(entry[1]))
 
 
 def _assigned_values(text: str) -> Iterator[Span]:

@@ -227,3 +227,31 @@ def test_a_changed_setting_in_the_log_of_elasticsearch(change: str, redacted: st
 )
 def test_an_unquoted_password_with_spaces_in_a_log_line(line: str, redacted: str) -> None:
     assert (redact(line), redact(redacted)) == (redacted, redacted)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "GET /webhdfs/v1/x?op=OPEN&delegation=hunter2&offset=0 HTTP/1.1",
+        'Set-Cookie: hadoop.auth="u=a&p=a&t=kerberos&e=1&s=hunter2"; Path=/',
+        "AlterableConfig(name='ssl.key.password', configOperation=0, value='hunter2')",
+        "ConfigEntry(name=ssl.key.password, value=hunter2, source=x)",
+        'INFO request {"name":"ssl.key.password","configOperation":0,"value":"hunter2"}',
+        "xpack.notification.slack.account.x.secure_url: hunter2",
+        "cloud.auth: elastic:hunter2",
+        "ALTER ROLE hive PASSWORD 'hunter2'",
+        "SET PASSWORD FOR 'a'@'%' = 'hunter2'",
+        "CREATE USER a IDENTIFIED WITH mysql_native_password AS 'hunter2'",
+        "0 */8 * * * echo hunter2 | kinit hdfs",
+        "echo 'a:hunter2' | sudo chpasswd",
+        "ipmitool -U a -P hunter2 power cycle",
+        "docker login -u a -p hunter2",
+        "elasticsearch-users useradd a -p hunter2",
+        "machine node1 login a password hunter2",
+        "rejected eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJhIn0.hunter2",
+        "root:$6$salt$hunter2abcdefghijklmnopqrstuv:19000:0",
+        "-----BEGIN PGP PRIVATE KEY BLOCK-----\nhunter2",
+    ],
+)
+def test_credentials_in_access_logs_crontabs_and_statements(line: str) -> None:
+    assert (SECRET in redact(line), SECRET in redact_config(line)) == (False, False)
