@@ -11,7 +11,7 @@ import typer
 from bdops.cli import rolling
 from bdops.cli.application import App, Command
 from bdops.cli.session import session_of
-from bdops.errors import BdopsError, ExitCode, UsageError
+from bdops.errors import BdopsError, ExitCode, Refused, UsageError
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
@@ -66,6 +66,10 @@ def run(
         typer.Option("-e", "--extra", metavar="NAME=VALUE", help="A parameter of the playbook. May be repeated."),
     ] = None,
     detailed_exitcode: rolling.DetailedExitcode = False,
+    accept_risk: Annotated[
+        list[str] | None,
+        typer.Option("--accept-risk", metavar="CODE", help="SECRET_IN_PLAN: let the job's plan store a secret."),
+    ] = None,
 ) -> None:
     """Run a playbook: it is planned whole and shown first, journaled, and can be paused, killed and resumed.
 
@@ -90,6 +94,7 @@ def run(
     parameters = parameters_of(book, extra or ())
     cluster = _one_cluster(session)
     targets = tuple(map(_found_again, targets_of(book, parameters, _surroundings(session, cluster), operations())))
+    _require_no_secret(targets, accept_risk or ())
     with opened_site(session, cluster.name, ["playbook"], {"playbook": actor_of}) as site:
         actor: Any = site.actors["playbook"]
         planned, previews = _planned(session, site, book, targets)
@@ -101,6 +106,26 @@ def run(
         confirm(session, _one_question(questions))
         job = store().create(planned.plan)
         run_and_conclude(session, job, site, Limits())
+
+
+def _require_no_secret(targets: Sequence[Target], accepted: Sequence[str]) -> None:
+    """Raises Refused. The plan must store steps and parameters exactly, so they cannot be redacted."""
+    from bdops.core.loss import SECRET_IN_PLAN
+    from bdops.core.redaction import redact_data
+
+    if others := set(accepted) - {SECRET_IN_PLAN}:
+        raise UsageError(
+            f"--accept-risk {min(others)}: the only rule of this command is {SECRET_IN_PLAN}",
+            hint="Set `accept_risk` of the step in the playbook's file",
+        )
+    for target in () if accepted else targets:
+        if redact_data(dict(target.args)) != target.args:
+            raise Refused(
+                "a step or a parameter seems to have a secret, which the job's plan file would store",
+                where=target.args["where"],
+                hint=f"Read the secret from a file on the host, or add --accept-risk {SECRET_IN_PLAN}",
+                code="SECRET_IN_PLAN",
+            )
 
 
 def _planned(

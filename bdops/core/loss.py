@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
 DATA_LOSS = "DATA_LOSS"
 LOSS_GREW = "LOSS_GREW"
+SECRET_IN_PLAN = "SECRET_IN_PLAN"
 LOSS_RULES = {
     DATA_LOSS: "the job destroys data that cannot be recovered, and the command's name does not say so",
     LOSS_GREW: "an action would destroy more than the confirmed plan lists",

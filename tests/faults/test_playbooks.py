@@ -345,6 +345,7 @@ steps:
   - archive: {tmp_path}
 """,
         "--yes",
+        "--accept-risk=SECRET_IN_PLAN",
     )
     folder = jobs.job_folders(lab)[0]
     kept = json.loads((folder / "results/0001.json").read_text())

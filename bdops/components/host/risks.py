@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
+from bdops.core.loss import SECRET_IN_PLAN
 from bdops.core.redaction import redact, redact_data
 from bdops.errors import Refused
 
 NOT_REBOOTED = "NOT_REBOOTED"
-SECRET_IN_PLAN = "SECRET_IN_PLAN"
 COMMAND_RULES = {
     NOT_REBOOTED: "the command may have requested a reboot, and the host's boot ID has not changed",
     SECRET_IN_PLAN: "the command line seems to have a secret, which the job's plan file would store",

@@ -9,7 +9,8 @@ import pytest
 
 from bdops.components.host import reboot
 from bdops.components.host.actor import HostActor
-from bdops.components.host.risks import NOT_REBOOTED, SECRET_IN_PLAN, require_no_secret
+from bdops.components.host.risks import NOT_REBOOTED, require_no_secret
+from bdops.core.loss import SECRET_IN_PLAN
 from bdops.core.model import Cluster
 from bdops.errors import ExitCode, Refused
 from bdops.hosts.ssh import SshPool
