@@ -29,7 +29,7 @@ def doctor(
     accept_risk: Annotated[
         list[str] | None,
         typer.Option(
-            "--accept-risk", metavar="CODE", help="FOREIGN_SETTING: with --yes, remove settings that bdops did not set."
+            "--accept-risk", metavar="CODE", help="FOREIGN_SETTING: with --yes, remove what is not from your own jobs."
         ),
     ] = None,
 ) -> None:
@@ -58,7 +58,7 @@ def doctor(
         session.show(report(remains, clusters[0]))
         for name in sorted(READ_ONLY.intersection(components)):
             session.say(f"{clusters[0]}/{name} was left out: `bdops {quote(name)} doctor` looks at it")
-        if fix and not session.dry_run and (remains.fixable or remains.idle):
+        if fix and not session.dry_run and (remains.fixable or remains.idle or remains.foreign):
             remains = _fix(session, site, remains, accepted=bool(accept_risk))
         pending = ExitCode.CHANGES_PENDING if remains.found else ExitCode.OK
         session.exit_code = ExitCode.CONFIG if remains.unread else pending
@@ -73,22 +73,25 @@ def _fix(session: Session, site: Site, shown: Remains, *, accepted: bool) -> Rem
 
     _require_no_job(shown)
     # A person at the prompt consents to these very settings. `--yes` was typed without seeing them.
-    allowed = shown.fixable if accepted or not session.yes else []
+    consents = accepted or not session.yes
+    allowed = shown.fixable if consents else []
+    folders = shown.idle + (shown.foreign if consents else [])
     for x in allowed:
         session.say(f"bdops did not set this, and will remove it: {x.component} {x.object}: {x.key} = {x.value}")
-    confirm(session, f"Remove {len(allowed)} settings and {len(shown.idle)} directories of ended actions?")
+    confirm(session, f"Remove {len(allowed)} settings and {len(folders)} directories of ended actions?")
     now = read_remains(site, store())
     _require_no_job(now)
     chosen = [x for x in now.fixable if x in allowed]
     if chosen:
         path = save_settings(private_folder(state_dir() / "doctor"), site.cluster.name, chosen)
         session.say(f"the former values are in {path}")
-    failed = remove(site, now, chosen)
+    removable = [act for act in now.idle + now.foreign if act in folders]
+    failed = remove(site, removable, chosen)
     for name, why in failed:
         session.say(f"bdops: {name}: {why.message}")
     if failed:
         raise BdopsError(f"{len(failed)} could not be removed", code="NOT_REMOVED")
-    session.say(f"removed {len(chosen)} settings and {len(now.idle)} directories of ended actions")
+    session.say(f"removed {len(chosen)} settings and {len(removable)} directories of ended actions")
     if shown.fixable and not allowed:
         raise Refused(
             f"{len(shown.fixable)} settings were not removed, because bdops did not set them",
@@ -98,7 +101,7 @@ def _fix(session: Session, site: Site, shown: Remains, *, accepted: bool) -> Rem
     return replace(
         now,
         leftovers=tuple(x for x in now.leftovers if x not in chosen),
-        acts=tuple(act for act in now.acts if act not in now.idle),
+        acts=tuple(act for act in now.acts if act not in removable),
     )
 
 
@@ -155,9 +158,11 @@ def report(remains: Remains, cluster: str) -> Report:
     for h in remains.leases:
         how = f"runs another {h.left_s} s" if h.left_s > 0 else "has run out"
         rows.append({"kind": "lease", "what": f"{h.host}: {how}", "whose": f"{h.owner.job}, {h.owner.by}"})
-    idle = remains.idle
+    remedies = dict.fromkeys(remains.idle, "bdops doctor --fix") | dict.fromkeys(
+        remains.foreign, "Ask the job's owner. If it is over: bdops doctor --fix --accept-risk FOREIGN_SETTING"
+    )
     for a in remains.acts:
-        remedy = "wait for it" if a.running else "bdops doctor --fix" if a in idle else "resume or abort its job"
+        remedy = "wait for it" if a.running else remedies.get(a, "resume or abort its job")
         rows.append({"kind": "act", "what": f"{a.host}: {a.id}", "remedy": remedy})
     for j in remains.open_jobs:
         harm = j.state().why or "what it has started may still run, until it is resumed or aborted"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
@@ -33,6 +34,12 @@ class ActFolder:
     id: str
     running: bool
 
+    @property
+    def job(self) -> str | None:
+        """The ID of the job that the directory is named after, if any."""
+        named = re.match(r"(\d{8}-\d{6}-[^.]+)\.", self.id)
+        return named[1] if named else None
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Remains:
@@ -48,6 +55,8 @@ class Remains:
     leases: tuple[Held, ...]
     acts: tuple[ActFolder, ...]
     open_jobs: tuple[Job, ...]
+    is_over: Mapping[str, bool]
+    """By the ID of each job of this user, in any cluster. The job of a playbook's step counts as the playbook does."""
     unread: Mapping[str, str]
 
     @property
@@ -67,8 +76,12 @@ class Remains:
     @property
     def idle(self) -> list[ActFolder]:
         """The directories of actions that have ended. An open job needs its own, or a resume would run them again."""
-        needed = tuple(f"{job.id}." for parent in self.open_jobs for job in (parent, *parent.children()))
-        return [a for a in self.acts if not a.running and not a.id.startswith(needed)]
+        return [a for a in self.acts if not a.running and (self.is_over.get(a.job) if a.job else not self.open_jobs)]
+
+    @property
+    def foreign(self) -> list[ActFolder]:
+        """The directories of ended actions of other users' jobs, which may only be paused."""
+        return [a for a in self.acts if not a.running and a.job and a.job not in self.is_over]
 
 
 def read_remains(site: Site, store: JobStore) -> Remains:
@@ -122,6 +135,7 @@ def read_remains(site: Site, store: JobStore) -> Remains:
         leases=tuple(found_leases),
         acts=tuple(acts),
         open_jobs=tuple(open_jobs),
+        is_over={job.id: parent.is_over() for parent in store.jobs() if acts for job in (parent, *parent.children())},
         unread=unread,
     )
 
@@ -158,7 +172,7 @@ def save_settings(folder: Path, cluster: str, settings: Sequence[Leftover]) -> P
     return path
 
 
-def remove(site: Site, remains: Remains, chosen: Sequence[Leftover]) -> list[tuple[str, BdopsError]]:
+def remove(site: Site, acts: Sequence[ActFolder], chosen: Sequence[Leftover]) -> list[tuple[str, BdopsError]]:
     """Clear leftovers, and the folders of acts that have ended. Returns what could not be removed, and why."""
     failed: list[tuple[str, BdopsError]] = []
     for leftover in chosen:
@@ -167,7 +181,7 @@ def remove(site: Site, remains: Remains, chosen: Sequence[Leftover]) -> list[tup
         except BdopsError as e:
             failed.append((f"{leftover.object} {leftover.key}", e))
     hosts = {h.name: h for h in site.cluster.hosts}
-    for act in remains.idle:
+    for act in acts:
         try:
             forget_act(site.pool, hosts[act.host], act.id, timeout_s=READ_TIMEOUT_S)
         except BdopsError as e:

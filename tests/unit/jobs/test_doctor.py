@@ -1,0 +1,51 @@
+"""`doctor --fix` against a real sshd. A resume repeats an action whose directory is gone from the host."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from dataclasses import replace
+from pathlib import Path
+
+from bdops.hosts.acts import start_act, wait_act
+from bdops.hosts.ssh import SshPool
+from bdops.jobs.journal import Journal
+from bdops.jobs.store import JobStore
+from tests.contract.cli import bdops
+from tests.sshd import own_address, running_sshd
+from tests.unit.jobs.simulation import World, plan_of
+
+COLLEAGUES_JOB = "20270101-120000-host-maintain-node1-abcdef"
+
+
+def job_with(store: JobStore, cluster: str, *events: str) -> str:
+    job = store.create(replace(plan_of(World(["a", "b", "c"])), cluster=cluster))
+    journal = Journal(job.journal_path)
+    for event in events:
+        journal.append(event, by="test", plan="")
+    journal.close()
+    return job.id
+
+
+def test_only_directories_of_jobs_that_are_known_to_be_over_go_without_consent(
+    tmp_path: Path, eventually: Callable[..., object]
+) -> None:
+    store, work_dir = JobStore(tmp_path / "state"), tmp_path / "work"
+    done, other_cluster = job_with(store, "prod", "started", "done"), job_with(store, "test", "started")
+    with running_sshd(tmp_path, own_address(65), eventually) as sshd, SshPool() as pool:
+        host = replace(sshd, work_dir=str(work_dir))
+        for job in (done, other_cluster, COLLEAGUES_JOB):
+            start_act(pool, host, f"{job}.1.run", ["true"], timeout_s=60)
+            wait_act(pool, host, f"{job}.1.run", timeout_s=60)
+        ssh = {key: getattr(host.ssh, key) for key in ("user", "port", "keys", "known_hosts")}
+        hosts = {"node1": {"address": host.address, "work_dir": str(work_dir)}}
+        zk = {"hosts": "node1", "client_port": 1, "admin_port": 2}
+        cluster = {"ssh": ssh, "hosts": hosts, "components": {"zk": zk}}
+        (inventory := tmp_path / "i.yaml").write_text(json.dumps({"version": 1, "clusters": {"prod": cluster}}))
+
+        def left_after_fix(*options: str) -> set[str]:
+            bdops("doctor", "--fix", "--yes", "-i", str(inventory), *options, home=tmp_path, timeout_s=180)
+            return {folder.name.partition(".")[0] for folder in (work_dir / "acts").iterdir()}
+
+        assert left_after_fix() == {other_cluster, COLLEAGUES_JOB}
+        assert left_after_fix("--accept-risk", "FOREIGN_SETTING") == {other_cluster}
