@@ -1,80 +1,133 @@
-"""The gate's budgets for partitions: how many replicas of each may stop."""
+"""The gate's budgets for partitions: how many replicas of each may stop.
+
+In a large cluster nearly every partition has its own set of brokers, but there are few patterns, such as "three
+replicas, the last one out of sync". The rules are evaluated once per pattern, on positions in the replica list.
+"""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from functools import lru_cache
+from typing import NamedTuple
 
-from bdops.components.kafka.checks.common import min_isr
+from bdops.components.kafka.checks.common import adding_replicas, min_isr, replicas_of
 from bdops.components.kafka.standing import KafkaView, short
 from bdops.components.kafka.state import Partition, partition_name
-from bdops.core.gate import Budget, Permission, with_objects
+from bdops.core.gate import Budget, Permission
 from bdops.core.units import plural
 
 
+class _Status(NamedTuple):
+    """What the rules need to know about a broker."""
+
+    out: bool
+    silent: bool
+    starting: bool
+
+
+_Pattern = tuple[tuple[int, _Status, bool, bool, bool], ...]
+"""For each replica: its position, its broker's status, and whether it is in the ISR, offline, or being added."""
+
+
+class _Limit(NamedTuple):
+    """A budget whose members are positions. `harm` is a format string that takes the brokers' names."""
+
+    rule: str
+    members: frozenset[int]
+    spare: int
+    harm: str
+    verdict: Permission = Permission.REFUSE
+    acceptable: bool = False
+
+
+_BudgetKey = tuple[str, frozenset[str], int, str, Permission, bool]
+
+
 def partition_budgets(cluster: KafkaView) -> Iterator[Budget]:
-    """Partitions of the same shape share their limits, and equal limits are one budget."""
-    shapes: dict[tuple[Any, ...], tuple[Budget, ...]] = {}
-    objects: dict[Budget, list[str]] = defaultdict(list)
-    adding = {r.partition: frozenset(r.adding) for r in cluster.state.reassignments or () if r.adding}
-    for topic in cluster.state.topics or ():
-        minimum = min_isr(cluster.state, topic.name)
+    """Yield the budgets of all partitions. Partitions with equal limits on the same brokers share a budget."""
+    state = cluster.state
+    names = {b: cluster.name(b) for b in replicas_of(state)}
+    statuses = {b: _Status(cluster.is_out(b), cluster.is_silent(b), cluster.is_starting(b)) for b in names}
+    adding = adding_replicas(state)
+    objects: dict[_BudgetKey, list[str]] = defaultdict(list)
+    for topic in state.topics or ():
+        minimum = min_isr(state, topic.name)
         if minimum is None:
-            # An obstacle says so; that somebody must lead holds in any case.
+            # An obstacle reports that. The partition needs a leader in any case.
             minimum = 1
         for p in topic.partitions:
-            new = adding.get(partition_name(topic.name, p.id), frozenset()) if adding else frozenset()
-            shape = (p.to_sync, p.isr, p.offline, minimum, new)
-            limits = shapes.get(shape)
-            if limits is None:
-                limits = shapes[shape] = tuple(_limits(_Replicas.of(cluster, p, minimum, new)))
-            for limit in limits:
-                objects[limit].append(f"{topic.name}-{p.id}")
-    yield from with_objects(objects)
+            name = partition_name(topic.name, p.id)
+            brokers = [names[b] for b in p.to_sync]
+            pattern = _pattern(p, brokers, statuses, adding.get(name, frozenset()))
+            for rule, positions, spare, harm, verdict, acceptable in _pattern_limits(pattern, minimum):
+                members = frozenset([brokers[n] for n in positions])
+                text = harm.format(*map(short, brokers)) if "{" in harm else harm
+                objects[rule, members, spare, text, verdict, acceptable].append(name)
+    for (rule, members, spare, harm, verdict, acceptable), partitions in objects.items():
+        yield Budget(rule, members, spare, harm, tuple(partitions), verdict, acceptable=acceptable)
+
+
+def _pattern(p: Partition, brokers: Sequence[str], statuses: Mapping[int, _Status], adding: frozenset[int]) -> _Pattern:
+    """Return a partition's pattern. Replicas on the same instance get the same position, so they count once."""
+    return tuple(
+        [
+            (brokers.index(name), statuses[b], b in p.isr, b in p.offline, b in adding)
+            for b, name in zip(p.to_sync, brokers, strict=True)
+        ]
+    )
+
+
+@lru_cache(maxsize=4096)
+def _pattern_limits(pattern: _Pattern, minimum: int) -> tuple[_Limit, ...]:
+    return tuple(_limits(_classify(pattern, minimum)))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Replicas:
-    """How the replicas of a partition stand, by name.
+    """The replicas of a partition by condition, as positions.
 
-    `sure` are in sync and serve; `silent` are in sync by what the controllers know, and say nothing to us;
-    `coming` are alive or starting, and not in sync (yet). `total` is without those that a reassignment is adding.
+    `sure` are in sync and serve. `silent` are in the ISR and do not respond to us. `coming` are alive or starting,
+    and not in sync yet. `total` excludes the replicas that a reassignment is adding.
     """
 
-    sure: frozenset[str]
-    silent: frozenset[str]
-    coming: frozenset[str]
-    away: tuple[str, ...]
+    sure: frozenset[int]
+    silent: frozenset[int]
+    coming: frozenset[int]
+    away: tuple[int, ...]
     total: int
     minimum: int
 
-    @classmethod
-    def of(cls, cluster: KafkaView, p: Partition, minimum: int, adding: frozenset[int]) -> _Replicas:
-        replicas = p.to_sync
-        usable = {b for b in replicas if b not in p.offline and not cluster.is_out(b)}
-        silent = {b for b in usable if cluster.is_silent(b)}
-        in_sync = usable & set(p.isr)
-        starting = {b for b in replicas if cluster.is_starting(b)}
 
-        def names(brokers: set[int]) -> frozenset[str]:
-            return frozenset(cluster.name(b) for b in brokers)
+def _classify(pattern: _Pattern, minimum: int) -> _Replicas:
+    sure, silent, coming, away, added = set(), set(), set(), [], set()
+    for position, broker, in_isr, offline, adding in pattern:
+        usable = not offline and not broker.out
+        if usable and in_isr and not broker.silent:
+            sure.add(position)
+        else:
+            away.append(position)
+        if usable and in_isr and broker.silent:
+            silent.add(position)
+        if broker.starting or (usable and not in_isr and not broker.silent):
+            coming.add(position)
+        if adding:
+            added.add(position)
+    return _Replicas(
+        sure=frozenset(sure),
+        silent=frozenset(silent),
+        coming=frozenset(coming),
+        away=tuple(away),
+        total=len(pattern) - len(added),
+        minimum=minimum,
+    )
 
-        return cls(
-            sure=names(in_sync - silent),
-            silent=names(in_sync & silent),
-            coming=names((usable - in_sync - silent) | starting),
-            away=tuple(short(cluster.name(b)) for b in replicas if b not in in_sync or b in silent),
-            total=len(replicas) - len(adding & set(replicas)),
-            minimum=minimum,
-        )
 
-
-def _limits(r: _Replicas) -> Iterator[Budget]:
+def _limits(r: _Replicas) -> Iterator[_Limit]:
     now = f"{len(r.sure)} of {plural(r.total, 'replica')} in sync, min.insync.replicas {r.minimum}"
     if r.away:
-        now += f"; not in sync, or not known to be: {', '.join(r.away)}"
+        now += "; not in sync, or not known to be: " + ", ".join(f"{{{position}}}" for position in r.away)
     if r.total == 1:
         harm = "its one replica goes: no reads and no writes until it is back"
         yield from _with_silent("KAFKA_SINGLE_REPLICA", r, 1, harm, acceptable=True)
@@ -96,7 +149,7 @@ def _limits(r: _Replicas) -> Iterator[Budget]:
     yield from _with_silent(rule, r, r.minimum, harm, verdict=verdict)
     if passes:
         # What is not safe even once those are in sync is not worth waiting for.
-        yield Budget(rule=rule, members=later, spare=len(later) - r.minimum, harm=harm)
+        yield _Limit(rule, later, len(later) - r.minimum, harm)
 
 
 def _with_silent(
@@ -107,7 +160,7 @@ def _with_silent(
     *,
     verdict: Permission = Permission.REFUSE,
     acceptable: bool = False,
-) -> Iterator[Budget]:
+) -> Iterator[_Limit]:
     """`needed` must stay of those that are known to be in sync, whoever else goes.
 
     Where there are fewer already, those that catch up are spared too. A silent one is another's loss already, and
@@ -116,8 +169,6 @@ def _with_silent(
     spare = len(r.sure) - needed
     members = r.sure if spare >= 0 else r.sure | r.coming
     if members:
-        yield Budget(rule=rule, members=members, spare=spare, harm=harm, verdict=verdict, acceptable=acceptable)
-    for name in sorted(r.silent):
-        yield Budget(
-            rule=rule, members=members | {name}, spare=spare + 1, harm=harm, verdict=verdict, acceptable=acceptable
-        )
+        yield _Limit(rule, members, spare, harm, verdict, acceptable)
+    for position in sorted(r.silent):
+        yield _Limit(rule, members | {position}, spare + 1, harm, verdict, acceptable)

@@ -78,18 +78,13 @@ def gate_facts(
             *_behind(cluster),
             *_reassignments(cluster),
             *_own(cluster),
-            *forgotten(cluster, _alive(cluster)),
+            *forgotten(cluster, cluster.alive),
             *_minimums(cluster),
         ),
     )
 
 
 # -- what is known at all ------------------------------------------------------------------------------------
-
-
-def _alive(cluster: KafkaView) -> frozenset[str]:
-    """Whom a stop takes something from: all but those without a process."""
-    return frozenset(cluster.servers) - cluster.those(Standing.DOWN)
 
 
 def _unread(cluster: KafkaView) -> Iterator[Obstacle]:
@@ -103,7 +98,7 @@ def _unread(cluster: KafkaView) -> Iterator[Obstacle]:
             continue
         if getattr(state, reading) is None:
             # Nothing is known to be down when nobody was asked.
-            hit = None if reading in ("expected", "servers") else _alive(cluster)
+            hit = None if reading in ("expected", "servers") else cluster.alive
             yield Obstacle(
                 rule="KAFKA_UNREAD",
                 object=reading,
@@ -119,7 +114,7 @@ def _silent(cluster: KafkaView) -> Iterator[Obstacle]:
     if cluster.state.servers is None:
         return
     for name in sorted(cluster.those(Standing.SILENT)):
-        if others := _alive(cluster) - {name}:
+        if others := cluster.alive - {name}:
             yield Obstacle(
                 rule="KAFKA_SILENT",
                 object=short(name),
@@ -140,7 +135,7 @@ def _identity(cluster: KafkaView) -> Iterator[Obstacle]:
             object=short(name),
             harm="no broker is registered at its address, so that its number is not known: set node_id",
             verdict=Permission.UNKNOWN,
-            instances=_alive(cluster) | {name},
+            instances=cluster.alive | {name},
             acceptable=True,
         )
 
@@ -156,7 +151,7 @@ def _strangers(cluster: KafkaView) -> Iterator[Obstacle]:
                 object=f"{'voter' if what == 'a voter' else 'broker'} {number}",
                 harm=f"{what} that the inventory does not have, so that it was not asked",
                 verdict=Permission.UNKNOWN,
-                instances=_alive(cluster),
+                instances=cluster.alive,
                 acceptable=True,
             )
 
@@ -166,11 +161,11 @@ def _controller(cluster: KafkaView) -> Iterator[Obstacle]:
     quorum = cluster.state.quorum
     if quorum is None or quorum.leader_id is not None:
         return
-    brokers = frozenset(name for name in _alive(cluster) if cluster.is_broker(name))
+    brokers = frozenset(name for name in cluster.alive if cluster.is_broker(name))
     harm = "no controller says that it leads: an election, too few voters, or controllers that hang"
     if quorum.by_zookeeper:
         harm = "no broker is the controller: an election, ZooKeeper, or a broker that hangs"
-    for instances, acceptable in ((brokers, quorum.by_zookeeper), (_alive(cluster) - brokers, True)):
+    for instances, acceptable in ((brokers, quorum.by_zookeeper), (cluster.alive - brokers, True)):
         if instances:
             yield Obstacle(
                 rule="KAFKA_NO_CONTROLLER",
@@ -186,7 +181,7 @@ def _restless(cluster: KafkaView) -> Iterator[Obstacle]:
     """A stop needs a controller that gives the leaderships to others. The check KAFKA_QUORUM tells of it too."""
     if new_controllers(cluster.state) < RESTLESS or led_for_s(cluster.state) >= AT_REST_S:
         return
-    if hit := _alive(cluster):
+    if hit := cluster.alive:
         yield Obstacle(
             rule="KAFKA_RESTLESS",
             object="the controller",
@@ -207,7 +202,7 @@ def _behind(cluster: KafkaView) -> Iterator[Obstacle]:
                 object=short(name),
                 harm=f"it answers, and is {cluster.behind(number)}; at most {cluster.max_behind_ms:.0f} ms are allowed",
                 verdict=Permission.WAIT,
-                instances=_alive(cluster) - {name},
+                instances=cluster.alive - {name},
                 acceptable=True,
                 about=name,
             )
@@ -223,7 +218,7 @@ def _reassignments(cluster: KafkaView) -> Iterator[Obstacle]:
             object=move.partition,
             harm=f"its replicas are being moved{f' ({way})' if way else ''}: a stop would hold that up",
             verdict=Permission.REFUSE,
-            instances=_alive(cluster),
+            instances=cluster.alive,
             acceptable=True,
         )
 
@@ -274,7 +269,7 @@ def _no_way_back(cluster: KafkaView) -> Iterator[Obstacle]:
                 harm=f"{format_size(volume.usable_bytes)} of {format_size(volume.total_bytes)} are left: it would not "
                 "start again. Make room while it runs: `bdops kafka check` says how",
                 verdict=Permission.REFUSE,
-                instances=frozenset({name}) & _alive(cluster),
+                instances=frozenset({name}) & cluster.alive,
                 acceptable=True,
             )
 
@@ -293,7 +288,7 @@ def _minimums(cluster: KafkaView) -> Iterator[Obstacle]:
                 object=topic.name,
                 harm="its min.insync.replicas is not in the state",
                 verdict=Permission.UNKNOWN,
-                instances=frozenset(hit) & _alive(cluster),
+                instances=frozenset(hit) & cluster.alive,
             )
 
 
@@ -308,7 +303,7 @@ def _quorum(cluster: KafkaView) -> Iterator[Budget]:
         # Nobody leads, so that nobody tells who follows.
         yield Budget(
             rule="KAFKA_QUORUM",
-            members=frozenset(name for name in _alive(cluster) if "controller" in cluster.servers[name].roles),
+            members=frozenset(name for name in cluster.alive if "controller" in cluster.servers[name].roles),
             spare=1,
             objects=("the metadata quorum",),
             harm="no controller leads: one may stop at a time, the others are to elect a leader",
@@ -321,7 +316,7 @@ def _quorum(cluster: KafkaView) -> Iterator[Budget]:
     silent = {n for n in follow - gone if cluster.is_silent(n)}
     sure = {voters[n] for n in follow - gone - silent}
     now = Quorum.of(voters.values(), sure)
-    alive = _alive(cluster)
+    alive = cluster.alive
     coming = {
         name
         for n, name in voters.items()

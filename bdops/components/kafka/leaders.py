@@ -13,9 +13,9 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from bdops.components.kafka.checks.common import name_of
+from bdops.components.kafka.checks.common import name_of, once_per_state
 from bdops.components.kafka.standing import KafkaView, Standing
-from bdops.components.kafka.state import Partition, Topic
+from bdops.components.kafka.state import KafkaState, Partition, Topic
 from bdops.core.patterns import matcher
 from bdops.errors import UsageError
 
@@ -64,7 +64,12 @@ def dumped(orders: Orders) -> str:
 
 def in_flight(cluster: KafkaView) -> frozenset[str]:
     """Partitions whose replicas are being moved: their order is not touched, as that would cancel the move."""
-    return frozenset(r.partition for r in cluster.state.reassignments or ())
+    return _moving_partitions(cluster.state)
+
+
+@once_per_state
+def _moving_partitions(state: KafkaState) -> frozenset[str]:
+    return frozenset(r.partition for r in state.reassignments or ())
 
 
 def heirs(cluster: KafkaView, p: Partition, leaving: Collection[int]) -> tuple[int, ...]:
@@ -75,11 +80,7 @@ def heirs(cluster: KafkaView, p: Partition, leaving: Collection[int]) -> tuple[i
 def led_by(cluster: KafkaView, broker: int) -> tuple[str, ...]:
     """The partitions that a broker leads and that another replica could lead at once."""
     moving = in_flight(cluster)
-    return tuple(
-        name
-        for name, p in partitions(cluster)
-        if p.leader == broker and name not in moving and heirs(cluster, p, (broker,))
-    )
+    return tuple(name for name, p in cluster.led.get(broker, ()) if name not in moving and heirs(cluster, p, (broker,)))
 
 
 def moves_away(cluster: KafkaView, broker: int, leaving: Collection[int] = ()) -> Moves:

@@ -20,6 +20,7 @@ from bdops.components.kafka.checks.groups import group_lags
 from bdops.components.kafka.checks.partitions import leaderless, under_replicated
 from bdops.components.kafka.described import WHOLE_OUTPUT
 from bdops.components.kafka.lag import Condition, GroupLag, Rules
+from bdops.components.kafka.standing import KafkaView
 from bdops.components.kafka.state import PARTIAL_TOPICS, KafkaState, Partition, Server, Topic, Voter
 from bdops.core.checks import file_hint
 from bdops.core.patterns import matcher
@@ -64,7 +65,8 @@ def status(state: KafkaState) -> Report:
     if not any(s.error is None for s in state.servers or ()):
         require(state, "brokers")
     names = instance_names(state)
-    rows = [_server_row(s, state, names) for s in state.servers or ()]
+    cluster = KafkaView(state)
+    rows = [_server_row(s, cluster) for s in state.servers or ()]
     known = set(names.values())
     rows += [
         {"server": f"broker {b.id}", "id": b.id, "rack": b.rack, "state": "not in the inventory"}
@@ -79,8 +81,8 @@ def status(state: KafkaState) -> Report:
         "controller": short(leader, names) if leader is not None else None,
         "topics": len(state.topics) if state.topics is not None else None,
         "partitions": total,
-        "under_replicated": sum(1 for _ in under_replicated(state)) if total is not None else None,
-        "offline": sum(1 for _ in leaderless(state)) if total is not None else None,
+        "under_replicated": len(under_replicated(state)) if total is not None else None,
+        "offline": len(leaderless(state)) if total is not None else None,
         "reassigning": len(state.reassignments) if state.reassignments is not None else None,
     }
     columns = (
@@ -104,10 +106,11 @@ def status(state: KafkaState) -> Report:
     )
 
 
-def _server_row(server: Server, state: KafkaState, names: Mapping[int, str]) -> dict[str, Any]:
-    number = next((n for n, name in names.items() if name == server.name), None)
-    expected = next((e for e in state.expected or () if e.name == server.name), None)
-    broker = next((b for b in state.brokers or () if b.id == number), None)
+def _server_row(server: Server, cluster: KafkaView) -> dict[str, Any]:
+    state = cluster.state
+    number = next((n for n, name in cluster.names.items() if name == server.name), None)
+    expected = cluster.servers.get(server.name)
+    broker = cluster.registered.get(number) if number is not None else None
     voters: tuple[Voter, ...] = (*state.quorum.voters, *state.quorum.observers) if state.quorum else ()
     voter = next((v for v in voters if v.id == number), None)
     dirs = [d for d in state.log_dirs or () if d.broker == number]

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from enum import Enum
 from functools import cached_property
 
-from bdops.components.kafka.checks.common import instance_names
-from bdops.components.kafka.state import Broker, ExpectedServer, KafkaState, Server, Voter
+from bdops.components.kafka.checks.common import instance_names, name_of
+from bdops.components.kafka.state import Broker, ExpectedServer, KafkaState, Partition, Server, Voter
 from bdops.core.units import format_duration
 
 MAX_BEHIND_MS = 5000
@@ -77,6 +77,19 @@ class KafkaView:
     @cached_property
     def standing(self) -> Mapping[str, Standing]:
         return {name: self._standing(server) for name, server in self.servers.items()}
+
+    @cached_property
+    def alive(self) -> frozenset[str]:
+        """The instances that may have a process."""
+        return frozenset(self.servers) - self.those(Standing.DOWN)
+
+    @cached_property
+    def led(self) -> Mapping[int | None, list[tuple[str, Partition]]]:
+        """The partitions with their names, by leader."""
+        led: dict[int | None, list[tuple[str, Partition]]] = {}
+        for topic, partition in self.state.partitions():
+            led.setdefault(partition.leader, []).append((name_of(topic, partition), partition))
+        return led
 
     def name(self, number: int) -> str:
         """The instance, or `broker 7` for one that the inventory does not know."""

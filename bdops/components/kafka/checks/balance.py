@@ -16,6 +16,7 @@ from bdops.components.kafka.checks.common import (
     live_brokers,
     name_of,
     named,
+    once_per_state,
     replicas_of,
     short,
     shorts,
@@ -74,12 +75,14 @@ def shares_by_rack(
     return {b: share for b, r in racks.items() if abs(held[b] - (share := shares[r])) < abs(held[b] - mean)}
 
 
+@once_per_state
 def leaders_by_broker(state: KafkaState) -> dict[int, int]:
     """Partitions led, of every live broker."""
-    counts = Counter(p.leader for _, p in state.partitions())
+    counts = Counter([p.leader for t in state.topics or () for p in t.partitions])
     return {b: counts[b] for b in live_brokers(state)}
 
 
+@once_per_state
 def replicas_by_broker(state: KafkaState) -> dict[int, int]:
     """Replicas held, of every live broker."""
     counts = replicas_of(state)
@@ -91,8 +94,7 @@ def _judge_skew(
 ) -> Verdict:
     names = instance_names(state)
     limit, floor = limits["skew"], limits["floor"].warning or 0
-    in_use = {b for _, p in state.partitions() for b in p.replicas}
-    down = sorted(down_brokers(state) & in_use)
+    down = sorted(down_brokers(state) & replicas_of(state).keys())
     if down:
         # Leaders flee from a broker that is down, and come back with it: that is no skew to correct.
         return Verdict(f"not judged while brokers are down: {shorts(down, names)}", severity=Severity.OK)
@@ -181,7 +183,7 @@ def _judge_off_preferred(state: KafkaState, limits: Limits) -> Verdict:
         for t, p in state.partitions()
         if p.replicas and p.leader is not None and p.leader != p.replicas[0]
     ]
-    total = sum(1 for _ in state.partitions())
+    total = sum(len(t.partitions) for t in state.topics or ())
     percent = 100.0 * len(off) / total if total else 0.0
     severity = limits["off"].severity(percent)
     findings = []

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Collection, Iterable
-from functools import lru_cache
-from itertools import pairwise, takewhile
+from collections import Counter, defaultdict
+from collections.abc import Callable, Collection, Iterable, Mapping
+from functools import lru_cache, wraps
+from itertools import chain, pairwise, takewhile
+from typing import TypeVar
 
 from bdops.components.kafka.min_isr import effective_min_isr, is_capped
 from bdops.components.kafka.state import (
@@ -19,6 +20,8 @@ from bdops.components.kafka.state import (
 )
 from bdops.core.checks import Finding, Severity
 from bdops.core.units import format_duration
+
+T = TypeVar("T")
 
 VOTELESS = "it follows with a log directory that has no vote: its disk was replaced"
 """Of `MetadataQuorum.voteless`."""
@@ -55,16 +58,25 @@ class Same:
         return id(self.state)
 
 
+def once_per_state(derive: Callable[[KafkaState], T]) -> Callable[[KafkaState], T]:
+    """Cache a function's result for the latest state. Callers must not change the result."""
+    cached = lru_cache(maxsize=1)(lambda same: derive(same.state))
+    return wraps(derive)(lambda state: cached(Same(state)))
+
+
+@once_per_state
 def instance_names(state: KafkaState) -> dict[int, str]:
     """The inventory's name of each broker and controller by its number: by `node_id`, else by what it advertises."""
     names: dict[int, str] = {}
+    advertised: dict[tuple[str | None, int | None], list[int]] = defaultdict(list)
+    for broker in state.brokers or ():
+        advertised[broker.host, broker.port].append(broker.id)
     for server in state.expected or ():
         if server.node_id is not None:
             names[server.node_id] = server.name
-            continue
-        for broker in state.brokers or ():
-            if broker.port == server.port and broker.host in (server.host, server.address):
-                names[broker.id] = server.name
+        else:
+            numbers = {*advertised[server.host, server.port], *advertised[server.address, server.port]}
+            names |= dict.fromkeys(sorted(numbers), server.name)
     return names
 
 
@@ -123,13 +135,14 @@ def by_name(brokers: Collection[int], names: dict[int, str], noun: str = "broker
     return f"{noun}{'s' if len(brokers) > 1 else ''} {shorts(brokers, names)}"
 
 
+@once_per_state
 def down_brokers(state: KafkaState) -> frozenset[int]:
     """Brokers that serve nothing for sure: fenced, or named by a partition or the inventory and not registered."""
     if state.brokers is None:
         return frozenset()
     registered = {b.id for b in state.brokers}
     named_by_inventory = {s.node_id for s in state.expected or () if s.node_id is not None and "broker" in s.roles}
-    named_by_partitions = {b for _, p in state.partitions() for b in p.replicas}
+    named_by_partitions = set(replicas_of(state))
     fenced = {b.id for b in state.brokers if b.fenced}
     return frozenset(fenced | ((named_by_inventory | named_by_partitions) - registered))
 
@@ -150,14 +163,25 @@ def brokers_meant(state: KafkaState) -> int:
     return max(len(state.brokers or ()), sum("broker" in s.roles for s in state.expected or ()))
 
 
+@once_per_state
 def replicas_of(state: KafkaState) -> Counter[int]:
     """How many replicas each broker is to have, those that are up and those that are not."""
-    return _replicas_of(Same(state))
+    return Counter(chain.from_iterable([p.replicas for t in state.topics or () for p in t.partitions]))
 
 
-@lru_cache(maxsize=1)
-def _replicas_of(of: Same) -> Counter[int]:
-    return Counter(b for _, p in of.state.partitions() for b in p.replicas)
+@once_per_state
+def logs_by_broker(state: KafkaState) -> Mapping[int, list[Mapping[str, int]]]:
+    """Return the replica sizes in each log directory, by broker."""
+    logs: dict[int, list[Mapping[str, int]]] = defaultdict(list)
+    for log_dir in state.log_dirs or ():
+        logs[log_dir.broker].append(log_dir.replicas)
+    return dict(logs)
+
+
+def replica_sizes(state: KafkaState, partition: str, brokers: Iterable[int]) -> dict[int, int]:
+    """Return the size of a partition on each of these brokers that has it."""
+    logs = logs_by_broker(state)
+    return {b: sizes[partition] for b in brokers for sizes in logs.get(b, ()) if partition in sizes}
 
 
 def adding_replicas(state: KafkaState) -> dict[str, frozenset[int]]:
@@ -181,14 +205,10 @@ def required_in_sync(state: KafkaState, topic: str, replicas: int) -> int | None
     return effective_min_isr(configured, replicas, capped=caps_min_isr(state))
 
 
+@once_per_state
 def caps_min_isr(state: KafkaState) -> bool:
     """Return whether the brokers cap min.insync.replicas at the replica count."""
-    return _caps_min_isr(Same(state))
-
-
-@lru_cache(maxsize=1)
-def _caps_min_isr(of: Same) -> bool:
-    return is_capped(server.release for server in of.state.servers or ())
+    return is_capped(server.release for server in state.servers or ())
 
 
 def name_of(topic: Topic, partition: Partition) -> str:
@@ -218,7 +238,7 @@ def not_answering(state: KafkaState, partitions: Collection[str]) -> tuple[str, 
     Those out of sync: a new leader does not tell the log's end before its followers have caught up (KIP-207). Where all
     are in sync it is the leader itself, which has just gone down.
     """
-    known = _partitions_by_name(Same(state)) if partitions else {}
+    known = _partitions_by_name(state) if partitions else {}
     brokers: set[int] = set()
     for partition in (known[name] for name in partitions if name in known):
         leader = () if partition.leader is None else (partition.leader,)
@@ -226,6 +246,6 @@ def not_answering(state: KafkaState, partitions: Collection[str]) -> tuple[str, 
     return named(sorted(brokers), instance_names(state))
 
 
-@lru_cache(maxsize=1)
-def _partitions_by_name(of: Same) -> dict[str, Partition]:
-    return {name_of(topic, partition): partition for topic, partition in of.state.partitions()}
+@once_per_state
+def _partitions_by_name(state: KafkaState) -> dict[str, Partition]:
+    return {name_of(topic, partition): partition for topic, partition in state.partitions()}

@@ -66,7 +66,9 @@ def _judge_replication_factor(state: KafkaState, limits: Limits) -> Verdict | No
     for topic in state.topics or ():
         if not topic.partitions:
             continue
-        lowest = min(len(p.replicas) - len(adding.get(name_of(topic, p), ())) for p in topic.partitions)
+        lowest = min(
+            len(p.replicas) - len(adding.get(name_of(topic, p), ()) if adding else ()) for p in topic.partitions
+        )
         minimum = min_isr(state, topic.name)
         severity = limit.severity(lowest)
         problems = [plural(lowest, "replica")]
@@ -131,9 +133,9 @@ def _judge_uneven_factor(state: KafkaState, limits: Limits) -> Verdict:
     findings = []
     hint = None
     for topic in state.topics or ():
-        counts = Counter(len(p.replicas) for p in topic.partitions)
-        if len(counts) < 2:
+        if len({len(p.replicas) for p in topic.partitions}) < 2:
             continue
+        counts = Counter(len(p.replicas) for p in topic.partitions)
         # What most have; but nobody is advised to give up copies when there are three or fewer.
         wanted = max(max(counts, key=lambda n: (counts[n], n)), min(max(counts), SAFE_REPLICAS))
         other = [f"{name_of(topic, p)} has {len(p.replicas)}" for p in topic.partitions if len(p.replicas) != wanted]

@@ -8,7 +8,15 @@ from functools import partial
 from typing import TypeVar
 
 from bdops.components.kafka.checks.balance import deviation_percent, shares_by_rack
-from bdops.components.kafka.checks.common import instance_names, name_of, named, not_of, short, unread_parts
+from bdops.components.kafka.checks.common import (
+    instance_names,
+    logs_by_broker,
+    name_of,
+    named,
+    not_of,
+    short,
+    unread_parts,
+)
 from bdops.components.kafka.checks.late import catching_up
 from bdops.components.kafka.checks.logs import SEGMENT_BYTES, kept_by, overgrown
 from bdops.components.kafka.checks.partitions import hint_of_failed_disks
@@ -46,11 +54,11 @@ def _judge_offline(state: KafkaState, limits: Limits) -> Verdict:
         if d.error
     )
     # Where not even the directory is listed, its replicas are offline on a broker that is up.
-    live = {b.id for b in state.brokers or () if not b.fenced}
+    live = {b.id for b in state.brokers or () if not b.fenced} - {d.broker for d in dirs if d.error}
     lost: dict[int, int] = defaultdict(int)
     for _, partition in state.partitions():
         for broker in partition.offline:
-            if broker in live and not any(d.broker == broker and d.error for d in dirs):
+            if broker in live:
                 lost[broker] += 1
     findings += tuple(
         Finding(
@@ -252,9 +260,7 @@ def _judge_use(state: KafkaState, limits: Limits) -> Verdict | None:
 
 def _bytes_by_factor(state: KafkaState) -> dict[int, float]:
     """The bytes of one copy of all partitions with so many replicas."""
-    held: dict[int, list[Mapping[str, int]]] = defaultdict(list)
-    for d in state.log_dirs or ():
-        held[d.broker].append(d.replicas)
+    held = logs_by_broker(state)
     total = sum(sum(replicas.values()) for dirs in held.values() for replicas in dirs)
     factors = Counter(len(p.replicas) for _, p in state.partitions() if p.replicas)
     if not factors:
@@ -265,7 +271,7 @@ def _bytes_by_factor(state: KafkaState) -> dict[int, float]:
     for topic, p in state.partitions():
         if p.replicas and len(p.replicas) != usual:
             name = name_of(topic, p)
-            size = sum(replicas.get(name, 0) for b in p.replicas for replicas in held[b])
+            size = sum(replicas.get(name, 0) for b in p.replicas for replicas in held.get(b, ()))
             found[len(p.replicas)] += size / len(p.replicas)
             total -= size
     return {**found, usual: total / usual}

@@ -60,7 +60,9 @@ def hint_of_late(state: KafkaState, missing: Collection[int]) -> str | None:
     names = instance_names(state)
     silent = {s.name for s in state.servers or () if s.error}
     up = {b for b in live_brokers(state) if names.get(b) not in silent}
-    if not missing or not up.issuperset(missing) or any(set(p.offline) & set(missing) for _, p in state.partitions()):
+    if not missing or not up.issuperset(missing):
+        return None
+    if not {b for _, p in state.partitions() for b in p.offline}.isdisjoint(missing):
         return None
     if state.reassignments == () and _are_throttled(state, missing):
         return (
@@ -91,11 +93,13 @@ def _are_throttled(state: KafkaState, late: Collection[int]) -> bool:
 def _are_slowed_by_moves(state: KafkaState) -> bool:
     """Whether replicas that are late, and are not moved, are listed for a throttle while others are being moved."""
     moved = {r.partition for r in state.reassignments or ()}
+    configs = state.topic_configs or {}
+    throttled = {topic: set(c[_THROTTLED].split(",")) for topic, c in configs.items() if c.get(_THROTTLED)}
     for topic, p in state.partitions() if moved else ():
-        listed = (state.topic_configs or {}).get(topic.name, {}).get(_THROTTLED, "")
+        listed = throttled.get(topic.name)
         if not listed or len(p.isr) >= len(p.to_sync) or partition_name(topic.name, p.id) in moved:
             continue
-        if listed == "*" or not {f"{p.id}:{b}" for b in p.to_sync if b not in p.isr}.isdisjoint(listed.split(",")):
+        if listed == {"*"} or any(f"{p.id}:{b}" in listed for b in p.to_sync if b not in p.isr):
             return True
     return False
 

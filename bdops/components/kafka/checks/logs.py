@@ -13,6 +13,7 @@ from bdops.components.kafka.checks.common import (
     name_of,
     named,
     not_of,
+    replica_sizes,
     replicas_of,
     short,
 )
@@ -112,10 +113,9 @@ def overgrown(state: KafkaState, log_dir: LogDir) -> dict[str, int]:
     large = {name: size for name, size in log_dir.replicas.items() if size > _MUCH_BYTES}
     found = {}
     for topic, p in state.partitions() if large else ():
-        if (name := name_of(topic, p)) in large:
-            dirs = (d for d in state.log_dirs or () if d.broker in p.isr and name in d.replicas)
-            if log_dir.broker in _much_larger({d.broker: d.replicas[name] for d in dirs}):
-                found[name] = large[name]
+        name = name_of(topic, p)
+        if name in large and log_dir.broker in _much_larger(replica_sizes(state, name, p.isr)):
+            found[name] = large[name]
     return found
 
 
@@ -132,7 +132,7 @@ def _held_back(state: KafkaState, names: dict[int, str]) -> Iterator[Finding]:
         settings = (state.topic_configs or {}).get(topic.name, {})
         if name not in large or topic.name in KAFKAS_OWN or "compact" in settings.get("cleanup.policy", "compact"):
             continue
-        sizes = {d.broker: d.replicas[name] for d in state.log_dirs or () if d.broker in p.isr and name in d.replicas}
+        sizes = replica_sizes(state, name, sorted(p.isr))
         if much := _much_larger(sizes):
             least = min(sizes, key=lambda b: sizes[b])
             detail = (
@@ -180,15 +180,12 @@ def _compacted(state: KafkaState, limit: Threshold) -> Iterator[tuple[str, dict[
 
     One that is still being copied has less, and that is no sign.
     """
-    dirs: dict[int, list[Mapping[str, int]]] = defaultdict(list)
-    for d in state.log_dirs or ():
-        dirs[d.broker].append(d.replicas)
     for topic in state.topics or ():
         settings = (state.topic_configs or {}).get(topic.name, {})
         if topic.name in KAFKAS_OWN or "compact" in settings.get("cleanup.policy", ""):
             for p in topic.partitions:
                 name = name_of(topic, p)
-                sizes = {b: held[name] for b in p.isr for held in dirs[b] if name in held}
+                sizes = replica_sizes(state, name, p.isr)
                 if limit.severity(max(sizes.values(), default=0)) is not Severity.OK:
                     yield name, sizes
 

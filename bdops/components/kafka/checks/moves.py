@@ -222,8 +222,8 @@ def _hint_of_stuck(state: KafkaState, stuck: Collection[str]) -> str | None:
             "2.6 on with --additional); for a job of bdops: `bdops jobs throttle`"
         )
     # Without a leader there is nobody to copy from, and that is another check's.
-    led = {name_of(t, p) for t, p in state.partitions() if p.is_led}
-    late = {b for name, brokers in _awaited(state).items() if name in led & {*stuck} for b in brokers}
+    led = {name_of(t, p) for t, p in state.partitions() if p.is_led}.intersection(stuck)
+    late = {b for name, brokers in _awaited(state).items() if name in led for b in brokers}
     told = state.broker_configs is not None and not unread_parts(state, "broker_configs")
     if not late or late & down_brokers(state) or not told or not targets <= {d.broker for d in mine}:
         return None

@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Mapping
-
-from bdops.components.kafka.checks.common import instance_names, live_brokers, name_of, short, shorts
+from bdops.components.kafka.checks.common import (
+    instance_names,
+    live_brokers,
+    logs_by_broker,
+    name_of,
+    once_per_state,
+    short,
+    shorts,
+)
 from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, Partition
 from bdops.core.shell import command
 from bdops.core.units import listed
@@ -30,17 +35,14 @@ def renumbered(state: KafkaState, missing: set[int]) -> dict[int, int]:
     registered = {b.id for b in state.brokers or ()}
     gone = missing - registered if registered else set()
     lost: dict[int, list[tuple[str, Partition]]] = {b: [] for b in gone}
-    held: dict[int, list[Mapping[str, int]]] = defaultdict(list)
     for t, p in state.partitions() if gone else ():
         for b in () if gone.isdisjoint(p.replicas) else gone & {*p.replicas}:
             if len(lost[b]) < LOOKED_AT:
                 lost[b].append((name_of(t, p), p))
-    for d in state.log_dirs or () if gone else ():
-        held[d.broker].append(d.replicas)
     return {
         old: new
         for old, partitions in lost.items()
-        for new, dirs in held.items()
+        for new, dirs in logs_by_broker(state).items()
         if partitions and all(new not in p.replicas and any(name in d for d in dirs) for name, p in partitions)
     }
 
@@ -86,6 +88,7 @@ def _newcomers(state: KafkaState, gone: set[int]) -> frozenset[int]:
     return live - first if gone & first else frozenset()
 
 
+@once_per_state
 def at_addresses(state: KafkaState) -> dict[int, int]:
     """Brokers that serve and that the inventory does not have, by the number of the one that it has at that address.
 

@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace
-from functools import lru_cache
 
 from bdops.components.kafka.checks.common import (
-    Same,
     adding_replicas,
     brokers_meant,
     by_name,
@@ -19,6 +17,7 @@ from bdops.components.kafka.checks.common import (
     min_isr,
     name_of,
     named,
+    once_per_state,
     outside,
     required_in_sync,
     short,
@@ -38,33 +37,36 @@ def _count(state: KafkaState) -> int:
     return sum(len(t.partitions) for t in state.topics or ())
 
 
-def under_replicated(state: KafkaState) -> Iterator[tuple[Topic, Partition, tuple[int, ...]]]:
+@once_per_state
+def _short_or_leaderless(state: KafkaState) -> Sequence[tuple[Topic, Partition]]:
+    """Return the partitions that lack a leader or an in-sync replica. Most checks need no others."""
+    topics = state.topics or ()
+    return [(t, p) for t in topics for p in t.partitions if len(p.isr) < len(p.replicas) or p.leader is None]
+
+
+@once_per_state
+def under_replicated(state: KafkaState) -> Sequence[tuple[Topic, Partition, tuple[int, ...]]]:
     """Partitions with fewer replicas in sync than they should have, and which are missing.
 
     Replicas that a reassignment is still adding are not missing yet (as kafka-topics.sh counts since KIP-455), and
     observers never are.
     """
     adding = adding_replicas(state)
-    for topic, partition in state.partitions():
-        if len(partition.isr) >= len(partition.replicas):
-            continue
+    partitions = []
+    for topic, partition in _short_or_leaderless(state):
         new = adding.get(name_of(topic, partition), frozenset())
         wanted = partition.to_sync
         if len(partition.isr) < len(wanted) - len(new):
-            yield topic, partition, tuple(b for b in wanted if b not in partition.isr and b not in new)
+            partitions.append((topic, partition, tuple(b for b in wanted if b not in partition.isr and b not in new)))
+    return partitions
 
 
+@once_per_state
 def left_alone(state: KafkaState) -> int | None:
     """The one leader that all its followers have left, while each of them is in sync with the other leaders.
 
     What is wrong is then wrong with that leader (its disk, its network, its log), and not with those that are missing.
     """
-    return _left_alone(Same(state))
-
-
-@lru_cache(maxsize=1)
-def _left_alone(of: Same) -> int | None:
-    state = of.state
     alone: set[int] = set()
     missing: set[int] = set()
     for _, p, gone in under_replicated(state):
@@ -89,9 +91,10 @@ def _hint_of_alone(alone: int | None, names: dict[int, str]) -> str | None:
     )
 
 
-def leaderless(state: KafkaState) -> Iterator[tuple[Topic, Partition]]:
+@once_per_state
+def leaderless(state: KafkaState) -> Sequence[tuple[Topic, Partition]]:
     """Partitions without a leader: nobody can read or write them."""
-    return ((t, p) for t, p in state.partitions() if not p.is_led)
+    return [(t, p) for t, p in _short_or_leaderless(state) if not p.is_led]
 
 
 _HINT_OF_NO_CONTROLLER = "bring a controller back first, see KAFKA_QUORUM"
@@ -119,7 +122,7 @@ def _if_current(
 
 def _judge_under_replicated(state: KafkaState, limits: Limits) -> Verdict:
     names = instance_names(state)
-    found = list(under_replicated(state))
+    found = under_replicated(state)
     gone = {b for _, _, missing in found for b in missing}
     alone = left_alone(state) if found else None
     down = down_brokers(state) if any(not p.is_led for _, p, _ in found) else frozenset()
@@ -160,7 +163,7 @@ def _hint_of_gone(state: KafkaState, missing: set[int], names: dict[int, str]) -
     if not _are_gone(state, missing):
         return None
     replaced = hint_of_new(state, missing, names)
-    if any(True for _ in leaderless(state)):
+    if leaderless(state):
         # A drain waits for ever for a partition that nobody leads.
         return replaced or hint_of_needed(state, missing)
     numbers = ",".join(map(str, sorted(missing)))
@@ -280,6 +283,8 @@ def _by_min_isr(
             unknown.append(topic.name)
             continue
         for p in topic.partitions:
+            if len(p.isr) > minimum:
+                continue
             required = required_in_sync(state, topic.name, len(p.replicas)) or minimum
             if not p.is_led or not bad(len(p.isr), required, len(p.to_sync)):
                 continue
@@ -332,7 +337,7 @@ def _judge_under_min_isr(state: KafkaState, limits: Limits) -> Verdict | None:
 def _hint_under_min(state: KafkaState, findings: Iterable[Finding]) -> str | None:
     found = [f for f in findings if f.severity is Severity.CRITICAL]
     adding = adding_replicas(state)
-    if all(f.object in adding for f in found) and not any(under_replicated(state)):
+    if all(f.object in adding for f in found) and not under_replicated(state):
         return "The new replicas of a move count for min.insync.replicas. Lower the topic's minimum until the move ends"
     if any(f.blames for f in found):
         names = instance_names(state)

@@ -22,8 +22,9 @@ def _judge_one_rack(state: KafkaState, limits: Limits) -> Verdict:
     found: dict[str, dict[str, list[int]]] = defaultdict(lambda: defaultdict(list))
     for topic, p in state.partitions():
         # Of a broker without a rack it is not known where it is; a single copy is KAFKA_RF_LOW's matter.
-        if len(p.replicas) > 1 and len({racks.get(b, b) for b in p.replicas}) == 1 and p.replicas[0] in racks:
-            found[topic.name][racks[p.replicas[0]]].append(p.id)
+        rack = racks.get(p.replicas[0]) if len(p.replicas) > 1 else None
+        if rack and racks.get(p.replicas[1]) == rack and all(racks.get(b) == rack for b in p.replicas):
+            found[topic.name][rack].append(p.id)
     count = sum(len(numbers) for by_rack in found.values() for numbers in by_rack.values())
     severity = limits["partitions"].severity(count)
     findings = tuple(
