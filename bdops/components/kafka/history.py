@@ -7,7 +7,6 @@ can read it.
 
 from __future__ import annotations
 
-import json
 import os
 import re
 from collections import Counter, defaultdict
@@ -17,11 +16,14 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from pathlib import Path
 
+import orjson
+
 from bdops.components.kafka.state import (
     Group,
     LogDir,
     Reassignment,
     Topic,
+    by_topic,
     partition_name,
     split_partition,
     within_broker,
@@ -70,8 +72,9 @@ class Observation:
 def names_by_leader(topics: Iterable[Topic], wanted: Set[str]) -> dict[int, list[str]]:
     """The wanted partitions by the broker that leads them; those without a leader are left out."""
     found: dict[int, list[str]] = defaultdict(list)
+    wanted_topics = {topic for topic, _ in map(split_partition, wanted)}
     for topic in topics:
-        for p in topic.partitions:
+        for p in topic.partitions if topic.name in wanted_topics else ():
             name = partition_name(topic.name, p.id)
             if name in wanted and p.leader is not None:
                 found[p.leader].append(name)
@@ -89,7 +92,7 @@ def without_offset(
     found: dict[str, frozenset[str]] = {}
     for group in groups:
         mine = committed.get(group.name, {}) if group.has_members else {}
-        held = Counter(split_partition(name)[0] for name in mine)
+        held = Counter([topic for topic, _ in map(split_partition, mine)])
         short = [topic for topic, count in held.items() if count < counts.get(topic, 0)]
         if short:
             names = {partition_name(topic, n) for topic in short for n in range(counts[topic])}
@@ -156,7 +159,7 @@ def read_history(file: Path, now: datetime, wanted: Mapping[str, Set[str]] | Non
     A line that is not one is skipped: the window is then shorter.
     """
     try:
-        lines = file.read_text().splitlines()
+        lines = file.read_text(encoding="utf-8", errors="replace").split("\n")
     except OSError:
         return ()
     names: dict[str, list[str]] = {}
@@ -215,40 +218,33 @@ def _encoded(observation: Observation) -> str:
 
     Who has no offset has -1, as Kafka itself says it.
     """
-    ends: dict[str, list[int | None]] = {}
-    committed: dict[str, dict[str, list[int | None]]] = {}
-    for group, partitions in observation.offsets.items():
-        mine = committed[group] = {}
-        for name, (offset, end) in partitions.items():
-            topic, number = split_partition(name)
-            _put(mine.setdefault(topic, []), number, offset)
-            if end is not None:
-                _put(ends.setdefault(topic, []), number, end)
+    ends = {name: end for mine in observation.offsets.values() for name, (_, end) in mine.items() if end is not None}
+    committed = {
+        group: {name: offset for name, (offset, _) in mine.items()} for group, mine in observation.offsets.items()
+    }
     for group, missing in observation.uncommitted.items():
-        mine = committed.setdefault(group, {})
-        for name, end in missing.items():
-            topic, number = split_partition(name)
-            _put(mine.setdefault(topic, []), number, _NO_OFFSET)
-            _put(ends.setdefault(topic, []), number, end)
+        committed.setdefault(group, {}).update(dict.fromkeys(missing, _NO_OFFSET))
+        ends |= missing
     content: dict[str, object] = {"version": VERSION, "at": observation.at.isoformat()}
-    content |= {"committed": committed, "ends": ends}
+    content |= {"committed": {group: _as_lists(mine) for group, mine in committed.items()}, "ends": _as_lists(ends)}
     content |= {"copied_bytes": observation.copied_bytes, "controller": observation.controller}
-    return json.dumps(content, separators=(",", ":"))
+    return orjson.dumps(content).decode()
 
 
 _NO_OFFSET = -1
 
 
-def _put(values: list[int | None], number: int, value: int) -> None:
-    values.extend([None] * (number + 1 - len(values)))
-    values[number] = value
+def _as_lists(values: Mapping[str, int]) -> dict[str, list[int | None]]:
+    """Return a list for each topic, indexed by partition number."""
+    numbered = {topic: dict(pairs) for topic, pairs in by_topic(values).items()}
+    return {topic: list(map(mine.get, range(max(mine) + 1))) for topic, mine in numbered.items()}
 
 
 def _decoded(line: str, names: dict[str, list[str]], wanted: Mapping[str, Set[str]] | None) -> Observation:
     """What `_encoded` wrote. `names` holds the names of each topic's partitions once, for all groups and lines."""
     if _is_newer(line):
         raise ValueError("a line of a newer format")
-    entry = json.loads(line)
+    entry = orjson.loads(line)
     ends: dict[str, list[int | None]] = entry["ends"]
     offsets: dict[str, dict[str, tuple[int, int | None]]] = {}
     uncommitted: dict[str, dict[str, int]] = defaultdict(dict)

@@ -121,8 +121,7 @@ class Commits:
         return least_s if self.every_s is None else max(least_s, MISSED_COMMITS * self.every_s)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class PartitionLag:
+class PartitionLag(NamedTuple):
     """The judgement of one partition. `deleted` records were gone before the group had read them; `beyond`: the
     committed offset is so far beyond the log's end. `committed` is None where the group never committed one."""
 
@@ -138,12 +137,13 @@ class PartitionLag:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GroupLag:
     """The judgement of a group: its worst partition's. `lag` is the sum of what is known of partitions that it
-    consumes."""
+    consumes. `notable` are those of `partitions` that are not OK, or whose records were deleted unread."""
 
     group: Group
     condition: Condition
     lag: int
     partitions: tuple[PartitionLag, ...]
+    notable: tuple[PartitionLag, ...]
 
     @property
     def left(self) -> Mapping[str, int]:
@@ -153,7 +153,7 @@ class GroupLag:
         the group, and one is down: Kafka does not tell which.
         """
         found: dict[str, int] = {}
-        for p in self.partitions:
+        for p in self.notable:
             if p.condition is Condition.LEFT and p.lag:
                 topic = split_partition(p.partition)[0]
                 found[topic] = found.get(topic, 0) + p.lag
@@ -297,18 +297,42 @@ def judged_groups(groups: Iterable[Group], samples: Sequence[GroupSample], rules
 
 
 def _judged_group(group: Group, samples: Sequence[GroupSample], rules: Rules) -> GroupLag:
-    newest: Mapping[str, tuple[int, int | None]] = samples[-1].offsets.get(group.name, {}) if samples else {}
+    partitions = (*_judged_partitions(group, samples, rules), *_never_read(group, samples, rules))
+    ok, left = Condition.OK, Condition.LEFT
+    notable = tuple([p for p in partitions if p.condition is not ok or p.deleted])
+    conditions = {p.condition for p in notable} | ({ok} if len(notable) < len(partitions) else set())
+    return GroupLag(
+        group=group,
+        condition=max(conditions, key=lambda c: c.rank, default=ok),
+        lag=sum([p.lag for p in partitions if p.lag and p.condition is not left]),
+        partitions=partitions,
+        notable=notable,
+    )
+
+
+def _judged_partitions(group: Group, samples: Sequence[GroupSample], rules: Rules) -> Iterator[PartitionLag]:
+    if not samples:
+        return
+    sample = samples[-1]
+    newest = sample.offsets.get(group.name, {})
     behind = any(end is not None and end - committed >= rules.floor for committed, end in newest.values())
     mine = [(s.at, s.offsets[group.name]) for s in samples if group.name in s.offsets] if behind else []
     commits = commits_of(mine)
-    found = []
+    left = frozenset(group.left or ()) if group.has_members else frozenset()
+    ok = Condition.OK
     for name in sorted(newest, key=split_partition):
-        last = Point(samples[-1].at, *newest[name], samples[-1].starts.get(name, 0), samples[-1].stable.get(name))
-        # What is caught up is judged by itself, and that is most of a large cluster.
-        earlier = [Point(at, *offsets[name]) for at, offsets in mine[:-1] if name in offsets] if last.behind else []
-        if group.has_members and split_partition(name)[0] in (group.left or ()):
+        committed, end = newest[name]
+        start = sample.starts.get(name, 0)
+        is_left = bool(left) and split_partition(name)[0] in left
+        if not is_left and end is not None and start <= committed <= end < committed + rules.floor:
+            # Nearly all partitions of a large cluster are within the floor, and need none of the rules.
+            yield PartitionLag(name, ok, committed, end - committed, f"lag {end - committed}")
+            continue
+        last = Point(sample.at, committed, end, start, sample.stable.get(name))
+        if is_left:
             condition, why = Condition.LEFT, "no member consumes this topic; Kafka forgets the offset after some days"
         else:
+            earlier = [Point(at, *offsets[name]) for at, offsets in mine[:-1] if name in offsets] if last.behind else []
             condition, why = judged_partition(
                 [*earlier, last],
                 has_members=group.has_members,
@@ -316,24 +340,7 @@ def _judged_group(group: Group, samples: Sequence[GroupSample], rules: Rules) ->
                 assigns_itself=group.assigns_itself,
                 commits=commits,
             )
-        found.append(
-            PartitionLag(
-                partition=name,
-                condition=condition,
-                committed=last.committed,
-                lag=last.lag,
-                why=why,
-                deleted=last.deleted,
-                beyond=last.beyond,
-            )
-        )
-    found += _never_read(group, samples, rules)
-    return GroupLag(
-        group=group,
-        condition=max((p.condition for p in found), key=lambda c: c.rank, default=Condition.OK),
-        lag=sum(p.lag or 0 for p in found if p.condition is not Condition.LEFT),
-        partitions=tuple(found),
-    )
+        yield PartitionLag(name, condition, committed, last.lag, why, last.deleted, last.beyond)
 
 
 def _never_read(group: Group, samples: Sequence[GroupSample], rules: Rules) -> Iterator[PartitionLag]:

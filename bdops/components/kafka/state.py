@@ -7,9 +7,11 @@ the table (columns, for millions of replicas) can come later without touching a 
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from functools import lru_cache
 from typing import ClassVar, Literal, TypeVar
 
 from bdops.components.kafka.copies import CONSTRAINTS, observers_of
@@ -437,8 +439,7 @@ def with_unlisted(
     unlisted one are not offline, as which a server lists them.
     """
     listed = {b.id for b in brokers}
-    partitions = [p for t in topics for p in t.partitions]
-    unlisted = {b for p in partitions if len(p.isr) > 1 or p.led_unseen for b in p.isr} - listed
+    unlisted = {b for t in topics for p in t.partitions if len(p.isr) > 1 or p.led_unseen for b in p.isr} - listed
     if not unlisted:
         return brokers, topics
     found = tuple(
@@ -477,6 +478,7 @@ def within_broker(partition: str, broker: int) -> str:
     return f"{partition} within {broker}"
 
 
+@lru_cache(maxsize=1 << 16)
 def split_partition(name: str) -> tuple[str, int]:
     """The topic and number of `orders-3`. Raises ValueError when there is no number."""
     topic, _, number = name.rpartition("-")
@@ -487,8 +489,7 @@ def split_partition(name: str) -> tuple[str, int]:
 
 def by_topic(values: Mapping[str, T]) -> dict[str, list[tuple[int, T]]]:
     """Values of partitions as requests have them: by topic, with the partitions' numbers."""
-    found: dict[str, list[tuple[int, T]]] = {}
-    for name, value in values.items():
-        topic, number = split_partition(name)
-        found.setdefault(topic, []).append((number, value))
-    return found
+    found: dict[str, list[tuple[int, T]]] = defaultdict(list)
+    for (topic, number), value in zip(map(split_partition, values), values.values(), strict=True):
+        found[topic].append((number, value))
+    return dict(found)

@@ -80,7 +80,7 @@ def _hint_of_unlisted(state: KafkaState) -> str | None:
 def _judge(condition: Condition, severity: Severity) -> Callable[[KafkaState, Limits], Verdict]:
     def judge(state: KafkaState, limits: Limits) -> Verdict:
         lags = group_lags(state, rules_of(limits))
-        found = [g for g in lags if any(p.condition is condition for p in g.partitions)]
+        found = [g for g in lags if any(p.condition is condition for p in g.notable)]
         # Whose offsets move can commit.
         unkept = {} if condition in _COMMITS else refused(state, OFFSETS_TOPIC, (g.group.name for g in found))
         findings = [_finding(g, condition, severity, unkept.get(g.group.name)) for g in found]
@@ -218,7 +218,7 @@ def _window(state: KafkaState) -> str:
 
 
 def _unknown_ends(state: KafkaState, lags: Iterable[GroupLag]) -> list[Finding]:
-    endless = {g.group.name: {p.partition for p in g.partitions if p.condition is Condition.UNKNOWN} for g in lags}
+    endless = {g.group.name: {p.partition for p in g.notable if p.condition is Condition.UNKNOWN} for g in lags}
     return [
         Finding(
             group,
@@ -246,7 +246,7 @@ def _judge_outside(state: KafkaState, limits: Limits) -> Verdict:
     lags = group_lags(state, rules_of(limits))
     findings = []
     for group in lags:
-        consumed = [p for p in group.partitions if p.condition is not Condition.LEFT]
+        consumed = [p for p in group.notable if p.condition is not Condition.LEFT]
         if bad := [p for p in consumed if p.beyond]:
             worst = max(bad, key=lambda p: p.beyond)
             text = f"{plural(len(bad), 'partition')} committed beyond the log's end; {worst.partition}: {worst.why}"
@@ -323,8 +323,10 @@ def _unlisted(state: KafkaState) -> tuple[Finding, ...]:
             "it has no leader, so the groups that are kept in it are not listed",
             not_answering(state, {name_of(t, p)}),
         )
-        for t, p in state.partitions()
-        if t.name == OFFSETS_TOPIC and not p.is_led
+        for t in state.topics or ()
+        if t.name == OFFSETS_TOPIC
+        for p in t.partitions
+        if not p.is_led
     )
 
 

@@ -11,7 +11,7 @@ from bdops.components.kafka.tool_commands import reset_offsets
 
 def hint_of_outside(lags: Sequence[GroupLag]) -> str | None:
     """Offsets beyond the end come first: once the log has grown past them, records are skipped and nothing shows it."""
-    consumed = [(g.group.name, p) for g in lags for p in g.partitions if p.condition is not Condition.LEFT]
+    consumed = [(g.group.name, p) for g in lags for p in g.notable if p.condition is not Condition.LEFT]
     if beyond := [(group, p.partition) for group, p in consumed if p.beyond]:
         return (
             "the log has lost records (a crash, an unclean election), the topic was made anew, or the offsets are from "
