@@ -247,24 +247,25 @@ def _decoded(line: str, names: dict[str, list[str]], wanted: Mapping[str, Set[st
     entry = orjson.loads(line)
     ends: dict[str, list[int | None]] = entry["ends"]
     offsets: dict[str, dict[str, tuple[int, int | None]]] = {}
-    uncommitted: dict[str, dict[str, int]] = defaultdict(dict)
+    uncommitted: dict[str, dict[str, int]] = {}
     for group, topics in entry["committed"].items():
         only = None if wanted is None else wanted.get(group)
         if wanted is not None and not only:
             continue
-        mine = offsets[group] = {}
+        mine: dict[str, tuple[int, int | None]] = {}
         for topic, values in topics.items():
             known = ends.get(topic, [])
             known += [None] * (len(values) - len(known))
             of_topic = names.setdefault(topic, [])
             of_topic += [partition_name(topic, n) for n in range(len(of_topic), len(values))]
-            for name, offset, end in zip(of_topic, values, known, strict=False):
-                if offset is None or (only is not None and name not in only):
-                    continue
-                if offset != _NO_OFFSET:
-                    mine[name] = (offset, end)
-                elif end is not None:
-                    uncommitted[group][name] = end
+            mine.update(zip(of_topic, zip(values, known, strict=False), strict=False))
+        if only is not None and not mine.keys() <= only:
+            mine = {name: pair for name, pair in mine.items() if name in only}
+        if any(None in values or _NO_OFFSET in values for values in topics.values()):
+            if missing := {name: end for name, (at, end) in mine.items() if at == _NO_OFFSET and end is not None}:
+                uncommitted[group] = missing
+            mine = {name: pair for name, pair in mine.items() if pair[0] not in (None, _NO_OFFSET)}
+        offsets[group] = mine
     at = datetime.fromisoformat(entry["at"])
     told = entry.get("controller")
     controller = (told[0], told[1]) if told else None
@@ -273,6 +274,6 @@ def _decoded(line: str, names: dict[str, list[str]], wanted: Mapping[str, Set[st
         offsets=offsets,
         copied_bytes=entry["copied_bytes"],
         controller=controller,
-        uncommitted=dict(uncommitted),
+        uncommitted=uncommitted,
         line=line,
     )
