@@ -12,7 +12,8 @@ import pytest
 
 from bdops.components.kafka import lists
 from bdops.components.kafka.planner.disks import propose_disks
-from bdops.components.kafka.planner.files import layout_of
+from bdops.components.kafka.planner.files import layout_of, read_layout
+from bdops.components.kafka.planner.plan_file import write_files
 from bdops.components.kafka.planner.request import Asked, planned, request_of
 from bdops.components.kafka.reassign import throttle
 from bdops.components.kafka.reassign.moves import PartitionMove
@@ -122,3 +123,12 @@ def test_a_group_name_reaches_a_suggested_command_as_one_argument(name: str, tmp
     words = ran.stdout.splitlines()
     assert words[words.index("--") + 1 if name.startswith("-") else 2] == name
     assert list(tmp_path.iterdir()) == []
+
+
+def test_a_saved_layout_keeps_the_cordons(tmp_path: Path) -> None:
+    loaded = layout_of(with_cordons())
+    asked = Asked(layout_out=tmp_path / "layout.json")
+    write_files(planned(loaded, asked)[0], asked, command="kafka rebalance", cordoned_dirs=loaded.cordoned_dirs)
+    saved = read_layout(tmp_path / "layout.json")
+    assert (saved.cordoned_brokers, saved.cordoned_dirs) == ({3}, {1, 3})
+    assert any("cordoned log directories" in warning for warning in saved.warnings)

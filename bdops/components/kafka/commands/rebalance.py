@@ -155,7 +155,7 @@ def plan(session: Session, asked: Asked, last: Last | None = None) -> None:
         session.show(even_enough_report(now, limit))
         return
     found, curve = planned(loaded, asked)
-    for told in write_files(found, asked, command=session.command):
+    for told in write_files(found, asked, command=session.command, cordoned_dirs=loaded.cordoned_dirs):
         session.say(told)
     if session.dry_run and not asked.state:
         from bdops.cli.changes import paused_jobs

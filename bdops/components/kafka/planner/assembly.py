@@ -65,6 +65,7 @@ class LogDirRow:
     offline: bool = False
     volume: int | None = None
     """A disk of its own when not given."""
+    cordoned: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

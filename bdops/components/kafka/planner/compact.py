@@ -6,7 +6,7 @@ takes over without a Python object per partition. docs/moves.md describes the fo
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any, BinaryIO
 
 import numpy as np
@@ -60,8 +60,8 @@ def read_compact(content: Mapping[str, Any], where: str) -> Source:
     )
 
 
-def write_compact(layout: Layout, file: BinaryIO) -> None:
-    """Write a layout, one topic a line; never the whole of it in memory."""
+def write_compact(layout: Layout, file: BinaryIO, cordoned_dirs: Collection[int] = ()) -> None:
+    """Write a layout, one topic a line; never the whole of it in memory. `cordoned_dirs` index `layout.data_dirs`."""
     brokers, dirs = layout.nodes, layout.data_dirs
     head = {
         "component": COMPONENT,
@@ -79,6 +79,7 @@ def write_compact(layout: Layout, file: BinaryIO) -> None:
                 "offline": bool(dirs.offline[n]),
                 "volume": int(dirs.volume[n]) if dirs.volume[n] >= 0 else n,
             }
+            | ({"cordoned": True} if n in cordoned_dirs else {})
             for n in range(len(dirs))
         ]
     file.write(orjson.dumps(head)[:-1] + b',"topics":[')
@@ -213,7 +214,7 @@ def _broker(value: Any, path: str, at: _At) -> BrokerRow:
 
 
 def _log_dir(value: Any, path: str, at: _At) -> LogDirRow:
-    at.keys(value, {"broker", "path", "total_bytes", "usable_bytes", "offline", "volume"}, path)
+    at.keys(value, {"broker", "path", "total_bytes", "usable_bytes", "offline", "volume", "cordoned"}, path)
     return LogDirRow(
         broker=at.whole(value.get("broker"), f"{path}.broker", 2**31 - 1),
         path=at.text(value.get("path"), f"{path}.path"),
@@ -221,6 +222,7 @@ def _log_dir(value: Any, path: str, at: _At) -> LogDirRow:
         usable_bytes=at.whole(value.get("usable_bytes", 0), f"{path}.usable_bytes"),
         offline=at.flag(value.get("offline", False), f"{path}.offline"),
         volume=None if value.get("volume") is None else at.whole(value["volume"], f"{path}.volume"),
+        cordoned=at.flag(value.get("cordoned", False), f"{path}.cordoned"),
     )
 
 

@@ -16,7 +16,7 @@ from bdops.components.kafka.described import is_described
 from bdops.components.kafka.planner import compact, tool_formats
 from bdops.components.kafka.planner.assembly import BrokerRow, Source, assemble, invalid
 from bdops.components.kafka.planner.from_state import source_of, source_of_file
-from bdops.components.kafka.state import KafkaState
+from bdops.components.kafka.state import KafkaState, LogDir
 from bdops.components.kafka.volumes import cordoned_brokers
 from bdops.core.units import listed
 from bdops.errors import ConfigError
@@ -108,15 +108,23 @@ def _loaded(source: Source, state: KafkaState | None, brokers: Iterable[BrokerRo
         if any(b.rack for b in extra.values()):
             warnings = tuple(w for w in warnings if w != tool_formats.NO_RACKS)
         source = replace(source, brokers=merged, warnings=warnings)
-    dirs = (state.log_dirs if state else None) or ()
+    dirs = [
+        LogDir(broker=d.broker, path=d.path, error="offline" if d.offline else None, cordoned=d.cordoned)
+        for d in source.log_dirs
+    ]
     return Loaded(
         layout=assemble(source),
-        warnings=(*source.warnings, *_missing_racks(source.brokers)),
+        warnings=(*source.warnings, *_cordons(dirs), *_missing_racks(source.brokers)),
         cordoned_brokers=cordoned_brokers(dirs),
         cordoned_dirs=frozenset(n for n, d in enumerate(dirs) if d.cordoned),
         names=_names(state) if state else None,
         taken_at=state.taken_at if state else None,
     )
+
+
+def _cordons(dirs: Sequence[LogDir]) -> list[str]:
+    cordoned = [f"{d.path} of broker {d.broker}" for d in dirs if d.cordoned]
+    return [f"cordoned log directories get no new replica: {listed(cordoned, 5)}"] if cordoned else []
 
 
 def _missing_racks(brokers: Sequence[BrokerRow]) -> list[str]:

@@ -175,6 +175,7 @@ def _source(state: KafkaState, topics: Sequence[_Rows] | None, held: Sequence[Ma
                 usable_bytes=max(0, disks[disk_of[n]].usable_bytes) if n in disk_of else 0,
                 offline=d.error is not None,
                 volume=disk_of.get(n),
+                cordoned=d.cordoned,
             )
             for n, d in enumerate(dirs)
         ],
@@ -299,8 +300,6 @@ def _warnings(state: KafkaState, missing: Sequence[str], disks: Sequence[Volume]
         warnings.append(
             f"the sizes of {plural(len(missing), 'partition')} are not known and count as 0: {listed(missing, 3)}"
         )
-    if cordoned := [f"{d.path} of broker {d.broker}" for d in state.log_dirs or () if d.cordoned]:
-        warnings.append(f"cordoned log directories get no new replica: {listed(cordoned, 5)}")
     rackless = {b.id for b in state.brokers or () if not b.rack and not b.unlisted}
     if len(rackless) < len(state.brokers or ()) and (
         assumed := [f"{e.node_id} ({e.rack})" for e in state.expected or () if e.rack and e.node_id in rackless]

@@ -7,7 +7,7 @@ and new replicas; the old ones are the way back. `layout_digest` tells whether a
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -159,12 +159,12 @@ def _changes(found: PlanFigures) -> Iterator[tuple[str, int, int, int, list[int]
         )
 
 
-def write_files(found: PlanFigures, asked: Asked, *, command: str) -> list[str]:
+def write_files(found: PlanFigures, asked: Asked, *, command: str, cordoned_dirs: Collection[int]) -> list[str]:
     """Write the files that were asked for; where they are, in words. Raises OperationFailed."""
     told = []
     if asked.layout_out:
         with writing(asked.layout_out, "the layout") as file:
-            write_compact(found.layout, file)
+            write_compact(found.layout, file, cordoned_dirs)
     if asked.plan_out:
         write_plan(found, asked.plan_out, command=command)
         told.append(f"plan: {asked.plan_out}")
