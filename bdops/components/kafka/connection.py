@@ -12,6 +12,7 @@ import ssl
 import struct
 import threading
 import time
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any
@@ -61,6 +62,14 @@ class NoConnection(Unreachable):
     """The host takes no connection: it is down, or the network between."""
 
 
+class NoResponse(Unreachable):
+    """The server took a request and did not respond before the deadline."""
+
+
+class Throttled(Unreachable):
+    """The broker throttles this client beyond the deadline. The request was not sent."""
+
+
 class Unsupported(OperationFailed):
     """The server's version has no such request, or not all that this one asks for: it was not sent."""
 
@@ -83,7 +92,9 @@ class Connection:
     """An authenticated connection. One call at a time; threads may share it and then wait for each other.
 
     After an error the connection is of no use, as an answer may still be on its way: every later call
-    raises the same error.
+    raises the same error. So a server that has missed a deadline gets no further request.
+
+    When a response has a throttle time, the next request waits for that long (KIP-219).
     """
 
     def __init__(self, endpoint: Endpoint, sock: socket.socket, deadline: float) -> None:
@@ -94,6 +105,8 @@ class Connection:
         self._correlation = 0
         self._answered = self._served = False
         self._versions: dict[int, tuple[int, int]] = {}
+        self._throttled_until = 0.0
+        self.was_throttled = False
         self.metadata_version: int | None = None
         self.metadata_newest: int | None = None
         self._read_versions(deadline)
@@ -198,16 +211,39 @@ class Connection:
 
     def _exchange(self, request: Any, version: int, deadline: float) -> Any:
         if not self._lock.acquire(timeout=max(0.0, deadline - time.monotonic())):
-            raise Unreachable("connected, but no answer to an earlier request", where=str(self.endpoint))
+            raise NoResponse("connected, but no answer to an earlier request", where=str(self.endpoint))
         try:
             if self._broken:
                 raise self._broken
-            return self._exchange_once(request, version, deadline)
-        except BdopsError as e:
-            self._broken = e
-            raise
+            self._wait_out_throttle(deadline)
+            try:
+                response = self._exchange_once(request, version, deadline)
+            except BdopsError as e:
+                self._broken = e
+                raise
+            self._note_throttle(response)
+            return response
         finally:
             self._lock.release()
+
+    def _note_throttle(self, response: Any) -> None:
+        throttle_ms = getattr(response, "throttle_time_ms", 0)
+        if throttle_ms > 0:
+            self.was_throttled = True
+            self._throttled_until = time.monotonic() + throttle_ms / 1000
+
+    def _wait_out_throttle(self, deadline: float) -> None:
+        """Sleep while the broker throttles this client. Raises Throttled if that outlasts the deadline."""
+        wait_s = self._throttled_until - time.monotonic()
+        if wait_s <= 0:
+            return
+        if self._throttled_until >= deadline:
+            raise Throttled(
+                f"the broker throttles this client for another {format_duration(wait_s)}, so the request was not sent",
+                where=str(self.endpoint),
+                hint="Raise --timeout, or the request quota (request_percentage) of this user",
+            )
+        time.sleep(wait_s)
 
     def _exchange_once(self, request: Any, version: int, deadline: float) -> Any:
         self._correlation += 1
@@ -219,7 +255,7 @@ class Connection:
             frame = self._frame(deadline)
         except TimeoutError:
             asked = type(request).__name__.removesuffix("Request")
-            raise Unreachable(f"connected, but no answer to {asked}", where=str(self.endpoint)) from None
+            raise NoResponse(f"connected, but no answer to {asked}", where=str(self.endpoint)) from None
         except (ssl.SSLEOFError, ConnectionError) as e:
             raise self._closed_by_peer(e.strerror) from None
         except ssl.SSLError as e:
@@ -346,15 +382,19 @@ def lost_field(message: Any, version: int) -> str | None:
     The encoder drops such a field without a word, and the server then answers another question. Kafka's schemas say
     which may be left out (`ignorable`), and its own client refuses the others too (UnsupportedVersionException).
     """
-    for name, field in message.fields.items():
-        value = getattr(message, name)
+    return _lost_field([message], message.fields, version)
+
+
+def _lost_field(entries: Collection[Any], fields: Mapping[str, Any], version: int) -> str | None:
+    """Inspect all entries of one type together. An entry that occurs many times is inspected once."""
+    for name, field in fields.items():
         if not field.for_version_q(version):
-            if value != field.default and not field._ignorable:
-                return str(name)
-        elif field.is_struct_array() and value:
-            for entry in value:
-                if lost := lost_field(entry, version):
-                    return f"{name}.{lost}"
+            if not field._ignorable and any(getattr(entry, name) != field.default for entry in entries):
+                return name
+        elif field.is_struct_array():
+            children = {id(child): child for entry in entries for child in getattr(entry, name) or ()}
+            if lost := _lost_field(children.values(), field.fields, version):
+                return f"{name}.{lost}"
     return None
 
 

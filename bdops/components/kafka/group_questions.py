@@ -35,10 +35,20 @@ def listed_groups(
 
     `with_share` adds the share groups. Raises NotAuthorised when some may be hidden from us.
     """
-    # Who may not describe the cluster is shown the groups that they may describe, and not told of others.
+    require_all_groups_visible(connection, deadline)
+    return _visible_groups(connection, broker, deadline, with_share=with_share)
+
+
+def require_all_groups_visible(connection: Connection, deadline: float) -> None:
+    """Raise NotAuthorised unless we may describe the cluster. Other users get a silently shortened list of groups."""
     allowed = allowed_on_cluster(connection, deadline)
     if allowed is not None and _DESCRIBE not in allowed:
         raise lacking("groups may be hidden from us", DESCRIBE_CLUSTER, code="KAFKA_GROUPS_HIDDEN")
+
+
+def _visible_groups(
+    connection: Connection, broker: int, deadline: float, *, with_share: bool = False
+) -> tuple[Group, ...]:
     request = ListGroupsRequest(states_filter=[], types_filter=[])
     patient_until = min(time.monotonic() + _LOADING_S, deadline - 1)
     while (response := connection.call(request, deadline=deadline)).error_code == _LOADING:
@@ -106,10 +116,13 @@ def committed_offsets(
 
 
 def groups_of(
-    connection: Connection, broker: int, deadline: float
+    connection: Connection, broker: int, deadline: float, *, known_visible: bool = False
 ) -> tuple[tuple[Group, ...], dict[str, dict[str, int]], dict[str, str]]:
-    """The groups of a coordinator, their committed offsets, and why there are none of some."""
-    groups = listed_groups(connection, broker, deadline)
+    """The groups of a coordinator, their committed offsets, and why there are none of some.
+
+    `known_visible`: `require_all_groups_visible` has passed. Its response lists every broker, so ask it only once.
+    """
+    groups = (_visible_groups if known_visible else listed_groups)(connection, broker, deadline)
     return groups, *committed_offsets(connection, [g.name for g in groups], deadline)
 
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
+from functools import lru_cache
 from typing import Any
 
 from kafka.protocol.admin import (
@@ -384,10 +385,7 @@ def offsets_at(
         replica_id=replica,
         isolation_level=int(committed),
         topics=[
-            entry(
-                name=topic,
-                partitions=[entry.ListOffsetsPartition(partition_index=n, timestamp=t) for n, t in wanted],
-            )
+            entry(name=topic, partitions=[_offset_query(n, t) for n, t in wanted])
             for topic, wanted in by_topic(times).items()
         ],
     )
@@ -399,6 +397,12 @@ def offsets_at(
         for p in t.partitions
         if not p.error_code and (with_none or p.offset != NO_RECORD)
     }
+
+
+@lru_cache(maxsize=4096)
+def _offset_query(partition: int, timestamp: int) -> Any:
+    """Return a partition's entry of ListOffsets. Entries are slow to build, and all topics can share them."""
+    return ListOffsetsRequest.ListOffsetsTopic.ListOffsetsPartition(partition_index=partition, timestamp=timestamp)
 
 
 def _configs(

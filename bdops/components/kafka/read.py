@@ -16,8 +16,17 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from bdops.components.kafka import questions
-from bdops.components.kafka.connection import Connection, Endpoint, NoConnection, NothingListens, Unsupported, connect
-from bdops.components.kafka.group_questions import groups_of
+from bdops.components.kafka.connection import (
+    Connection,
+    Endpoint,
+    NoConnection,
+    NoResponse,
+    NothingListens,
+    Throttled,
+    Unsupported,
+    connect,
+)
+from bdops.components.kafka.group_questions import groups_of, require_all_groups_visible
 from bdops.components.kafka.host_volumes import with_sizes
 from bdops.components.kafka.identity import broker_number, broker_numbers
 from bdops.components.kafka.largest import read_largest
@@ -64,6 +73,8 @@ CONTROLLER_S = 2.0
 """How long a connection and the active controller are waited for: this, or a fifth of a longer timeout."""
 MAX_LOGS_S = 6.0
 """A host that is gone must not hold up every check."""
+MAX_OVERLOADED = 2
+"""After so many brokers have timed out or throttled a request, it goes to no other: the cluster is overloaded."""
 
 
 def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> KafkaState:
@@ -206,11 +217,14 @@ class _Reader:
             tasks["controller"] = self._controller
         if "broker_configs" in wanted:
             tasks["broker_configs/"] = lambda: self._any(_default_configs)
+        by_broker = dict(_BY_BROKER)
+        if "groups" in wanted and self._sees_all_groups():
+            by_broker["groups"] = partial(groups_of, known_visible=True)
         for name, number in self.broker_of.items():
             connection = self.connections.get(name)
             if connection is None:
                 continue
-            for reading, question in _BY_BROKER.items():
+            for reading, question in by_broker.items():
                 if reading in wanted:
                     tasks[f"{reading}/{name}"] = partial(question, connection, number, self.deadline)
         answers = read_all(tasks, timeout_s=self._left())
@@ -219,6 +233,14 @@ class _Reader:
         for reading in _BY_BROKER:
             if reading in wanted:
                 self._take_by_broker(reading, answers.values, answers.unread)
+
+    def _sees_all_groups(self) -> bool:
+        """Return whether one broker confirms our permission. Otherwise each broker reports its own reason."""
+        try:
+            self._any(require_all_groups_visible)
+        except BdopsError:
+            return False
+        return True
 
     def _topics(self) -> tuple[tuple[Topic, ...], dict[str, dict[str, str]] | BdopsError | None]:
         topics = self._any(questions.described_topics)
@@ -399,12 +421,16 @@ class _Reader:
     def _any(self, question: Callable[[Connection, float], T]) -> T:
         """The answer of the first broker that gives one. Raises the last one's error."""
         error: BdopsError | None = None
+        overloaded = 0
         for instance in self._brokers():
             deadline = min(self.deadline, time.monotonic() + max(1.0, self._left() / 2))
             try:
                 return question(self.connections[instance.name], deadline)
             except BdopsError as e:
                 error = e
+                overloaded += isinstance(e, NoResponse | Throttled)
+                if overloaded == MAX_OVERLOADED:
+                    break
         assert error is not None
         raise error
 

@@ -62,7 +62,8 @@ class Sampler:
         window = list(kept(read_history(file, first.at, first.worth_knowing))) if file else []
         more = not window and groups_read and may_move(self.found["groups"], first.offsets)
         window.append(first)
-        if more and self._left() > 2 * QUICK_SAMPLE_GAP_S:
+        throttled = any(connection.was_throttled for connection in self.of_broker.values())
+        if more and not throttled and self._left() > 2 * QUICK_SAMPLE_GAP_S:
             time.sleep(QUICK_SAMPLE_GAP_S)
             window.append(self._observation(self._committed_again()))
         try:
@@ -168,7 +169,7 @@ class Sampler:
 
     def _committed_again(self) -> dict[str, dict[str, int]]:
         tasks = {
-            str(n): partial(group_questions.groups_of, connection, n, self.deadline)
+            str(n): partial(group_questions.groups_of, connection, n, self.deadline, known_visible=True)
             for n, connection in self.of_broker.items()
         }
         answers = read_all(tasks, timeout_s=self._left())
