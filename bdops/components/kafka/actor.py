@@ -11,7 +11,7 @@ from functools import partial
 from typing import Any
 
 from bdops.arguments import arguments_of
-from bdops.components.kafka import alter, leaders, losses, operations, questions, restart
+from bdops.components.kafka import alter, decommissioned, empty_disk, leaders, losses, operations, questions, restart
 from bdops.components.kafka.board import GroupBoard
 from bdops.components.kafka.checks.moves import BROKER_THROTTLES
 from bdops.components.kafka.connection import Connection
@@ -51,12 +51,13 @@ from bdops.core.actor import (
     pending,
 )
 from bdops.core.gate import GateFacts, Reason
-from bdops.core.loss import Effect
+from bdops.core.loss import Destroys, Effect, Loss, LossQuery
 from bdops.core.model import Deployment
 from bdops.core.plan import EMPTY, Step, Target
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, StateUnknown, Unreachable
+from bdops.hosts.ssh import SshPool
 from bdops.snapshots.arguments import OfSnapshot
 from bdops.snapshots.record import SNAPSHOT_ACTS
 
@@ -66,6 +67,7 @@ READ_TIMEOUT_S = 15.0
 HEARD_S = 10.0
 """By then a broker has heard of a change of its configuration."""
 READ_AGAIN_S = 0.5
+RECENT_S = 5.0
 ALTER_TIMEOUT_S = 30.0
 CONNECT_S = 5.0
 ATTEMPTS = 3
@@ -89,11 +91,13 @@ class KafkaActor(BaseActor):
     component = "kafka"
     way_back = WAY_BACK
 
-    def __init__(self, deployment: Deployment) -> None:
+    def __init__(self, deployment: Deployment, pool: SshPool | None = None) -> None:
         settings: Settings = deployment.settings
         self.rules: RestartRules = settings.restart
         self._rules: KafkaRestartRules = settings.restart
         self._deployment = deployment
+        self._pool = pool or SshPool(i.host for i in deployment.instances)
+        self._latest: tuple[float, KafkaState] | None = None
         # One move at a time: each looks at who leads what, and at what the others have borrowed.
         self._moving = threading.Lock()
         self._leaving: set[int] = set()
@@ -102,7 +106,9 @@ class KafkaActor(BaseActor):
         self._reassigner = carry.Reassigner(deployment, self._with_connection, self._with_controller)
 
     def read(self, *, timeout_s: float) -> KafkaState:
-        return read_state(self._deployment, timeout_s=timeout_s, readings=GATE_READINGS)
+        state = read_state(self._deployment, timeout_s=timeout_s, readings=GATE_READINGS)
+        self._latest = time.monotonic(), state
+        return state
 
     def cluster(self, state: KafkaState) -> KafkaView:
         """The state as the rules look at it, with the inventory's limits."""
@@ -171,7 +177,19 @@ class KafkaActor(BaseActor):
         }
 
     def effects(self) -> Mapping[str, Effect]:
-        return losses.effects(self._deployment)
+        start = Destroys("the other servers' logs, if it has lost its own and would lead", self._start_losses)
+        return {**losses.effects(self._deployment), "start": start, "restart": start}
+
+    def _start_losses(self, query: LossQuery) -> Iterable[Loss]:
+        instance = next(i for i in self._deployment.instances if i.name == query.step.instance)
+        run = partial(empty_disk.host_output, self._pool, instance)
+        return empty_disk.start_losses(self.cluster(self._recent_state()), instance, run)
+
+    def _recent_state(self) -> KafkaState:
+        """Return the state that the plan or the gate has just read, or read one."""
+        if self._latest is not None and time.monotonic() - self._latest[0] < RECENT_S:
+            return self._latest[1]
+        return self.read(timeout_s=request_timeout(READ_TIMEOUT_S))
 
     def _snapshot_act(self, step: Step, name: str) -> Act:
         return self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
@@ -199,7 +217,9 @@ class KafkaActor(BaseActor):
     def _unregister(self, step: Step, context: ActContext) -> None:
         deadline = time.monotonic() + context.timeout_s
         broker = arguments_of(step, Decommission).broker
+        cluster_id, _ = self._with_connection(deadline, lambda c: questions.described_cluster(c, deadline))
         self._with_connection(deadline, lambda c: alter.unregister(c, broker, deadline))
+        decommissioned.record(self._deployment.cluster, cluster_id, step.name, broker)
 
     def _move_leaders(self, step: Step, context: ActContext, *, for_good: bool) -> None:
         assert step.instance is not None

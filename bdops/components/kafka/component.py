@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import fields, replace
+from typing import TYPE_CHECKING
 
 from bdops.components.kafka.causation import CAUSATION, silence
 from bdops.components.kafka.checks import CHECKS
@@ -24,6 +25,9 @@ from bdops.core.discovery import Discovery, Entrance
 from bdops.core.model import Deployment, Instance
 from bdops.readings.check_texts import with_texts
 from bdops.snapshots.standing import read_snapshots
+
+if TYPE_CHECKING:
+    from bdops.hosts.ssh import SshPool
 
 
 def serving(state: KafkaState) -> Mapping[str, bool | None]:
@@ -58,11 +62,11 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
     return replace(state, backups=read_snapshots(deployment, timeout_s=timeout_s))
 
 
-def actor(deployment: Deployment, pool: object) -> Actor[KafkaState]:
+def actor(deployment: Deployment, pool: SshPool) -> Actor[KafkaState]:
     """The cluster's side of a job."""
     from bdops.components.kafka.actor import KafkaActor
 
-    return KafkaActor(deployment)
+    return KafkaActor(deployment, pool)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:

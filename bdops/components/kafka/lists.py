@@ -99,8 +99,8 @@ def status(state: KafkaState) -> Report:
         Column("error", "problem"),
     )
     return Report(
-        status="ok" if all(row["state"] == "up" for row in rows) else "warning",
-        summary=f"{up} of {plural(len(rows), 'server')} up",
+        status="ok" if all(row["state"] in ("up", "decommissioned") for row in rows) else "warning",
+        summary=f"{up} of {plural(len(rows) - len(state.decommissioned), 'server')} up",
         facts=facts,
         tables=(Table(name="servers", columns=columns, rows=rows),),
     )
@@ -115,7 +115,10 @@ def _server_row(server: Server, cluster: KafkaView) -> dict[str, Any]:
     voter = next((v for v in voters if v.id == number), None)
     dirs = [d for d in state.log_dirs or () if d.broker == number]
     is_broker = expected is None or "broker" in expected.roles
-    if server.error:
+    is_decommissioned = server.name in state.decommissioned
+    if is_decommissioned:
+        condition = "decommissioned"
+    elif server.error:
         condition = "fenced, no answer" if broker and broker.fenced else "no answer"
     elif is_broker and state.brokers is not None:
         condition = "not registered" if broker is None else "fenced" if broker.fenced else "up"
@@ -134,7 +137,7 @@ def _server_row(server: Server, cluster: KafkaView) -> dict[str, Any]:
         "size_bytes": sum(map(size_bytes, dirs)) if dirs else None,
         "used": max((u for d in dirs if (u := used_percent(d)) is not None), default=None),
         "lag_ms": voter.lag_ms if voter else None,
-        "error": server.error,
+        "error": None if is_decommissioned else server.error,
     }
 
 

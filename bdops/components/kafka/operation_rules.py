@@ -13,6 +13,7 @@ RULES: Mapping[str, str] = {
     "KAFKA_TOPIC_IN_USE": "the topic that is to be deleted is read or was written to in the last hour, or may be",
     "KAFKA_TRANSACTION_ALIVE": "a coordinator knows the transaction and will end it, or not all coordinators answer",
     "KAFKA_TRANSACTION_YOUNG": "the transaction was written to in the last 15 minutes: its producer may still run",
+    "KAFKA_EMPTY_DISK": "a server that may lead has no logs in `data_dirs` or `metadata_dir`: others would drop theirs",
     "KAFKA_ELECTION_UNREAD": "the partitions or the controller cannot be read before an election that loses records",
     "KAFKA_ELECTION_RETURNS": "a broker with a missing replica is starting: with it, perhaps nothing is lost",
     "KAFKA_ELECTION_EPOCH": "the partition may have had a leader since the plan: the loss may not be the named one",

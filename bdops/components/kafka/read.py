@@ -15,7 +15,7 @@ from datetime import UTC, datetime
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from bdops.components.kafka import questions
+from bdops.components.kafka import decommissioned, questions
 from bdops.components.kafka.connection import (
     Connection,
     Endpoint,
@@ -57,7 +57,18 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 
-HEADER = {"component", "version", "cluster", "taken_at", "unread", "kept_back", "expected", "backups", "deleting"}
+HEADER = {
+    "component",
+    "version",
+    "cluster",
+    "taken_at",
+    "unread",
+    "kept_back",
+    "expected",
+    "decommissioned",
+    "backups",
+    "deleting",
+}
 READINGS = frozenset(f.name for f in fields(KafkaState)) - HEADER
 _NEEDS = {
     "group_samples": {"groups", "topics"},
@@ -138,7 +149,7 @@ class _Reader:
         finally:
             for connection in self.connections.values():
                 connection.close()
-        return KafkaState(
+        state = KafkaState(
             cluster=self.deployment.cluster,
             taken_at=self.taken_at,
             unread=self.unread,
@@ -146,6 +157,9 @@ class _Reader:
             expected=self._expected(),
             **{name: value for name, value in self.found.items() if name in self.wanted},
         )
+        cluster_id = self.found.get("cluster_id")
+        recorded = decommissioned.recorded(self.deployment.cluster, cluster_id) if cluster_id else {}
+        return decommissioned.with_decommissioned(state, recorded) if recorded else state
 
     def _expected(self) -> tuple[ExpectedServer, ...]:
         """The inventory's servers, with the numbers that were found out where their addresses do not tell them."""

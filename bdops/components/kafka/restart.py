@@ -41,7 +41,8 @@ def targets(
     found = []
     quorum = cluster.state.quorum
     for name, server in cluster.servers.items():
-        if name not in instances:
+        # A restart would start a decommissioned broker, which then registers again.
+        if name not in instances or (verb == "restart" and name in cluster.state.decommissioned):
             continue
         number = cluster.numbers.get(name)
         votes = "controller" in server.roles

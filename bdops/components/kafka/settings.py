@@ -92,7 +92,9 @@ class Settings:
     controller_security: Security | None = None
     """How the controllers' listener is secured; null: as the brokers'."""
     data_dirs: tuple[str, ...] = ()
-    """Kafka's `log.dirs` on the host: whose disks are checked."""
+    """Kafka's `log.dirs` on the host: their disks are checked, and a start looks for the logs there."""
+    metadata_dir: str | None = None
+    """Kafka's `metadata.log.dir` on the host; null: it is one of `data_dirs`."""
     LOGS: ClassVar = LogFiles(places=("/var/log/kafka",), names={"": "^server[.]|^kafka[.]|kafkaserver|kafka-broker"})
     log_dir: str | None = None
     """The folder on the host with the server's own log files: its disk is checked, and `bdops host look` brings

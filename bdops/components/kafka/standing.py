@@ -164,6 +164,8 @@ class KafkaView:
     def _standing(self, server: ExpectedServer) -> Standing:
         answer = self.answers.get(server.name)
         number = self.numbers.get(server.name)
+        if server.name in self.state.decommissioned:
+            return Standing.DOWN
         if answer is None or (answer.error and not answer.refused):
             return Standing.SILENT
         serves = not answer.error

@@ -341,6 +341,7 @@ class KafkaState:
     The samples are in order of time, the newest last.
     `logs` are those of servers that do not answer, as far as bdops may log in to their hosts.
     `backups` are those of the metadata; read by this machine, not from the cluster.
+    `decommissioned` are instances of the inventory that `kafka decommission` has removed from the cluster.
     `kept_back` are readings that nobody will ever tell: the servers are a service that keeps them to itself.
     """
 
@@ -353,6 +354,7 @@ class KafkaState:
     unread: dict[str, str] = field(default_factory=dict)
     kept_back: tuple[str, ...] = ()
     expected: tuple[ExpectedServer, ...] | None = None
+    decommissioned: tuple[str, ...] = ()
     servers: tuple[Server, ...] | None = None
     cluster_id: str | None = None
     brokers: tuple[Broker, ...] | None = None

@@ -160,7 +160,10 @@ def live_brokers(state: KafkaState) -> tuple[int, ...]:
 
 def brokers_meant(state: KafkaState) -> int:
     """How many there are to have a replica. One that is down for a while comes back, and topics are made then."""
-    return max(len(state.brokers or ()), sum("broker" in s.roles for s in state.expected or ()))
+    return max(
+        len(state.brokers or ()),
+        sum("broker" in s.roles and s.name not in state.decommissioned for s in state.expected or ()),
+    )
 
 
 @once_per_state

@@ -156,7 +156,9 @@ def _strangers(state: KafkaState, names: dict[int, str]) -> list[Finding]:
     """Voters that the inventory does not have as controllers, and the other way round, where numbers are known."""
     if state.quorum is None or state.expected is None:
         return []
-    known = {s.name: s.node_id for s in state.expected if "controller" in s.roles}
+    known = {
+        s.name: s.node_id for s in state.expected if "controller" in s.roles and s.name not in state.decommissioned
+    }
     controllers = {number: name for name, number in known.items() if number is not None}
     if len(controllers) < len(known):
         return []

@@ -16,12 +16,12 @@ from bdops.components.kafka.state import ExpectedServer, KafkaState
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.core.log_check import hint_by_logs, log_check
 from bdops.core.shell import command
-from bdops.core.units import plural
+from bdops.core.units import listed, plural
 from bdops.errors import Unreachable
 
 
 def _judge_unreachable(state: KafkaState, limits: Limits) -> Verdict:
-    servers = state.servers or ()
+    servers = [s for s in state.servers or () if s.name not in state.decommissioned]
     brokers = {s.name for s in state.expected or () if "broker" in s.roles}
     starting = brokers & {name for number, name in instance_names(state).items() if has_process(state, number)}
     findings = tuple(
@@ -74,7 +74,7 @@ def _judge_missing(state: KafkaState, limits: Limits) -> Verdict:
     names = instance_names(state)
     registered = {names.get(b.id) for b in state.brokers or () if not b.unlisted}
     unlisted = {b.id for b in state.brokers or () if b.unlisted}
-    brokers = [s for s in state.expected or () if "broker" in s.roles]
+    brokers = [s for s in state.expected or () if "broker" in s.roles and s.name not in state.decommissioned]
     missing = [s for s in brokers if s.name not in registered]
     refusing = {s.name for s in state.servers or () if s.refused}
     findings = tuple(
@@ -97,13 +97,19 @@ def _judge_missing(state: KafkaState, limits: Limits) -> Verdict:
     )
     good = len(brokers) - len(findings)
     return Verdict(
-        f"{good} of {plural(len(brokers), 'broker')} of the inventory registered",
+        f"{good} of {plural(len(brokers), 'broker')} of the inventory registered{_decommissioned_note(state)}",
         findings,
         (Metric("registered", good),),
         hint=hint_of_numbers(state)
         or (_HINT_OF_APART if missing and all(_is_apart(state, s) for s in missing) else None)
         or hint_of_last_copies(state, [s.node_id for s in missing if s.node_id is not None and s.name in refusing]),
     )
+
+
+def _decommissioned_note(state: KafkaState) -> str:
+    if not state.decommissioned:
+        return ""
+    return f"; decommissioned and still in the inventory: {listed(state.decommissioned, 3)}"
 
 
 _HINT_OF_START = (

@@ -302,6 +302,7 @@ def inventory(lab: Lab) -> Mapping[str, Any]:
             host: {
                 "node_id": node_id(host),
                 "data_dirs": [str(d) for d in data_dirs(lab, host)],
+                "metadata_dir": str(metadata_dir(lab, host)),
                 "log_dir": str(lab.host(host).logs),
             }
             for host in HOSTS
