@@ -18,7 +18,8 @@ from urllib.parse import urljoin, urlsplit
 
 from bdops.core.model import SecretRef, Tls
 from bdops.core.redaction import remember_secret
-from bdops.net.failures import NotHttp, bad_status, no_answer
+from bdops.net.backoff import Backoff
+from bdops.net.failures import NotHttp, TimedOut, bad_status, no_answer
 from bdops.net.tls import tls_context
 
 if TYPE_CHECKING:
@@ -30,6 +31,8 @@ MAX_LINE_BYTES = 16 << 20
 CHUNK_BYTES = 1 << 18
 ERROR_BYTES = 64 << 10
 CHALLENGE = "WWW-Authenticate"
+NEVER_DELAYED = ("PUT", "DELETE")
+"""They cancel queries and shut servers down, which relieves a server that is overloaded."""
 
 Login = Callable[[str], str]
 """What proves to the server at an address who asks: the value of the header `Authorization`. One that needs the
@@ -104,6 +107,7 @@ class Http:
     `timeout_s` is for an exchange from the connection to the last byte; with `stream`, for each wait. `until` is a
     moment of time.monotonic() after which nothing goes on. `tls` may be a context that is made already. `negotiate`
     gives the header `Authorization` for a server that asks for Kerberos (RFC 4559); its cookie serves from then on.
+    After a status 429 or 503 the next request waits, within its `timeout_s`, or raises Overloaded (net.backoff).
     """
 
     def __init__(
@@ -123,6 +127,7 @@ class Http:
         self.timeout_s, self._until = timeout_s, math.inf if until is None else until
         self._pool: urllib3.HTTPConnectionPool | None = None
         self._negotiate, self._cookie = negotiate, ""
+        self._backoff = Backoff(self.where)
 
     def __enter__(self) -> Self:
         return self
@@ -135,6 +140,11 @@ class Http:
         if self._pool:
             self._pool.close()
         self._pool = None
+
+    @property
+    def is_overloaded(self) -> bool:
+        """Whether the server has rejected a request as overloaded, or let one time out. Skip optional requests then."""
+        return self._backoff.is_overloaded
 
     @property
     def known_as(self) -> str | None:
@@ -212,10 +222,14 @@ class Http:
         cookie = {"Cookie": self._cookie} if self._cookie else {}
         everything = {"Accept": "*/*", "User-Agent": "bdops", **login, **cookie, **headers}
         page = _page(target)
-        in_words = partial(transport.in_words, page, where=self.where, timeout_s=self.timeout_s)
+        in_words = partial(self._mapping_errors, page)
         send = partial(transport.exchange, self._pool, method, body=body, whole=whole)
+        ends = time.monotonic() + self._left_s(page)
+        if method not in NEVER_DELAYED:
+            self._backoff.wait(page, self._left_s(page))
         with in_words():
-            response = send(_nameless(target) if cookie else target, headers=everything, timeout_s=self._left_s(page))
+            left_s = ends - time.monotonic()
+            response = send(_nameless(target) if cookie else target, headers=everything, timeout_s=left_s)
             if response.status == 401 and self._negotiate and "Negotiate" in response.headers.get(CHALLENGE, ""):
                 response.drain_conn()
                 response.release_conn()
@@ -224,9 +238,21 @@ class Http:
                 proved = {**everything, **host, "Authorization": proof}
                 response = send(_nameless(target), headers=proved, timeout_s=self._left_s(page))
                 self._cookie = response.headers.get("Set-Cookie", "").partition(";")[0]
+        self._backoff.record(response.status, response.headers.get("Retry-After"))
         if not whole:
             transport.be_patient(response, each_s=self.timeout_s, until=self._until)
         return Response(response, page, self.where, in_words)
+
+    @contextmanager
+    def _mapping_errors(self, page: str) -> Iterator[None]:
+        from bdops.net import transport
+
+        try:
+            with transport.in_words(page, where=self.where, timeout_s=self.timeout_s):
+                yield
+        except TimedOut:
+            self._backoff.is_overloaded = True
+            raise
 
     def _left_s(self, page: str) -> float:
         """What an exchange may take. Raises TimedOut when the moment has come."""

@@ -68,6 +68,10 @@ class Rest:
     def __exit__(self, *_: object) -> None:
         self._http.close()
 
+    @property
+    def is_overloaded(self) -> bool:
+        return self._http.is_overloaded
+
     def get(self, target: str) -> Any:
         """Raises Rejected for an error of Flink, and what `Http.ask` raises."""
         return self.call("GET", target)

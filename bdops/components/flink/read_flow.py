@@ -91,6 +91,8 @@ def jvms(rest: Rest) -> Jvms | None:
 
 def _spans(rest: Rest, page: str, *names: str) -> dict[str, Span]:
     """The least and the most of each metric. The busy time of an old kind of source is NaN."""
+    if rest.is_overloaded:
+        return {}
     with suppress(BdopsError, KeyError, TypeError, ValueError):
         told = rest.get(f"{page}?get={','.join(names)}&agg=min,max")
         found = {one["id"]: Span(least=float(one["min"]), most=float(one["max"])) for one in told}

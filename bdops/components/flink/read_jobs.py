@@ -86,6 +86,8 @@ def checkpoints_of(rest: Rest, id: str, now_ms: float) -> Checkpoints:
 def _with_late(rest: Rest, id: str, found: Checkpoints) -> Checkpoints:
     """With the task that holds up the checkpoint in hand, or the last one. Flink keeps the details of a few only."""
     failed, running = found.failed, found.running
+    if rest.is_overloaded:
+        return found
     with suppress(BdopsError, KeyError, TypeError):
         if failed and "expired" in (failed.error or "") and not (found.completed and found.completed.id > failed.id):
             found = replace(found, failed=_asked_late(rest, id, failed))

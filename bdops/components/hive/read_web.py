@@ -69,7 +69,7 @@ def read_web(
                 found.setdefault("web_error", why_unread(e) + ("" if settings.web_tls else ": does it want `web_tls`?"))
             except (BdopsError, ValueError, KeyError, TypeError, RecursionError) as e:
                 found.setdefault("web_error", why_unread(e))
-        if "metrics" in found and fields == tuple(PAGES):
+        if "metrics" in found and fields == tuple(PAGES) and not web.is_overloaded:
             found["metrics"] = _with_gc_now(web, found["metrics"], began, began + timeout_s)
     return found
 

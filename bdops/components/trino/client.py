@@ -74,6 +74,10 @@ class Trino:
     def __exit__(self, *_: object) -> None:
         self._http.close()
 
+    @property
+    def is_overloaded(self) -> bool:
+        return self._http.is_overloaded
+
     def ask(self, target: str, method: str = "GET", body: str | None = None, *, json_body: bool = False) -> Response:
         """An answer of any status."""
         headers = {**self._headers, **({"Content-Type": "application/json"} if json_body else {})}

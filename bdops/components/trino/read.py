@@ -218,6 +218,8 @@ def _with_messages(connect: Callable[[], Trino], ended: Ended, wanted: Collectio
         places += [n for n in range(len(failures)) if n not in places]
     with connect() as trino:
         for n in places[: MORE_MESSAGES_READ if HISTORY in wanted else MESSAGES_READ]:
+            if trino.is_overloaded:
+                break
             with suppress(BdopsError, KeyError):
                 page = trino.get(f"/v1/query/{failures[n].query}?pruned=true")
                 told = page["failureInfo"]

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from functools import partial
+from itertools import takewhile
 from typing import Any, TypeVar
 
 from bdops.components.yarn import client, parse, standing
@@ -269,7 +270,7 @@ def _apps(web: HttpServer) -> tuple[App, ...]:
     again = [one for one in told if one["state"] == "ACCEPTED" and one.get("launchTime") != 0]
     restarted = [one for one in told if one["state"] == "RUNNING" and parse.attempt_number(one) > 2]
     restarted.sort(key=parse.attempt_number, reverse=True)
-    for one in (*again[:MOST_ATTEMPTS], *restarted[:MOST_RESTARTED]):
+    for one in _until_overloaded(web, (*again[:MOST_ATTEMPTS], *restarted[:MOST_RESTARTED])):
         with suppress(*ODD):
             attempts = answer(web, f"{CLUSTER}/apps/{one['id']}/appattempts")
             age_s, restarts = parse.attempt_age_s(one, attempts), parse.restarts(one, attempts)
@@ -278,10 +279,15 @@ def _apps(web: HttpServer) -> tuple[App, ...]:
     old = [one for one in told if one.get("elapsedTime", 0) >= 1000 * parse.ALONE_S]
     held = [one for one in old if one["state"] == "ACCEPTED"]
     busy = [one for one in old if one["state"] == "RUNNING" and one.get("runningContainers", 0) > 1]
-    for one in (*alone[-MOST_ALONE:], *held[:MOST_ASKED], *busy[:MOST_ASKED]):
+    for one in _until_overloaded(web, (*alone[-MOST_ALONE:], *held[:MOST_ASKED], *busy[:MOST_ASKED])):
         with suppress(*ODD):
             apps[one["id"]] = replace(apps[one["id"]], wants=parse.wants(answer(web, f"{CLUSTER}/apps/{one['id']}")))
     return tuple(apps.values())
+
+
+def _until_overloaded(web: HttpServer, apps: Iterable[parse.Json]) -> Iterator[parse.Json]:
+    """The requests about single applications only add detail to a finding."""
+    return takewhile(lambda _: not web.is_overloaded, apps)
 
 
 def _ended(web: HttpServer, window_s: float) -> Ended:

@@ -17,6 +17,7 @@ from hypothesis import strategies as st
 
 from bdops.core.model import SecretRef, Tls
 from bdops.errors import BdopsError, ConfigError
+from bdops.net.backoff import FIRST_PAUSE_S, Overloaded
 from bdops.net.failures import BadStatus, HttpFailed, LoginRefused, NoConnection, NotHttp, TimedOut, TlsFailed
 from bdops.net.http import Http, basic
 from tests.servers import answers, certificate, drips, serving, silent
@@ -347,3 +348,41 @@ class TestTls:
 def test_a_drip_without_end_is_held_to_the_deadline() -> None:
     with serving(drips) as port, http(port, 0.3) as one, pytest.raises(HttpFailed):
         one.ask("/")
+
+
+@pytest.mark.parametrize("retry_after", ["30", "Fri, 31 Dec 2100 23:59:59 GMT", "9" * 15])
+@pytest.mark.parametrize("status", ["429 Too Many Requests", "503 Service Unavailable"])
+def test_no_client_sends_a_request_before_retry_after_except_to_cancel(
+    status: str, retry_after: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    requests: list[bytes] = []
+    monkeypatch.setattr("bdops.net.backoff._retry_after", {})  # A later test may get the same port.
+    busy = keeps(requests, page("", status, f"Retry-After: {retry_after}"), [])
+    with serving(busy) as port:
+        with http(port, 10) as first:
+            assert first.ask("/a").status == int(status[:3])
+        with http(port, 10) as second:
+            with pytest.raises(Overloaded, match="/b was not requested"):
+                second.ask("/b")
+            second.ask("/query", method="DELETE")
+    assert [request.split()[1] for request in requests] == [b"/a", b"/query"]
+
+
+@pytest.mark.parametrize("headers", [(), ("Retry-After: soon",)])
+def test_the_pause_doubles_after_each_rejection(headers: tuple[str, ...]) -> None:
+    with serving(keeps([], page("", "503 Busy", *headers), [])) as port, http(port, 60) as client:
+        assert not client.is_overloaded
+        began = time.monotonic()
+        assert [client.ask("/").status for _ in range(3)] == [503] * 3
+        assert time.monotonic() - began >= 3 * FIRST_PAUSE_S
+        assert client.is_overloaded
+
+
+def test_a_timeout_counts_as_overload_and_another_error_does_not() -> None:
+    with serving(silent) as port, http(port, 1) as client:
+        with pytest.raises(TimedOut):
+            client.ask("/")
+        assert client.is_overloaded
+    with serving(keeps([], page("", "500 Oops"), [])) as port, http(port) as client:
+        client.ask("/")
+        assert not client.is_overloaded
