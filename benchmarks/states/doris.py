@@ -46,7 +46,9 @@ def generate(scale: float, seed: int, shape: str) -> DorisState:
             Expected(name=name, role="fe" if isinstance(member, Frontend) else "be", host=name.split("/")[2])
             for name, member in members
         ),
-        servers=tuple(Server(name=name, answers=member.alive, error=member.error) for name, member in members),
+        servers=tuple(
+            Server(name=name, answers=member.alive, error=member.error, settings={}) for name, member in members
+        ),
         figures=tuple(Figures(name=str(fe.instance), is_master=fe.is_master, connections=100) for fe in frontends),
         queries=tuple(Queries(name=str(fe.instance), running=20) for fe in frontends),
         memory=tuple(Memory(name=str(be.instance), used_bytes=10**10, limit_bytes=10**11) for be in backends),

@@ -8,13 +8,26 @@ from __future__ import annotations
 import random
 from dataclasses import replace
 
-from bdops.components.yarn.state import App, Ended, Expected, Manager, Node, NodeManager, Queue, Totals, Want, YarnState
+from bdops.components.yarn.state import (
+    App,
+    Ended,
+    ExcludeFile,
+    Expected,
+    Manager,
+    Node,
+    NodeManager,
+    Queue,
+    Totals,
+    Want,
+    YarnState,
+)
 from benchmarks.states import NOW, scaled
 
 SHAPES = ("healthy", "degraded")
 NODE_MB = 131_072
 VERSION = "3.4.1"
-RECOVERY = {
+SETTINGS = {
+    "yarn.resourcemanager.nodes.exclude-path": "/etc/hadoop/conf/yarn.exclude",
     "yarn.resourcemanager.ha.enabled": "true",
     "yarn.resourcemanager.recovery.enabled": "true",
     "yarn.resourcemanager.work-preserving-recovery.enabled": "true",
@@ -35,7 +48,7 @@ def generate(scale: float, seed: int, shape: str) -> YarnState:
         for n, app in enumerate(apps[:: 2 if degraded else 50])
     )
     managers = tuple(
-        Manager(instance=f"prod/yarn/master{n}/resourcemanager", version=VERSION, ha_state=role, settings=RECOVERY)
+        Manager(instance=f"prod/yarn/master{n}/resourcemanager", version=VERSION, ha_state=role, settings=SETTINGS)
         for n, role in enumerate(("active", "standby"))
     )
     nodemanagers = tuple(_nodemanager(node) for node in nodes)
@@ -59,7 +72,7 @@ def generate(scale: float, seed: int, shape: str) -> YarnState:
         queues=queues,
         apps=apps,
         ended=Ended(window_s=3600, count=count, failed=failed, killed=(), without_logs=()),
-        excluded=(),
+        excluded=tuple(ExcludeFile(instance=manager.instance) for manager in managers),
         included=(),
         logs=(),
     )
@@ -88,7 +101,7 @@ def _nodemanager(node: Node) -> NodeManager:
     if node.state == "LOST":
         return NodeManager(instance=instance, error="connection refused", error_kind="not_running")
     return NodeManager(
-        instance=instance, version=VERSION, settings=RECOVERY, node_id=node.id, completed=1000, failed=2, killed=5
+        instance=instance, version=VERSION, settings=SETTINGS, node_id=node.id, completed=1000, failed=2, killed=5
     )
 
 

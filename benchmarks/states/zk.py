@@ -58,7 +58,7 @@ def _server(expected: ExpectedServer, members: tuple[Member, ...], up: int, rng:
         serving=True,
         mode=mode,
         read_only=False,
-        version="3.9.3",
+        version="3.9.5",
         uptime_s=864_000.0,
         myid=expected.myid,
         leader_id=1,
