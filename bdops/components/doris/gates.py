@@ -252,9 +252,12 @@ def _replicas(state: DorisState) -> Iterator[Budget]:
         if spread.replicas is not None:
             alike.setdefault((spread.replicas, spread.loads_need or 0, spread.backends), []).append(spread)
     gone = _gone(state)
+    everyone = _holders(state)
+    positions = {be.id: position for position, be in enumerate(everyone)}
     shared: dict[Budget, list[str]] = {}
     for (replicas, loads_need, ids), spreads in alike.items():
-        holders = [be for be in _holders(state) if ids is None or be.id in ids]
+        own = range(len(everyone)) if ids is None else sorted({positions[id] for id in ids if id in positions})
+        holders = [everyone[position] for position in own]
         for budget in _budgets(replicas, holders, gone, loads_need):
             for spread in spreads:
                 shared.setdefault(_if_own(budget, spread), []).append(spread.table)

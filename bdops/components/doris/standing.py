@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from datetime import datetime, timedelta
 
 from bdops.components.doris.state import Backend, Database, Disk, DorisState, Figures, Frontend, Member, Server
+from bdops.core.indexes import group_by, per_state
 from bdops.core.quorum import Quorum
 from bdops.core.units import listed
 
@@ -290,8 +291,13 @@ def hosts_of(backends: list[Backend]) -> int:
 
 def disks_of(state: DorisState, be: Backend) -> list[Disk]:
     """Where they were not read, its fullest one stands for all: the list of BEs has that."""
-    disks = [disk for disk in state.disks or () if disk.backend == be.id]
+    disks = list(_disks_by_backend(state).get(be.id, ()))
     return disks or [Disk(backend=be.id, path="", used_percent=be.fullest_percent)]
+
+
+@per_state
+def _disks_by_backend(state: DorisState) -> dict[int, list[Disk]]:
+    return group_by(state.disks or (), lambda disk: disk.backend)
 
 
 def watermark(state: DorisState) -> float:

@@ -6,7 +6,7 @@ A server that is known to be down may always be restarted: no rule is about it.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from pathlib import PurePosixPath
 from urllib.parse import urlsplit
 
@@ -17,6 +17,7 @@ from bdops.components.flink.checks.steps import ENDS
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
 from bdops.components.flink.state import FlinkState, Job, TaskManager
 from bdops.core.gate import SERVER_RUNS_RULE, Budget, GateFacts, Member, Obstacle, Permission, Pool
+from bdops.core.indexes import per_state
 from bdops.core.shell import command
 from bdops.core.units import format_duration, listed
 
@@ -70,7 +71,7 @@ def may_lead(state: FlinkState) -> frozenset[str]:
 
 def holders(state: FlinkState) -> dict[str, set[str]]:
     """By job id, the TaskManagers of the inventory on which it has slots, or may have."""
-    live = standing.live(state)
+    live = {job.id: job for job in standing.live(state)}
     found: dict[str, set[str]] = defaultdict(set)
     for one in standing.working(state):
         for job in _held_by(one, live):
@@ -78,11 +79,11 @@ def holders(state: FlinkState) -> dict[str, set[str]]:
     return found
 
 
-def _held_by(one: TaskManager, jobs: Iterable[Job]) -> list[Job]:
+def _held_by(one: TaskManager, jobs: Mapping[str, Job]) -> list[Job]:
     """One that does not tell its jobs may hold any, unless all its slots are free."""
     if one.jobs is not None:
-        return [job for job in jobs if job.id in one.jobs]
-    return [] if one.slots is not None and one.free_slots == one.slots else list(jobs)
+        return sorted((jobs[id] for id in dict.fromkeys(one.jobs) if id in jobs), key=lambda job: -job.age_s)
+    return [] if one.slots is not None and one.free_slots == one.slots else list(jobs.values())
 
 
 def hit_by(state: FlinkState, instances: Collection[str]) -> list[Job]:
@@ -111,9 +112,13 @@ def unshared(state: FlinkState, place: str) -> PurePosixPath | None:
     """The path of a `file:` URL, unless all hosts are known to have it."""
     url = urlsplit(place)
     path = PurePosixPath(url.path)
-    several_hosts = state.on_yarn or len({s.host for s in state.expected}) > 1
-    is_local = url.scheme in ("", "file") and path.is_absolute() and several_hosts
+    is_local = url.scheme in ("", "file") and path.is_absolute() and _has_several_hosts(state)
     return path if is_local and not any(map(path.is_relative_to, state.shared_dirs)) else None
+
+
+@per_state
+def _has_several_hosts(state: FlinkState) -> bool:
+    return state.on_yarn or len({server.host for server in state.expected}) > 1
 
 
 def gate_facts(state: FlinkState, wounded: Collection[str] = ()) -> GateFacts:
@@ -220,7 +225,7 @@ def _unmatched(state: FlinkState) -> Iterator[Obstacle]:
 
 def _silent(state: FlinkState) -> Iterator[Obstacle]:
     """Until Flink drops it, a silent TaskManager may wake, as from a long collection, and its jobs go on."""
-    frail = [job for job in standing.live(state) if not _comes_back(state, job)]
+    frail = {job.id: job for job in standing.live(state) if not _comes_back(state, job)}
     for one in state.taskmanagers or ():
         held = [job.name for job in _held_by(one, frail)]
         if one.instance and held and standing.is_silent(state, one):

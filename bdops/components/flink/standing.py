@@ -9,6 +9,7 @@ from statistics import median
 
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
 from bdops.components.flink.state import Checkpoint, Failure, FlinkState, Job, Setup, TaskManager
+from bdops.core.indexes import group_by, per_state
 from bdops.core.units import format_duration
 
 MISSED_BEATS = 3
@@ -71,8 +72,13 @@ def serving(state: FlinkState) -> Mapping[str, bool | None]:
 
 def live(state: FlinkState, name: str | None = None) -> list[Job]:
     """The jobs that have not ended, or those of one name; the oldest first. Drills are not among them."""
-    found = (job for job in state.jobs or () if not job.ended and not job.is_drill and name in (None, job.name))
-    return sorted(found, key=lambda job: -job.age_s)
+    return list(_live_by_name(state).get(name, ()))
+
+
+@per_state
+def _live_by_name(state: FlinkState) -> dict[str | None, list[Job]]:
+    jobs = sorted((job for job in state.jobs or () if not job.ended and not job.is_drill), key=lambda job: -job.age_s)
+    return {None: jobs, **group_by(jobs, lambda job: job.name)}
 
 
 def streaming(state: FlinkState) -> list[Job]:

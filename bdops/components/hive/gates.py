@@ -13,6 +13,7 @@ from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState, Query, Server
 from bdops.components.hive.waits import behind_a_lock, lost_worker, worker_of
 from bdops.core.gate import SERVER_RUNS_RULE, Budget, GateFacts, Member, Obstacle, Permission, Pool
+from bdops.core.indexes import per_state
 from bdops.core.model import is_ip
 from bdops.core.units import format_duration, listed, plural
 
@@ -131,13 +132,20 @@ def _costs(state: HiveState, server: Server) -> Iterator[str]:
     yield from side_effects(state, server)
 
 
+@per_state
+def _first_compactions(state: HiveState) -> dict[str, str]:
+    """By server, the name of the first compaction that it works on."""
+    working = (compaction for compaction in reversed(state.compactions or ()) if compaction.state == "working")
+    return {server.name: compaction.name for compaction in working if (server := worker_of(state, compaction))}
+
+
 def side_effects(state: HiveState, server: Server) -> Iterator[str]:
     """The costs of a stop that no drain takes away."""
-    for one in [c for c in state.compactions or () if c.state == "working" and worker_of(state, c) == server][:1]:
-        yield f"it compacts {one.name}, which must then begin anew"
+    if compaction := _first_compactions(state).get(server.name):
+        yield f"it compacts {compaction}, which must then begin anew"
     if [m for m in standing.servers(state, METASTORE) if not m.failure and standing.initiates(m)] == [server]:
         yield "it alone runs the initiator: no compaction is begun while it is down"
-    without = replace(state, servers=tuple(s for s in state.servers or () if s != server))
+    without = replace(state, servers=tuple(s for s in state.servers or () if s.name != server.name))
     if without.servers and standing.compaction_workers(state) and standing.compaction_workers(without) == 0:
         yield "it alone has workers: nothing is compacted while it is down"
     peers = [s for s in standing.servers(without, server.role) if not s.failure]

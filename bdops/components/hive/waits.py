@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
 from datetime import datetime
+from functools import cache, partial
 
 from bdops.components.hive import stages, standing
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import Compaction, HiveState, Lock, Query, Server, Transaction, ZooKeeperLock
 from bdops.components.hive.tables.statements import quoted
+from bdops.core.indexes import per_state
 from bdops.core.shell import command
 from bdops.core.units import format_duration, listed
 
@@ -36,8 +39,12 @@ def age_s(state: HiveState, at: datetime | None) -> float:
 
 def transaction_of(state: HiveState, lock: Lock) -> Transaction | None:
     """None also where it is not among the oldest."""
-    oldest = state.transactions.oldest if state.transactions else ()
-    return next((one for one in oldest if one.id == lock.transaction), None)
+    return _transactions_by_id(state).get(lock.transaction)
+
+
+@per_state
+def _transactions_by_id(state: HiveState) -> dict[int | None, Transaction]:
+    return {transaction.id: transaction for transaction in (state.transactions.oldest if state.transactions else ())}
 
 
 def silent_s(state: HiveState, one: Lock | Transaction) -> float:
@@ -257,8 +264,16 @@ def owner_of(state: HiveState, transaction: Transaction) -> str | None:
 
 def worker_of(state: HiveState, one: Compaction) -> Server | None:
     """The server that took a compaction, where its host has just one that may have."""
+    return _worker_finder(state)((one.worker or "").rpartition("-")[0])
+
+
+@per_state
+def _worker_finder(state: HiveState) -> Callable[[str], Server | None]:
+    return cache(partial(_worker_on, state))
+
+
+def _worker_on(state: HiveState, host: str) -> Server | None:
     places = {m.conf.get(standing.WORKERS_IN, METASTORE) for m in standing.servers(state, METASTORE) if m.conf}
-    host = (one.worker or "").rpartition("-")[0]
     there = [
         s
         for s in standing.servers(state, SERVER if "hs2" in places else METASTORE)
@@ -283,7 +298,7 @@ def _lost_transaction(state: HiveState, one: Compaction) -> str | None:
     told = state.transactions
     if not told or not one.transaction or age_s(state, one.started_at) <= USUAL_TXN_TIMEOUT_S:
         return None
-    if its := next((t for t in told.oldest if t.id == one.transaction), None):
+    if its := _transactions_by_id(state).get(one.transaction):
         silent = silent_s(state, its)
         return f"its transaction {its.id} has had no heartbeat for {format_duration(silent)}" if silent else None
     would_be_listed = told.open == len(told.oldest) or any(t.id > one.transaction for t in told.oldest)

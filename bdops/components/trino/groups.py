@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from itertools import accumulate
+
 from bdops.components.trino.load import cpu_is_full
 from bdops.components.trino.queries import SETTLED_S, running_s
 from bdops.components.trino.state import WAITING, Group, Query, TrinoState
+from bdops.core.indexes import per_state
 from bdops.core.shell import command
 from bdops.core.units import format_size
 
@@ -67,7 +70,18 @@ def holders(state: TrinoState, name: str) -> list[Query]:
     """The queries that have the places of a group, or of the nearest one above it that is full."""
     full = [g.name for g in state.groups or () if not g.admits and f"{name}.".startswith(f"{g.name}.")]
     top = max(full, key=len, default=name)
-    return [q for q in state.queries or () if q.state not in WAITING and f"{q.group}.".startswith(f"{top}.")]
+    return list(running_below(state).get(top, ()))
+
+
+@per_state
+def running_below(state: TrinoState) -> dict[str, list[Query]]:
+    """By resource group, the queries that run in it or in a group below it."""
+    running: dict[str, list[Query]] = {}
+    for query in state.queries or ():
+        if query.state not in WAITING:
+            for group in accumulate(str(query.group).split("."), "{}.{}".format):
+                running.setdefault(group, []).append(query)
+    return running
 
 
 def _reasons(group: Group) -> list[tuple[str, str]]:

@@ -7,6 +7,7 @@ from datetime import UTC, timedelta
 from statistics import median
 
 from bdops.components.trino.state import Memory, TrinoState
+from bdops.core.indexes import per_state
 
 LEFT_OVER_SHARE, LEFT_OVER_AGE = 0.25, timedelta(minutes=10)
 """Of a worker's memory, and since a query's start. Young queries begin and end all the time while bdops reads."""
@@ -14,11 +15,17 @@ SKEW_SHARE = 0.25
 """Of what a query has on a full worker. With less on most others, its data is skewed."""
 
 
+@per_state
+def query_positions(state: TrinoState) -> dict[str, int]:
+    """Return the position of each query in `state.queries`, by its ID."""
+    return {query.id: position for position, query in enumerate(state.queries or ())}
+
+
 def of_ended(state: TrinoState, memory: Memory) -> dict[str, int] | None:
     """The bytes that each query which has ended still has; None where not all queries are known."""
     if state.queries is None or state.hidden:
         return None
-    running = {q.id for q in state.queries}
+    running = query_positions(state)
     return {query: size for query, size in memory.by_query.items() if query not in running}
 
 

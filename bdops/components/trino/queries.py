@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable
 
 from bdops.components.trino.load import SHARE_THE_CPU, cpu_is_full
+from bdops.components.trino.memory import query_positions
 from bdops.components.trino.state import READS, WAITING, Failure, Query, Server, TrinoState
 from bdops.core.units import format_duration, format_size, plural
 
@@ -130,7 +131,9 @@ def catalogs_of(state: TrinoState, query: Query | Failure) -> list[str]:
 def oldest_on(state: TrinoState, servers: Iterable[Server | None]) -> Query | None:
     """The oldest query that has memory on one of these servers: their shutdown waits for its tasks."""
     held = {query for server in servers if server and server.memory for query in server.memory.by_query}
-    return max((q for q in state.queries or () if q.id in held), key=lambda q: running_s(q) or 0, default=None)
+    queries, positions = state.queries or (), query_positions(state)
+    found = sorted(positions[query] for query in held if query in positions)
+    return max((queries[position] for position in found), key=lambda q: running_s(q) or 0, default=None)
 
 
 def held_up(state: TrinoState, query: Query) -> tuple[str, str] | None:

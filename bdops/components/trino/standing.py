@@ -11,6 +11,7 @@ from enum import Enum
 from urllib.parse import urlsplit
 
 from bdops.components.trino.state import ExpectedServer, Memory, Node, Server, TrinoState
+from bdops.core.indexes import per_state
 from bdops.core.model import is_ip
 from bdops.core.units import format_duration
 
@@ -76,6 +77,7 @@ class Member:
         return True if (self.server and not self.server.failure) or self.standing is not Standing.UNKNOWN else None
 
 
+@per_state
 def members(state: TrinoState) -> tuple[Member, ...]:
     """The servers of the inventory in its order, then the workers that it does not have."""
     servers = {s.name: s for s in state.servers or ()}

@@ -8,12 +8,15 @@ from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
+from heapq import nlargest
 
 from bdops.components.yarn.running import is_launcher
 from bdops.components.yarn.standing import DRAINING
 from bdops.components.yarn.state import App, Node, Queue, Want, YarnState
+from bdops.core.indexes import group_by, per_state
 from bdops.core.shell import quote
 from bdops.core.units import format_duration, format_size, listed, plural
 
@@ -210,8 +213,27 @@ def _master_of(app: App) -> Want | None:
 
 def queue_of(state: YarnState, name: str) -> Queue | None:
     """An application names its queue by the path, or by the last part of it."""
-    found = [q for q in state.queues or () if name in (q.path, q.path.rpartition(".")[2])]
+    found = _queues_by_name(state).get(name, ())
     return found[0] if len(found) == 1 else None
+
+
+def names_of(queue: Queue) -> set[str]:
+    return {queue.path, queue.path.rpartition(".")[2]}
+
+
+@per_state
+def _queues_by_name(state: YarnState) -> dict[str, list[Queue]]:
+    queues = defaultdict(list)
+    for queue in state.queues or ():
+        for name in names_of(queue):
+            queues[name].append(queue)
+    return dict(queues)
+
+
+@per_state
+def apps_by_queue(state: YarnState) -> dict[str, list[App]]:
+    """The applications by the name that they use for their queue."""
+    return group_by(state.apps or (), lambda app: app.queue)
 
 
 class Reasons:
@@ -222,7 +244,9 @@ class Reasons:
         self._state = state
         self._nodes = state.nodes
         self._running = Counter(a.queue for a in state.apps or () if a.state == "RUNNING")
+        self._apps = apps_by_queue(state)
         self._lacks: dict[Want, Why | None] = {}
+        self._node_notes: dict[tuple[Why, Want], list[str]] = {}
         self._total_mb = state.totals.total_mb if state.totals else None
         self._users_mb: Counter[tuple[str, str]] = Counter()
         self._users: dict[str, set[str]] = defaultdict(set)
@@ -287,7 +311,7 @@ class Reasons:
             return NO_ROOM
         if self._lack(Want(count=1, mb=_SMALLEST_MASTER_MB, cores=1)) is NO_CORES:
             return NO_CORES
-        its = (a for a in self._state.apps or () if self._queues.get(a.queue) is queue)
+        its = (a for name in names_of(queue) if self._queues.get(name) is queue for a in self._apps[name])
         return USER_LIMIT if any(self._user_has_all(a, queue) for a in its) else None
 
     def _lack(self, want: Want) -> Why | None:
@@ -379,7 +403,7 @@ class Reasons:
 
     def _is_locked(self, app: App, queue: Queue | None) -> bool:
         """Masters that wait for containers have most of what their queue may have."""
-        alone = [a for a in self._state.apps or () if a.queue == app.queue and a.containers == 1 and a.wants]
+        alone = [a for a in self._apps.get(app.queue, ()) if a.containers == 1 and a.wants]
         most_mb = (self._total_mb or 0) * ((queue.most_percent if queue else None) or 100) / 100
         return len(alone) > 1 and 0 < _LOCKED_SHARE * most_mb <= sum(a.used_mb or 0 for a in alone)
 
@@ -400,8 +424,8 @@ class Reasons:
 
     def _evidence(self, why: Why, app: App, queue: Queue | None) -> Iterator[str]:
         """Who has what it waits for."""
-        running = [a for a in self._state.apps or () if a.state == "RUNNING" and a.id != app.id]
-        beside = [a for a in running if a.queue == app.queue]
+        in_queue = self._apps.get(app.queue, ())
+        beside = [a for a in in_queue if a.state == "RUNNING" and a.id != app.id]
         path = queue.path if queue else app.queue
         idle = [a for a in beside if a.containers == 1 or is_launcher(a)]
         if why in (QUEUE_MASTERS, USER_MASTERS, PARALLEL, FULL, NO_ROOM, QUEUE_FULL) and idle:
@@ -416,17 +440,17 @@ class Reasons:
             yield from _of_masters(queue)
         if why is UNTOLD and beside and not app.diagnostics and (queue is None or queue.masters_limit_mb is None):
             yield f"The limit for masters is not told, and is the most usual cause: {_MORE_MASTERS.format(queue=path)}"
-        known = {name for q in self._state.queues or () for name in (q.path, q.path.rpartition(".")[2])}
+        known = _queues_by_name(self._state)
         if why is UNTOLD and known and app.queue not in known:
             yield f"The scheduler lists no queue {app.queue}. If that was removed, kill it and submit it to another"
-        users = Counter(a.user for a in self._state.apps or () if a.state != "RUNNING" and a.queue == app.queue)
+        users = Counter(a.user for a in in_queue if a.state != "RUNNING")
         for user, count in users.most_common(1):
             if count >= _FLOOD and 2 * count > users.total():
                 yield f"{count} of those that wait there are of {user}: does a script submit in a loop? Stop that first"
-        if why is RESERVED and running:
-            most = max((app, *running), key=lambda a: a.reserved_mb or 0)
+        if why is RESERVED and (others := [a for a in self._most_reserved if a.id != app.id]):
+            most = max((app, *others), key=lambda a: a.reserved_mb or 0)
             yield f"{_named([most])} has reserved {memory(most.reserved_mb or 0)}"
-        holders = [a for a in (running if why in (FULL, NO_ROOM) else beside) if a.used_mb]
+        holders = [a for a in (self._largest if why in (FULL, NO_ROOM) else beside) if a.used_mb and a.id != app.id]
         if why in (FULL, NO_ROOM, QUEUE_FULL, USER_LIMIT) and holders:
             most = max(holders, key=lambda a: a.used_mb or 0)
             other = " other" * ((app.used_mb or 0) > (most.used_mb or 0))
@@ -434,16 +458,37 @@ class Reasons:
             if queue and queue.ordering == "fifo" and most.queue == app.queue and why is not USER_LIMIT:
                 key = _KEY.format(queue=path)
                 yield f"That queue serves the oldest first. With {key}.ordering-policy=fair they share what comes free"
-        if why in (FULL, NO_ROOM) and queue and (queue.used_percent or 0) < (queue.share_percent or 0):
-            over = [q.path for q in self._state.queues or () if (q.used_percent or 0) > (q.share_percent or 0) + 1]
-            if over:
-                yield (
-                    f"Its queue has less than its share, and {listed(over, 3)} more. Preemption takes that back early "
-                    "(yarn.resourcemanager.scheduler.monitor.enable; fair scheduler: yarn.scheduler.fair.preemption). "
-                    "It kills containers in every queue above its share"
-                )
+        is_below_share = queue and (queue.used_percent or 0) < (queue.share_percent or 0)
+        if why in (FULL, NO_ROOM) and is_below_share and self._above_share:
+            yield (
+                f"Its queue has less than its share, and {self._above_share} more. Preemption takes that back early "
+                "(yarn.resourcemanager.scheduler.monitor.enable; fair scheduler: yarn.scheduler.fair.preemption). "
+                "It kills containers in every queue above its share"
+            )
 
-    def _of_nodes(self, why: Why, want: Want) -> Iterator[str]:
+    @cached_property
+    def _above_share(self) -> str:
+        paths = [q.path for q in self._state.queues or () if (q.used_percent or 0) > (q.share_percent or 0) + 1]
+        return listed(paths, 3) if paths else ""
+
+    @cached_property
+    def _largest(self) -> list[App]:
+        return self._top_two(lambda app: app.used_mb or 0)
+
+    @cached_property
+    def _most_reserved(self) -> list[App]:
+        return self._top_two(lambda app: app.reserved_mb or 0)
+
+    def _top_two(self, size: Callable[[App], int]) -> list[App]:
+        """Two running applications, because the first may be the one that is explained."""
+        return nlargest(2, (app for app in self._state.apps or () if app.state == "RUNNING"), key=size)
+
+    def _of_nodes(self, why: Why, want: Want) -> list[str]:
+        if (why, want) not in self._node_notes:
+            self._node_notes[why, want] = list(self._explain_nodes(why, want))
+        return self._node_notes[why, want]
+
+    def _explain_nodes(self, why: Why, want: Want) -> Iterator[str]:
         """Why nodes that seem to have room have none."""
         nodes = [n for n in self._nodes or () if n.state == "RUNNING" and want.label in (n.labels or (None,))]
         if why in (UNTOLD, NOT_GIVEN) and nodes and all(n.containers == 0 for n in nodes):

@@ -160,12 +160,13 @@ def judge_queue(state: HiveState, limits: Limits) -> Verdict:
     ]
     working = [c for c in state.compactions or () if c.state == "working"]
     is_held = bool(holders) and limit.severity(oldest_s) is not Severity.OK
+    causes = set(holders if is_held else ())
     long: list[str] = []
     for one in working:
         if one.started_at:
             run_s = (state.taken_at - one.started_at).total_seconds()
             detail = f"a worker took it {format_duration(run_s)} ago, and has not ended it"
-            if not (is_held and one in holders):  # else the findings of the queue name it, as their cause
+            if one not in causes:  # else the findings of the queue name it, as their cause
                 findings.append(Finding(one.name, limits[RUNNING.name].severity(run_s), detail))
             said = f"{one.name} has been at work for {format_duration(run_s)}"
             if lost := waits.lost_worker(state, one):

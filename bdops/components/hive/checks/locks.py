@@ -86,6 +86,8 @@ def _waiting_for(locks: Sequence[Lock]) -> dict[int, set[int]]:
             passed.add(first)
             first = ahead[first]
         found[first].add(waiter)
+        if first not in ahead:  # Not a deadlock: those further back in the queue can skip to its head.
+            ahead.update(dict.fromkeys(passed, first))
     return found
 
 
@@ -216,7 +218,8 @@ def judge_locks(state: HiveState, limits: Limits) -> Verdict:
     if lost := _without_transaction(state, table):
         return replace(found, hint=NO_TRANSACTION.format(lock=lost))
     # Nobody can wait for a holder that has died, or kill it.
-    silent = (lock for lock in _unheard(state) if lock.table == table and lock.id in _waiting_for(state.locks or ()))
+    blocking = _waiting_for(state.locks)
+    silent = (lock for lock in _unheard(state) if lock.table == table and lock.id in blocking)
     return replace(found, hint=_to_end(state, holder)) if (holder := next(silent, None)) else found
 
 

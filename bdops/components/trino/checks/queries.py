@@ -8,7 +8,7 @@ from dataclasses import replace
 from urllib.parse import urlsplit
 
 from bdops.components.trino.failures import INSIDE, NOT_ONLY_USERS, OF_USERS, known_failure, next_step
-from bdops.components.trino.groups import holders, limit_reached, overdrawn
+from bdops.components.trino.groups import holders, limit_reached, overdrawn, running_below
 from bdops.components.trino.load import BUSY_PERCENT, CALM_PERCENT
 from bdops.components.trino.queries import (
     COMMITS,
@@ -186,7 +186,7 @@ def _slow_queue(state: TrinoState, groups: dict[str, list[Query]]) -> str:
 
 
 def _running_in(state: TrinoState, group: str) -> list[Query]:
-    return [q for q in state.queries or () if q.state not in WAITING and q.group == group]
+    return [query for query in running_below(state).get(group, ()) if query.group == group]
 
 
 def _unfetched(state: TrinoState, group: str, waiting: list[Query]) -> list[Query]:

@@ -22,6 +22,8 @@ from bdops.components.yarn.waiting import (
     TOO_LARGE,
     Reasons,
     Why,
+    apps_by_queue,
+    names_of,
     size_of,
     waited_s,
     waiting,
@@ -131,7 +133,7 @@ def _is_half_free(state: YarnState) -> bool:
 
 def _is_told(state: YarnState, queue: Queue) -> bool:
     """Whether it is known what one of its applications waits for: that says more."""
-    return any(a.wants and a.queue in (queue.path, queue.path.rpartition(".")[2]) for a in state.apps or ())
+    return any(app.wants for name in names_of(queue) for app in apps_by_queue(state).get(name, ()))
 
 
 def pending(state: YarnState, limits: Limits) -> Verdict:

@@ -25,6 +25,7 @@ from bdops.components.yarn.standing import (
 )
 from bdops.components.yarn.state import App, NodeManager, YarnState
 from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.core.indexes import group_by, per_state
 from bdops.core.log_check import advice_by_logs, hint_by_logs
 from bdops.core.log_messages import with_advice
 from bdops.core.model import is_ip
@@ -107,7 +108,13 @@ def _counted(state: YarnState) -> list[Worker]:
 
 def _failed_on(state: YarnState, worker: Worker) -> list[App]:
     """The failed applications whose last master was on this node."""
-    return [a for a in (state.ended.failed if state.ended else ()) if a.node and a.node.lower() in worker.spellings]
+    return [app for name in sorted(worker.spellings) for app in _failed_by_host(state).get(name, ())]
+
+
+@per_state
+def _failed_by_host(state: YarnState) -> dict[str, list[App]]:
+    failed = (app for app in (state.ended.failed if state.ended else ()) if app.node)
+    return group_by(failed, lambda app: str(app.node).lower())
 
 
 def _took_along(state: YarnState, worker: Worker) -> str:
