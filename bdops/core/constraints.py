@@ -73,9 +73,8 @@ class Constraints:
         self._limits: dict[str, list[tuple[int, int]]] = {name: [] for name in self._names}
         self._all_limits: list[tuple[int, int]] = []
         self._capacities: list[_Capacity] = []
-        for instances in {obstacle.instances for obstacle in facts.obstacles if binds(obstacle)}:
-            self._forbidden |= self._everyone if instances is None else self.bits(instances)
-        for members, spare in dict.fromkeys((b.members, b.spare) for b in facts.budgets if binds(b)):
+        self._forbid(obstacle for obstacle in facts.obstacles if binds(obstacle))
+        for members, spare in dict.fromkeys((frozenset(b.members), b.spare) for b in facts.budgets if binds(b)):
             self._add_budget(members, spare)
         for domain in filter(binds, facts.domains):
             self._add_domain(domain)
@@ -83,6 +82,11 @@ class Constraints:
             self._add_pool(pool)
         self._widest = nlargest(BOUNDING_BUDGETS, self._all_limits, key=lambda limit: limit[0].bit_count() - limit[1])
         self.empty = Selection(0, self._everyone & ~self._forbidden, tuple(c.slack for c in self._capacities))
+
+    def _forbid(self, obstacles: Iterable[Obstacle]) -> None:
+        everyone = frozenset(self._names)
+        for instances in {everyone if o.instances is None else frozenset(o.instances) for o in obstacles}:
+            self._forbidden |= self.bits(instances)
 
     def _add_budget(self, members: Iterable[str], spare: int) -> None:
         names = [name for name in members if name in self._bit_of]

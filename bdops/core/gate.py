@@ -213,7 +213,8 @@ class _MemberIndex:
     def __init__(self, sets: Iterable[frozenset[str] | None]) -> None:
         positions: dict[frozenset[str] | None, list[int]] = defaultdict(list)
         for position, members in enumerate(sets):
-            positions[members].append(position)
+            # An operation with `dict.keys()` returns a plain set, although its type says frozenset.
+            positions[None if members is None else frozenset(members)].append(position)
         self._unrestricted = positions.get(None, [])
         self._by_name: dict[str, list[list[int]]] = defaultdict(list)
         for members, shared in positions.items():
