@@ -85,10 +85,15 @@ class Response:
         while part := self.read(CHUNK_BYTES):
             yield part
 
+    def pieces(self) -> Iterator[bytes]:
+        """The rest, in pieces as they arrive. `parts` waits for each chunk to be full."""
+        while piece := self._some():
+            yield piece
+
     def lines(self) -> Iterator[str]:
         """The rest in lines, as they come."""
         rest = b""
-        while part := self._some():
+        for part in self.pieces():
             *lines, rest = (rest + part).split(b"\n")
             yield from (line.decode(errors="replace") for line in lines)
             if len(rest) > MAX_LINE_BYTES:
