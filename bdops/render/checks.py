@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import sys
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import groupby
 from typing import TextIO
 
@@ -12,7 +13,7 @@ from bdops.core.checks import CheckResult, Finding, Severity, worst
 from bdops.core.conclusion import Survey
 from bdops.core.redaction import Verbatim
 from bdops.core.shell import quote
-from bdops.core.shown import all_shown
+from bdops.core.shown import all_shown, shown
 from bdops.core.units import listed, plural
 from bdops.render.cells import folded_names
 from bdops.render.envelope import envelope, plain, write_envelope
@@ -50,13 +51,24 @@ def show_survey(survey: Survey, output: str, *, command: str, verbose: int, stre
     elif output == "nagios":
         from bdops.render.nagios import nagios_text
 
-        stream.write(Verbatim(nagios_text(all_shown(survey))))
+        stream.write(Verbatim(nagios_text(all_shown(_without_findings(survey)))))
     elif output == "prometheus":
         from bdops.render.prometheus import prometheus_text
 
         stream.write(Verbatim(prometheus_text(survey)))
     else:
-        _write_table(all_shown(survey), verbose, Page(stream))
+        _write_table(_shown_except_findings(survey), verbose, Page(stream))
+
+
+def _without_findings(survey: Survey) -> Survey:
+    return replace(survey, results=tuple(replace(result, objects=()) for result in survey.results))
+
+
+def _shown_except_findings(survey: Survey) -> Survey:
+    """There may be 100,000 findings. `_write_result` redacts and escapes only the few that it prints."""
+    safe = all_shown(_without_findings(survey))
+    pairs = zip(safe.results, survey.results, strict=True)
+    return replace(safe, results=tuple(replace(result, objects=raw.objects) for result, raw in pairs))
 
 
 def _write_table(survey: Survey, verbose: int, page: Page) -> None:
@@ -123,7 +135,7 @@ def _write_result(result: CheckResult, verbose: int, page: Page) -> None:
     left = len(result.objects)
     groups = [[finding] for finding in result.objects] if verbose else _like_ones(result.objects)
     for group in groups if verbose else groups[:SHOWN_LINES]:
-        finding = group[0]
+        finding = all_shown(group[0])
         blames = f" [{listed(finding.blames, 4)}]" if _blames_others(finding) else ""
         page.line(f"{_UNDER}{_folded(group)}: {finding.detail}{blames}")
         left -= len(group)
@@ -167,14 +179,13 @@ def _like_ones(findings: Sequence[Finding]) -> list[list[Finding]]:
 
 def _folded(group: Sequence[Finding]) -> str:
     """`prod/kafka/node[1-3]`; of many the first ones and their number."""
-    names = [finding.object for finding in group]
+    names = [shown(finding.object) for finding in group[:FOLDED_NAMES]]
     if len(names) == 1:
         return names[0]
-    few = names[:FOLDED_NAMES]
-    text = folded_names(few)
-    if len(names) == len(few) and len(text) <= FOLDED_CHARACTERS:
+    text = folded_names(names)
+    if len(names) == len(group) and len(text) <= FOLDED_CHARACTERS:
         return text
-    return f"{text[:FOLDED_CHARACTERS]}... ({len(names)})"
+    return f"{text[:FOLDED_CHARACTERS]}... ({len(group)})"
 
 
 def painted(severity: Severity, page: Page) -> str:
