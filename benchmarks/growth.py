@@ -46,6 +46,8 @@ FORMATS = (*SINKS, "html")
 SKIPPED_FLAGS = ("--record", "--only-changes")
 """They use the history of earlier runs."""
 GENERATION_LIMIT_S = 1800
+BROKEN = (ExitCode.USAGE, ExitCode.CONFIG, ExitCode.BUG)
+"""With an error message, they mean that nothing was measured. A refused plan is a result."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -118,7 +120,7 @@ def measure(system: str, line: str, output: str, state: SavedState, options: arg
     profile, errors = stem.with_suffix(".profile") if options.profile else None, stem.with_suffix(".err")
     stdout = stem.with_suffix(f".{output}")
     usage = run_forked(partial(_run_bdops, argv, profile), stdout=stdout, stderr=errors, cpu_limit_s=options.limit)
-    if usage.exit_code == ExitCode.BUG or re.search(r"^bdops: ", errors.read_text(), re.MULTILINE):
+    if usage.exit_code in BROKEN and re.search(r"^(bdops: |Traceback)", errors.read_text(), re.MULTILINE):
         raise SystemExit(f"bdops {shlex.join(argv)} failed:\n{errors.read_text()}")
     if profile and not usage.timed_out:
         pstats.Stats(str(profile)).strip_dirs().sort_stats("cumulative").print_stats(options.profile)

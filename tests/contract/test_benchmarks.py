@@ -38,14 +38,14 @@ def test_the_runner_gets_a_result_from_every_command(system: str, tmp_path: Path
     assert done.returncode == 0, done.stdout + done.stderr
     lines = [line for line in growth.command_lines(system) if "json" in growth.formats_for(line)]
     assert {"check", "status", "can-stop --max"} <= set(lines)
-    assert [json.loads(file.read_text())["errors"] for file in tmp_path.glob("*/*.json")] == [[]] * len(lines)
+    assert [json.loads(file.read_text())["bdops"] for file in tmp_path.glob("*/*.json")] == [1] * len(lines)
 
 
 def test_round_trips_and_bytes_are_counted_by_port() -> None:
-    with serving(http({"page": "x" * 1000})) as port, counting_traffic() as traffic:
-        with Http("127.0.0.1", port, timeout_s=60) as client:
-            client.ask("/page")
-            client.ask("/page")
+    page = http({"page": "x" * 1000})
+    with serving(page) as port, counting_traffic() as traffic, Http("127.0.0.1", port, timeout_s=60) as client:
+        client.ask("/page")
+        client.ask("/page")
     head = "HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\n"
     assert traffic[port]["bytes received"] == 2 * (len(head) + 1000)
     assert (traffic[port]["connections"], traffic[port]["round trips"]) == (1, 2)
