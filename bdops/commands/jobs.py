@@ -295,7 +295,7 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
 
     A restart has nothing else to take back. Example: bdops jobs undo 20261201-180000-kafka-stop
     """
-    from bdops.cli.changes import plan_for, run_planned, store
+    from bdops.cli.changes import confirm, plan_for, run_planned, store
     from bdops.commands.playbook import site_of
     from bdops.core.result import Report
     from bdops.errors import Refused, UsageError
@@ -314,6 +314,7 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
     if not found.state().is_over and session.dry_run:
         session.say(f"job {found.id} is open: it would be closed first, and what it borrowed would be put back")
     elif not found.state().is_over:
+        confirm(session, f"Job {found.id} is open. Close it, so that it cannot be resumed, and plan its undo?")
         _close_job(session, found.id, quiet=True)
     plan = _with_inventory_of(session, found.plan())
     with site_of(session, plan) as site:
