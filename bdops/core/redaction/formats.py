@@ -24,7 +24,7 @@ _PREFIX = r"^(?:[\w./-]*/[\w.-]++:)?(?:\d++:)?[ \t#!+<>-]*+(?:export +|set +)?"
 _REST = r"(?P<value>(?>\\\r?\n|\\.|[^\r\n])*+)"
 _PROPERTY = _PREFIX + r"(?P<name>(?>[\w.-]|\\\S)++)(?P<sign>[ \t]*+=[ \t]*+|:(?=\S)|[ \t]++(?=\S++[ \t\r]*$))"
 
-_GAP = r"(?>\s|\\[nrt]?|//[^\n]*+|/\*(?>[^*]|\*(?!/))*+(?:\*/)?)*+"
+_GAP = r"(?>\s|\\[nrt]?|//[^\r\n]*+|/\*(?>[^*]|\*(?!/))*+(?:\*/)?)*+"
 _JAAS_MODULE = r"(?i)(?:LoginModule|\.\w++)(?>\s|\\)++(?:required|requisite|sufficient|optional)\b"
 _JAAS_OPTION = rf"""{_GAP}(?P<name>[\w.@$-]++|"[^"\n]*+")\s*+=\s*+(?P<value>{QUOTED}|[^\s;]++)"""
 _JAAS_USER = rf"""(?m){_PREFIX}(?://\s*+)?user_[\w.@-]++[ \t]*+=[ \t]*+(?P<value>(?=["']){QUOTED})"""

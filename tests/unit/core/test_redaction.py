@@ -104,6 +104,7 @@ def test_no_part_of_a_password_is_left_in_a_file(name: str, line_end: str) -> No
         ("ssl.key.password hunter2", "ssl.key.password ***"),
         ("ssl.key.password:a b", "ssl.key.password:***"),
         ("conf/server.properties:12:ssl.key.password=a b", "conf/server.properties:12:ssl.key.password=***"),
+        ('x.LoginModule required\r// who\ruser_a="b";', "x.LoginModule required\r// who\ruser_a=***;"),
         ('  user_admin="a b"', "  user_admin=***"),
         ('x.LoginModule required username="u" user_u="a b";', 'x.LoginModule required username="u" user_u=***;'),
         ("x.PlainLoginModule required user_u=&quot;a b&quot;;", "x.PlainLoginModule required user_u=***;"),
