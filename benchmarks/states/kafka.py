@@ -26,13 +26,10 @@ from benchmarks.states import NOW, scaled
 SHAPES = ("usual", "skewed", "small-topics", "huge-topic", "many-racks", "dead-servers", "under-replicated")
 COMMANDS = (
     "can-stop broker2",
-    "groups --partitions",
-    "partitions --under-replicated",
     "rebalance --dry-run",
     "drain 2 --dry-run",
     "disks --dry-run",
     "leaders balance --dry-run",
-    "restart --dry-run",
 )
 
 CONTROLLERS = (9001, 9002, 9003)
