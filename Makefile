@@ -4,9 +4,11 @@ PYTEST := bash tools/run_tests.sh
 PYTEST_ARGS ?=
 # Two labs side by side, and beside them the tests that start servers of their own (tests/conftest.py).
 ON_SERVERS := tests/lab tests/faults -n 3 --dist loadgroup --no-loadscope-reorder
+# The comparisons of docs/performance.md. Each sets up its own input or lab.
+ONLY ?= growth restart_waves
 
 .DEFAULT_GOAL := help
-.PHONY: help setup demo test test-slow test-canaries test-all fast prepared lint compiled unit lab-tests examples every-event mutations lowest generate site dist release clean
+.PHONY: help setup demo test test-slow test-canaries test-all fast prepared lint compiled unit lab-tests examples every-event mutations lowest bench generate site dist release clean
 
 help:  ## What can be made
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /  make \1\t/' | expand -t 20
@@ -63,6 +65,11 @@ mutations: setup  ## Breaks the code on purpose, and sees the quick tests notice
 
 lowest: setup  ## Install the oldest libraries that pyproject.toml allows, and test with them: about a minute
 	env -u PYTHONDONTWRITEBYTECODE $(PY) tools/lowest.py
+
+bench: setup  ## The comparisons of docs/performance.md, or some of them: make bench ONLY="growth zk_tree"
+	@missed=; for name in $(ONLY); do \
+		echo "== $$name"; env -u PYTHONDONTWRITEBYTECODE $(PY) -m benchmarks.$$name || missed="$$missed $$name"; \
+	done; [ -z "$$missed" ] || { echo "Missed a target or failed:$$missed"; exit 1; }
 
 generate: setup  ## docs/checks.md, the JSON Schemas and the protobuf code
 	$(PY) tools/generate.py

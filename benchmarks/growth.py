@@ -93,6 +93,7 @@ def formats_for(line: str) -> tuple[str, ...]:
 
 def saved_state(system: str, scale: float, shape: str, options: argparse.Namespace) -> SavedState:
     """Generate the state unless it is cached. A child does that, or each later fork would start as large."""
+    options.dir.mkdir(parents=True, exist_ok=True)
     path = states.state_path(options.dir, system, scale, options.seed, shape)
     instance, errors = path.with_suffix(".instance"), path.with_suffix(".err")
 
@@ -165,7 +166,7 @@ def compare(system: str, shape: str, options: argparse.Namespace) -> list[str]:
             notes = [text for text, applies in problems.items() if applies]
             cells = "".join(f"{usage.cpu_s:10.2f}{usage.peak_mib:6.0f}" for usage in usages)
             net = usages[-1].cpu_s / usages[0].cpu_s
-            print(f"{f'{line} -o {output}':48}{cells}{growth:8.1f}{net:8.1f}  {', '.join(notes)}".rstrip())
+            print(f"{f'{line} -o {output}':48}{cells}{growth:8.1f}{net:8.1f}  {', '.join(notes)}".rstrip(), flush=True)
             missed += [f"{system} ({shape}) {line} -o {output}: {note}" for note in notes]
     return missed
 
@@ -179,23 +180,24 @@ def _warm_up(system: str) -> None:
     gc.freeze()  # Otherwise a child's garbage collector copies all pages of its parent.
 
 
-def _options() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+def add_state_options(parser: argparse.ArgumentParser) -> None:
+    """Add the options that `saved_state` and `measure` read."""
     parser.add_argument("systems", nargs="*", default=states.systems(), metavar="SYSTEM")
-    parser.add_argument("--only", type=re.compile, default="", metavar="REGEX", help="only these command lines")
-    parser.add_argument("-o", "--output", action="append", choices=FORMATS, help="only this format; may be repeated")
     parser.add_argument("--scales", type=float, nargs="+", default=[1, 10], metavar="SCALE")
-    parser.add_argument("--shape", help="a shape of the generator, or `all` (default: its first)")
+    parser.add_argument("--shape", help="a shape of the generator (default: its first)")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--limit", type=int, default=120, metavar="SECONDS", help="CPU time of each command")
-    parser.add_argument("--profile", type=int, nargs="?", const=40, metavar="LINES", help="print a profile of each run")
     parser.add_argument("--dir", type=Path, default=Path("build/bench"), help="for states and outputs")
-    return parser.parse_args()
+    parser.set_defaults(profile=None)
 
 
 def main() -> int:
-    options = _options()
-    options.dir.mkdir(parents=True, exist_ok=True)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    add_state_options(parser)
+    parser.add_argument("--only", type=re.compile, default="", metavar="REGEX", help="only these command lines")
+    parser.add_argument("-o", "--output", action="append", choices=FORMATS, help="only this format; may be repeated")
+    parser.add_argument("--profile", type=int, nargs="?", const=40, metavar="LINES", help="print a profile of each run")
+    options = parser.parse_args()
     os.environ["BDOPS_STATE_DIR"] = str(options.dir / "state")
     missed = []
     for system in options.systems:
