@@ -69,8 +69,8 @@ def with_decommissioned(state: KafkaState, brokers: Mapping[str, int]) -> KafkaS
 
 def _is_member(state: KafkaState, number: int) -> bool:
     """Return whether the cluster still counts on this ID, as a broker or as a voter."""
-    members = (*(state.brokers or ()), *(state.quorum.voters if state.quorum else ()))
-    return any(m.id == number for m in members) or number in replicas_of(state)
+    voters = state.quorum.voters if state.quorum else ()
+    return number in {b.id for b in state.brokers or ()} | {v.id for v in voters} or number in replicas_of(state)
 
 
 def _path(cluster: str, cluster_id: str, broker: int) -> Path:

@@ -13,7 +13,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from enum import Enum
+from functools import cached_property
 from itertools import pairwise
+from operator import itemgetter
 from statistics import median
 from typing import NamedTuple
 
@@ -134,16 +136,25 @@ class PartitionLag(NamedTuple):
     beyond: int = 0
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, kw_only=True)
 class GroupLag:
-    """The judgement of a group: its worst partition's. `lag` is the sum of what is known of partitions that it
-    consumes. `notable` are those of `partitions` that are not OK, or whose records were deleted unread."""
+    """The evaluation of a group. Its condition is that of its worst partition."""
 
     group: Group
     condition: Condition
     lag: int
-    partitions: tuple[PartitionLag, ...]
+    """The sum of the known lags of the partitions that it consumes."""
     notable: tuple[PartitionLag, ...]
+    """The partitions that needed the rules, in order. All others are within the floor."""
+    within_floor: Mapping[str, tuple[int, int]]
+    """The committed offset and the lag of the other partitions. They are OK, and nearly all of a large cluster."""
+
+    @cached_property
+    def partitions(self) -> tuple[PartitionLag, ...]:
+        """All partitions in order, those without a committed offset last."""
+        ok = Condition.OK
+        plain = [PartitionLag(name, ok, at, lag, f"lag {lag}") for name, (at, lag) in self.within_floor.items()]
+        return tuple(sorted((*plain, *self.notable), key=lambda p: (p.committed is None, split_partition(p.partition))))
 
     @property
     def left(self) -> Mapping[str, int]:
@@ -297,39 +308,45 @@ def judged_groups(groups: Iterable[Group], samples: Sequence[GroupSample], rules
 
 
 def _judged_group(group: Group, samples: Sequence[GroupSample], rules: Rules) -> GroupLag:
-    partitions = (*_judged_partitions(group, samples, rules), *_never_read(group, samples, rules))
-    ok, left = Condition.OK, Condition.LEFT
-    notable = tuple([p for p in partitions if p.condition is not ok or p.deleted])
-    conditions = {p.condition for p in notable} | ({ok} if len(notable) < len(partitions) else set())
+    newest = samples[-1].offsets.get(group.name, {}) if samples else {}
+    starts = samples[-1].starts if samples else {}
+    within_floor = {
+        name: (committed, end - committed)
+        for name, (committed, end) in newest.items()
+        if end is not None
+        and starts.get(name, 0) <= committed <= end < committed + rules.floor
+        and not (group.left and _has_left(group, name))
+    }
+    others = sorted(newest.keys() - within_floor.keys(), key=split_partition)
+    notable = (*_judged_partitions(group, others, samples, rules), *_never_read(group, samples, rules))
+    conditions = {p.condition for p in notable} | ({Condition.OK} if within_floor else set())
     return GroupLag(
         group=group,
-        condition=max(conditions, key=lambda c: c.rank, default=ok),
-        lag=sum([p.lag for p in partitions if p.lag and p.condition is not left]),
-        partitions=partitions,
+        condition=max(conditions, key=lambda c: c.rank, default=Condition.OK),
+        lag=sum(map(itemgetter(1), within_floor.values()))
+        + sum(p.lag or 0 for p in notable if p.condition is not Condition.LEFT),
         notable=notable,
+        within_floor=within_floor,
     )
 
 
-def _judged_partitions(group: Group, samples: Sequence[GroupSample], rules: Rules) -> Iterator[PartitionLag]:
-    if not samples:
+def _has_left(group: Group, partition: str) -> bool:
+    return group.has_members and split_partition(partition)[0] in (group.left or ())
+
+
+def _judged_partitions(
+    group: Group, names: Sequence[str], samples: Sequence[GroupSample], rules: Rules
+) -> Iterator[PartitionLag]:
+    if not names:
         return
     sample = samples[-1]
-    newest = sample.offsets.get(group.name, {})
+    newest = sample.offsets[group.name]
     behind = any(end is not None and end - committed >= rules.floor for committed, end in newest.values())
     mine = [(s.at, s.offsets[group.name]) for s in samples if group.name in s.offsets] if behind else []
     commits = commits_of(mine)
-    left = frozenset(group.left or ()) if group.has_members else frozenset()
-    ok = Condition.OK
-    for name in sorted(newest, key=split_partition):
-        committed, end = newest[name]
-        start = sample.starts.get(name, 0)
-        is_left = bool(left) and split_partition(name)[0] in left
-        if not is_left and end is not None and start <= committed <= end < committed + rules.floor:
-            # Nearly all partitions of a large cluster are within the floor, and need none of the rules.
-            yield PartitionLag(name, ok, committed, end - committed, f"lag {end - committed}")
-            continue
-        last = Point(sample.at, committed, end, start, sample.stable.get(name))
-        if is_left:
+    for name in names:
+        last = Point(sample.at, *newest[name], sample.starts.get(name, 0), sample.stable.get(name))
+        if _has_left(group, name):
             condition, why = Condition.LEFT, "no member consumes this topic; Kafka forgets the offset after some days"
         else:
             earlier = [Point(at, *offsets[name]) for at, offsets in mine[:-1] if name in offsets] if last.behind else []
@@ -340,7 +357,7 @@ def _judged_partitions(group: Group, samples: Sequence[GroupSample], rules: Rule
                 assigns_itself=group.assigns_itself,
                 commits=commits,
             )
-        yield PartitionLag(name, condition, committed, last.lag, why, last.deleted, last.beyond)
+        yield PartitionLag(name, condition, last.committed, last.lag, why, last.deleted, last.beyond)
 
 
 def _never_read(group: Group, samples: Sequence[GroupSample], rules: Rules) -> Iterator[PartitionLag]:

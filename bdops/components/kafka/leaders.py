@@ -13,9 +13,10 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from bdops.components.kafka.checks.common import name_of, once_per_state
+from bdops.components.kafka.checks.common import name_of
 from bdops.components.kafka.standing import KafkaView, Standing
 from bdops.components.kafka.state import KafkaState, Partition, Topic
+from bdops.core.indexes import per_state
 from bdops.core.patterns import matcher
 from bdops.errors import UsageError
 
@@ -67,7 +68,7 @@ def in_flight(cluster: KafkaView) -> frozenset[str]:
     return _moving_partitions(cluster.state)
 
 
-@once_per_state
+@per_state
 def _moving_partitions(state: KafkaState) -> frozenset[str]:
     return frozenset(r.partition for r in state.reassignments or ())
 

@@ -16,13 +16,13 @@ from bdops.components.kafka.checks.common import (
     live_brokers,
     name_of,
     named,
-    once_per_state,
     replicas_of,
     short,
     shorts,
 )
 from bdops.components.kafka.state import KafkaState
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.core.indexes import per_state
 from bdops.core.units import plural
 
 K = TypeVar("K")
@@ -75,14 +75,14 @@ def shares_by_rack(
     return {b: share for b, r in racks.items() if abs(held[b] - (share := shares[r])) < abs(held[b] - mean)}
 
 
-@once_per_state
+@per_state
 def leaders_by_broker(state: KafkaState) -> dict[int, int]:
     """Partitions led, of every live broker."""
     counts = Counter([p.leader for t in state.topics or () for p in t.partitions])
     return {b: counts[b] for b in live_brokers(state)}
 
 
-@once_per_state
+@per_state
 def replicas_by_broker(state: KafkaState) -> dict[int, int]:
     """Replicas held, of every live broker."""
     counts = replicas_of(state)

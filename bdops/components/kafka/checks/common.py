@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterable, Mapping
-from functools import lru_cache, wraps
+from collections.abc import Collection, Iterable, Mapping
 from itertools import chain, pairwise, takewhile
-from typing import TypeVar
 
 from bdops.components.kafka.min_isr import effective_min_isr, is_capped
 from bdops.components.kafka.state import (
@@ -19,9 +17,8 @@ from bdops.components.kafka.state import (
     partition_name,
 )
 from bdops.core.checks import Finding, Severity
+from bdops.core.indexes import per_state
 from bdops.core.units import format_duration
-
-T = TypeVar("T")
 
 VOTELESS = "it follows with a log directory that has no vote: its disk was replaced"
 """Of `MetadataQuorum.voteless`."""
@@ -45,26 +42,7 @@ def harm_of(topic: Topic) -> str:
     return f"; {_HARM[topic.name]}" if topic.name in _HARM else ""
 
 
-class Same:
-    """A state as a key: several checks ask for the same, which takes seconds in a large cluster."""
-
-    def __init__(self, state: KafkaState) -> None:
-        self.state = state
-
-    def __eq__(self, other: object) -> bool:
-        return isinstance(other, Same) and other.state is self.state
-
-    def __hash__(self) -> int:
-        return id(self.state)
-
-
-def once_per_state(derive: Callable[[KafkaState], T]) -> Callable[[KafkaState], T]:
-    """Cache a function's result for the latest state. Callers must not change the result."""
-    cached = lru_cache(maxsize=1)(lambda same: derive(same.state))
-    return wraps(derive)(lambda state: cached(Same(state)))
-
-
-@once_per_state
+@per_state
 def instance_names(state: KafkaState) -> dict[int, str]:
     """The inventory's name of each broker and controller by its number: by `node_id`, else by what it advertises."""
     names: dict[int, str] = {}
@@ -135,7 +113,7 @@ def by_name(brokers: Collection[int], names: dict[int, str], noun: str = "broker
     return f"{noun}{'s' if len(brokers) > 1 else ''} {shorts(brokers, names)}"
 
 
-@once_per_state
+@per_state
 def down_brokers(state: KafkaState) -> frozenset[int]:
     """Brokers that serve nothing for sure: fenced, or named by a partition or the inventory and not registered."""
     if state.brokers is None:
@@ -166,13 +144,13 @@ def brokers_meant(state: KafkaState) -> int:
     )
 
 
-@once_per_state
+@per_state
 def replicas_of(state: KafkaState) -> Counter[int]:
     """How many replicas each broker is to have, those that are up and those that are not."""
     return Counter(chain.from_iterable([p.replicas for t in state.topics or () for p in t.partitions]))
 
 
-@once_per_state
+@per_state
 def logs_by_broker(state: KafkaState) -> Mapping[int, list[Mapping[str, int]]]:
     """Return the replica sizes in each log directory, by broker."""
     logs: dict[int, list[Mapping[str, int]]] = defaultdict(list)
@@ -208,7 +186,7 @@ def required_in_sync(state: KafkaState, topic: str, replicas: int) -> int | None
     return effective_min_isr(configured, replicas, capped=caps_min_isr(state))
 
 
-@once_per_state
+@per_state
 def caps_min_isr(state: KafkaState) -> bool:
     """Return whether the brokers cap min.insync.replicas at the replica count."""
     return is_capped(server.release for server in state.servers or ())
@@ -249,6 +227,6 @@ def not_answering(state: KafkaState, partitions: Collection[str]) -> tuple[str, 
     return named(sorted(brokers), instance_names(state))
 
 
-@once_per_state
+@per_state
 def _partitions_by_name(state: KafkaState) -> dict[str, Partition]:
     return {name_of(topic, partition): partition for topic, partition in state.partitions()}

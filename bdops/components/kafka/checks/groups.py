@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
-from functools import lru_cache
 
-from bdops.components.kafka.checks.common import Same, name_of, not_answering, unread_parts
+from bdops.components.kafka.checks.common import name_of, not_answering, unread_parts
 from bdops.components.kafka.checks.configuration import offsets_kept_s
 from bdops.components.kafka.checks.coordinators import hint_of_commits, hint_of_shared, refused
 from bdops.components.kafka.checks.outside import hint_of_outside
@@ -21,6 +20,7 @@ from bdops.components.kafka.state import (
 )
 from bdops.components.kafka.tool_commands import reset_offsets
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.core.indexes import per_state
 from bdops.core.shell import command
 from bdops.core.units import format_duration, listed, plural
 
@@ -41,12 +41,16 @@ def rules_of(limits: Limits) -> Rules:
 
 def group_lags(state: KafkaState, rules: Rules) -> tuple[GroupLag, ...]:
     """Every group of the state, judged."""
-    return _group_lags(Same(state), rules)
+    known = _lags_by_rules(state)
+    if rules not in known:
+        known[rules] = judged_groups(state.groups or (), _samples_of_what_is_there(state), rules)
+    return known[rules]
 
 
-@lru_cache(maxsize=1)
-def _group_lags(of: Same, rules: Rules) -> tuple[GroupLag, ...]:
-    return judged_groups(of.state.groups or (), _samples_of_what_is_there(of.state), rules)
+@per_state
+def _lags_by_rules(state: KafkaState) -> dict[Rules, tuple[GroupLag, ...]]:
+    """Return the state's cache for `group_lags`."""
+    return {}
 
 
 def _samples_of_what_is_there(state: KafkaState) -> tuple[GroupSample, ...]:

@@ -7,11 +7,11 @@ from bdops.components.kafka.checks.common import (
     live_brokers,
     logs_by_broker,
     name_of,
-    once_per_state,
     short,
     shorts,
 )
 from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, Partition
+from bdops.core.indexes import per_state
 from bdops.core.shell import command
 from bdops.core.units import listed
 
@@ -88,7 +88,7 @@ def _newcomers(state: KafkaState, gone: set[int]) -> frozenset[int]:
     return live - first if gone & first else frozenset()
 
 
-@once_per_state
+@per_state
 def at_addresses(state: KafkaState) -> dict[int, int]:
     """Brokers that serve and that the inventory does not have, by the number of the one that it has at that address.
 

@@ -17,7 +17,6 @@ from bdops.components.kafka.checks.common import (
     min_isr,
     name_of,
     named,
-    once_per_state,
     outside,
     required_in_sync,
     short,
@@ -29,6 +28,7 @@ from bdops.components.kafka.checks.numbers import hint_of_new, hint_of_renumbere
 from bdops.components.kafka.state import KafkaState, Partition, Topic, split_partition
 from bdops.components.kafka.tool_commands import alter_topic
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, worst
+from bdops.core.indexes import per_state
 from bdops.core.shell import command
 from bdops.core.units import listed, plural
 
@@ -37,14 +37,14 @@ def _count(state: KafkaState) -> int:
     return sum(len(t.partitions) for t in state.topics or ())
 
 
-@once_per_state
+@per_state
 def _short_or_leaderless(state: KafkaState) -> Sequence[tuple[Topic, Partition]]:
     """Return the partitions that lack a leader or an in-sync replica. Most checks need no others."""
     topics = state.topics or ()
     return [(t, p) for t in topics for p in t.partitions if len(p.isr) < len(p.replicas) or p.leader is None]
 
 
-@once_per_state
+@per_state
 def under_replicated(state: KafkaState) -> Sequence[tuple[Topic, Partition, tuple[int, ...]]]:
     """Partitions with fewer replicas in sync than they should have, and which are missing.
 
@@ -61,7 +61,7 @@ def under_replicated(state: KafkaState) -> Sequence[tuple[Topic, Partition, tupl
     return partitions
 
 
-@once_per_state
+@per_state
 def left_alone(state: KafkaState) -> int | None:
     """The one leader that all its followers have left, while each of them is in sync with the other leaders.
 
@@ -91,7 +91,7 @@ def _hint_of_alone(alone: int | None, names: dict[int, str]) -> str | None:
     )
 
 
-@once_per_state
+@per_state
 def leaderless(state: KafkaState) -> Sequence[tuple[Topic, Partition]]:
     """Partitions without a leader: nobody can read or write them."""
     return [(t, p) for t, p in _short_or_leaderless(state) if not p.is_led]
