@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
-from collections import Counter, deque
+from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
@@ -23,6 +23,7 @@ from bdops.core.log_evidence import (
     without_error,
 )
 from bdops.core.log_messages import LogMessages, as_written
+from bdops.core.log_search import Tail, blocks
 from bdops.core.model import Instance
 from bdops.core.native_stacks import native_threads_in, without_a_standstill
 from bdops.core.shell import command
@@ -34,7 +35,7 @@ from bdops.registry import component
 
 BLAMED_FIRST = 16
 """A finding may blame hundreds of workers. Their masters are read all the same."""
-BROUGHT_LINES = 50_000
+BROUGHT_LINES, BROUGHT_CHARS = 50_000, 16 << 20
 BY_HAND = "`--log [INSTANCE=]FILE` takes one by hand"
 
 
@@ -185,7 +186,10 @@ def _owner(whose: str, file: str, seen: Observation) -> tuple[str, str]:
 def _lines_of(file: str) -> Iterable[str]:
     try:
         with open(sys.stdin.fileno() if file == "-" else file, "rb", closefd=file != "-") as stream:
-            return deque(read_log_lines(stream, file), maxlen=BROUGHT_LINES)
+            end = Tail(max_lines=BROUGHT_LINES, max_chars=BROUGHT_CHARS)
+            for block in blocks(read_log_lines(stream, file)):
+                end.extend(block)
+            return end.lines()
     except OSError as e:
         raise UsageError(f"cannot read {file}: {e.strerror}", hint="--log takes FILE, or INSTANCE=FILE") from e
 

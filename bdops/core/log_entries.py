@@ -20,6 +20,15 @@ LEVEL = re.compile(
 FATAL, ERROR = ("FATAL", "F"), ("ERROR", "SEVERE", "E")
 EXIT_CODE = r"(?i:\bexit(?:ed with)? (?:code|status))\W{1,8}([1-9]\d*)"
 
+_SAME = r"(?!(?<=\d\)\n)Error: )"
+"""Beeline's `Error: ` below a `(state=,code=0)` is that of another statement, and no cause."""
+
+THROWN = rf"[^\n]*?(?:\n{_SAME}(?={EXCEPTION})[^\n]*?){{0,50}}?"
+"""The rest of a line, and what was thrown, which may be in the lines below: the first cause is in the last of them."""
+
+DEEPEST = rf"[^\n]*(?:\n(?:[ \t][^\n]*\n)*(?:Caused by: )?(?P<said>(?!Caused by: ){_SAME}{EXCEPTION}\b[^\n]*))*"
+"""The same, where the line to show is the deepest cause: for messages that say no more than that something failed."""
+
 _UNCAUGHT = 'Exception in thread "'
 _OF_BEELINE = re.compile(r"Error: .*\(state=\w*,code=-?\d+\)\s*$")
 """Each statement gets one such line, so a second one is another error."""

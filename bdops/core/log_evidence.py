@@ -139,10 +139,10 @@ def of_one_that_runs(
     # Most of what ends a process has advice for one that has ended. This one has not.
     ends = tuple(one for one in known.ends if one.may_run_on)
     found = [
-        _known(log, trouble, len(said), shortened(said[-1], trouble.marks), age_of.get(said[-1]))
-        for trouble, said in all_told(lines, known, ends=ends)
-        if len(said) >= trouble.times and not _is_harmless(trouble, known) and not _is_vague(trouble, known)
-        if not trouble.others_run or (others_run and age_of.get(said[-1], 0) <= STILL_S)
+        _known(log, trouble, times, shortened(line, trouble.marks), age_of.get(line))
+        for trouble, times, line in all_told(lines, known, ends=ends)
+        if times >= trouble.times and not _is_harmless(trouble, known) and not _is_vague(trouble, known)
+        if not trouble.others_run or (others_run and age_of.get(line, 0) <= STILL_S)
     ]
     entries = entries_since_start(lines, known)
     errors = [entry for entry in entries if entry.is_error]

@@ -8,25 +8,18 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import chain, islice, pairwise
+from itertools import chain, islice
 from typing import TYPE_CHECKING, ClassVar
 
 from bdops.core.java_causes import cause_in
-from bdops.core.log_entries import ERROR, EXCEPTION, FATAL, LEVEL, Entry, entries_of
+from bdops.core.log_entries import ERROR, FATAL, LEVEL, Entry, entries_of
+from bdops.core.log_filter import relevant_lines
+from bdops.core.log_tally import Tally, rule_set, with_script_output
 from bdops.core.log_text import CLASS_SHARING, plain, respelled, shortened, unwrapped
 
 if TYPE_CHECKING:
     from bdops.core.java_traces import Thrown
     from bdops.core.parts import Parts, Reading
-
-_SAME = r"(?!(?<=\d\)\n)Error: )"
-"""Beeline's `Error: ` below a `(state=,code=0)` is that of another statement, and no cause."""
-
-THROWN = rf"[^\n]*?(?:\n{_SAME}(?={EXCEPTION})[^\n]*?){{0,50}}?"
-"""The rest of a line, and what was thrown, which may be in the lines below: the first cause is in the last of them."""
-
-DEEPEST = rf"[^\n]*(?:\n(?:[ \t][^\n]*\n)*(?:Caused by: )?(?P<said>(?!Caused by: ){_SAME}{EXCEPTION}\b[^\n]*))*"
-"""The same, where the line to show is the deepest cause: for messages that say no more than that something failed."""
 
 MORE_FILES = (
     "set `LimitNOFILE` of its service to twice what it has (`grep 'open files' /proc/PID/limits`), 100000 at least "
@@ -58,9 +51,6 @@ NOT_THE_CAUSE = (
 LAST_WORDS = 30
 """A server that writes more entries after an error may have gone on."""
 
-_STACK_LINE = re.compile(r"\s*(?:at |\.{3} \d+ |Suppressed: )|\t| {4}")
-_OF_A_CRASH = re.compile(r" *\d+# |#(?: |$)")
-"""A frame of a server in C++, and a line of the report that Java writes when it crashes."""
 _THREAD = re.compile(r"\[[^]]+\]")
 _BEFORE = 5
 """A stack is logged no more entries before the line that sums it up."""
@@ -71,8 +61,6 @@ _EXCERPT = 60
 _FEW = 3
 """What needs so many lines is told of an excerpt with one of them, where all else in it does no harm."""
 _HINT_CHARS = 200
-_BLOCK = 1000
-"""So many lines are looked through at once."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -86,6 +74,7 @@ class Trouble:
     frame: of a crash, a pattern whose group is the code that crashed. It is looked for below the line, for `means`.
     alone: what to do instead where the other servers are no quorum without this one, so that its data count.
     over: a text that comes once it is over.
+    unless_followed_by: texts that show, anywhere later in the log, that it had another cause.
     others_run: it says nothing while another server is down, which explains it.
     times: so often must it be there: once may be a client that came at the wrong moment.
     wraps: it says no more than that work failed, or where. The error beneath it is read.
@@ -101,6 +90,7 @@ class Trouble:
     advice: str
     alone: str | None = None
     over: str = ""
+    unless_followed_by: tuple[str, ...] = ()
     others_run: bool = False
     times: int = 1
     may_run_on: bool = False
@@ -125,29 +115,32 @@ class Trouble:
 
     def lines_in(self, text: str) -> list[str]:
         """The lines that tell it, oldest first."""
-        return list(self.places_in(text).values())
-
-    def places_in(self, text: str) -> dict[int, str]:
-        """The same, by how far from the end of the text each begins."""
-        text = since(text, self.over) + "\n"
+        for reset in (self.over, *self.unless_followed_by):
+            text = since(text, reset)
         # To look for a text takes a hundredth of the time that a pattern does, and most are not there.
         if not any(mark in text for mark in self.marks):
-            return {}
+            return []
+        text += "\n"
+        # Several marks in one line are one line.
+        starts = dict.fromkeys(text.rfind("\n", 0, offset) + 1 for offset in self.offsets_in(text))
+        lines = (text[start : text.index("\n", start)] for start in starts)
+        return [line for line in lines if not CLASS_SHARING.match(line)]
+
+    def offsets_in(self, text: str) -> Iterator[int]:
+        """Return where each match of the pattern starts, or its named group if it has one."""
         pattern = re.compile(self.pattern or "|".join(map(re.escape, self.marks)), re.MULTILINE)
         passages = [m.span() for m in re.finditer(self.within, text)] if self.within else [(0, len(text))]
-        found = (m for passage in passages for m in pattern.finditer(text, *passage))
-        starts = (next((m.start(g) for g, said in m.groupdict().items() if said), m.start()) for m in found)
-        # Several marks in one line are one line.
-        first = dict.fromkeys(text.rfind("\n", 0, start) + 1 for start in starts)
-        lines = {len(text) - begins: text[begins : text.index("\n", begins)] for begins in first}
-        return {place: line for place, line in lines.items() if not CLASS_SHARING.match(line)}
+        matches = chain.from_iterable(pattern.finditer(text, *passage) for passage in passages)
+        if not pattern.groupindex:
+            return map(re.Match.start, matches)
+        return (m.start(next(filter(m.group, pattern.groupindex), 0)) for m in matches)
 
 
 STOPPED = Trouble(
     means="it was told to stop, and did not crash",
     marks=("status=143",),
     # A host tells marked lines alone, without the start that came after the stop.
-    pattern=r"status=143(?![\s\S]*(FAILED TO START|DID NOT START|repeated too quickly|control process exited))",
+    unless_followed_by=("FAILED TO START", "DID NOT START", "repeated too quickly", "control process exited"),
     over="Starting ",
     advice=(
         "143 is the exit code of Java after SIGTERM. `journalctl -u SERVICE` says whether a person or a timeout sent "
@@ -390,7 +383,7 @@ def explain(lines: Iterable[str], known: LogMessages) -> Iterator[tuple[Trouble,
     left = iter(lines)
     few = list(islice(left, _EXCERPT + 1))
     told = all_told(chain(few, left), known, ends=known.ends)
-    found = [(trouble, len(said), shortened(said[-1], trouble.marks)) for trouble, said in told]
+    found = [(trouble, times, shortened(line, trouble.marks)) for trouble, times, line in told]
     is_excerpt = len(few) <= _EXCERPT
     often = [said for said in found if said[1] >= (min(said[0].times, 2) if is_excerpt else said[0].times)]
     harmless = known.troubles().get("harmless", ())
@@ -401,36 +394,15 @@ def explain(lines: Iterable[str], known: LogMessages) -> Iterator[tuple[Trouble,
 
 def all_told(
     lines: Iterable[str], known: LogMessages, *, ends: Sequence[Trouble] = ()
-) -> Iterator[tuple[Trouble, list[str]]]:
-    """Each trouble since the last start with its lines, however few: the surest of `ends`, then the others."""
-    text = "\n".join(_since_start(list(telling(lines, known)), known))
-    since_joined = since(text, known.joined)
-    seen: set[int] = set()
-    first = _newest_end(text, ends, known)
-    for trouble in dict.fromkeys((*([first[0]] if first else []), *known.others)):
-        places = trouble.places_in(since_joined if trouble.others_run else text)
-        # An error counts by its deepest line: where that is told, what wraps the same words is told too.
-        told = [line for place, line in _once_each(places).items() if place not in seen]
-        seen.update(places)
-        if told:
-            yield trouble, told
+) -> Iterator[tuple[Trouble, int, str]]:
+    """Yield each trouble since the last start with its count and its last line: the surest of `ends`, then the others.
 
-
-def _once_each(places: Mapping[int, str]) -> dict[int, str]:
-    """The deepest line of each error, whose causes often repeat its words. The same cause again is another error."""
-    lines: dict[int, str] = {}
-    causes: set[str] = set()
-    below = None
-    for place, line in places.items():
-        cause = line.split(":")[1] if line.startswith("Caused by: ") else ""
-        if cause and place == below and cause not in causes:
-            lines.popitem()
-        else:
-            causes.clear()
-        lines[place] = line
-        causes.add(cause)
-        below = place - len(line) - 1
-    return lines
+    An error counts once, by its deepest matching line.
+    """
+    tally = Tally(telling(lines, known), known)
+    end = _newest_end(tally.text, list(filter(tally.has_matches, ends)), known)
+    for trouble, count in tally.assign((*([end[0]] if end else []), *known.others)):
+        yield trouble, count.lines, count.last
 
 
 def _newest_end(text: str, ends: Sequence[Trouble], known: LogMessages) -> tuple[Trouble, str] | None:
@@ -442,9 +414,7 @@ def _newest_end(text: str, ends: Sequence[Trouble], known: LogMessages) -> tuple
 def _since_start(lines: list[str], known: LogMessages) -> list[str]:
     """The lines of the last run, with what its script wrote before it."""
     first = max((n for n, line in enumerate(lines) if known.start and known.start in line), default=0)
-    while first and known.script and re.search(known.script, lines[first - 1]):
-        first -= 1
-    return lines[first:]
+    return lines[with_script_output(lines, first, known) :]
 
 
 def is_known(entry: Entry, known: LogMessages) -> bool:
@@ -525,35 +495,5 @@ def why_ended(lines: Iterable[str], known: LogMessages) -> tuple[Trouble, str] |
 
 
 def telling(lines: Iterable[str], known: LogMessages) -> Iterator[str]:
-    """The few lines of a long log that have something known in them, each with what was thrown and what caused that.
-
-    The causes are below the line, with the stack between them; that is left out. Entries in JSON become plain lines.
-    An empty line comes before what another entry threw, or its stack: it would pass for that of the line above.
-    Where the first frame of a stack is known, its exception comes with it. The stack of a crash stays whole.
-    """
-    troubles = (*known.ends, *known.others)
-    texts = {text for t in troubles for text in (t.over, *t.marks)}
-    texts = {known.start, known.launched, known.joined, known.stopped, *texts} - {""}
-    below, apart, last, left = False, False, "", iter(lines)
-    # To look for each text in many lines at once takes a tenth of the time that each line alone would.
-    while block := list(islice(left, _BLOCK)):
-        whole = "\n".join(block)
-        here = [text for text in texts if text in whole]
-        for raw in block:
-            before, last = last, raw
-            if not below and not any(text in raw for text in here):
-                continue
-            for above, line in pairwise(("", *plain(before))[-1:] + tuple(plain(raw))):
-                told = any(text in line for text in here)
-                if told and not below and _STACK_LINE.match(line) and re.match(EXCEPTION, above):
-                    yield from ("", above)
-                    apart = False
-                thrown = below and (re.match(EXCEPTION, line) or _OF_A_CRASH.match(line))
-                if told or thrown:
-                    if apart and (re.match(EXCEPTION, line) or _STACK_LINE.match(line)):
-                        yield ""
-                    yield line
-                    apart = False
-                elif below and not _STACK_LINE.match(line) and LEVEL.search(line):
-                    apart = True
-                below = bool(told or thrown or (below and _STACK_LINE.match(line)))
+    """Return the lines of a log that contain a known text, each with its exception and causes."""
+    return relevant_lines(lines, rule_set(known).line_search)

@@ -11,7 +11,7 @@ from bdops.core.java_traces import without_frames
 from bdops.core.redaction import redact
 
 _SHIPPED = re.compile(
-    r"(?:[\w.-]+ +\| ?|\[pod/\S+\] |\w{3} [ \d]\d [\d:]{8} (?:\S+ )?\S+\[\d+\]: "
+    r"(?:[\w.-]++ +\| ?|\[pod/\S+\] |\w{3} [ \d]\d [\d:]{8} (?:\S+ )?\S+\[\d+\]: "
     r"|(?:\[\d{4}-[^]]+\] \{+\w+\.py:\d+\}+|\d\d-\d\d-\d{4} [\d:]{8} [A-Z]{3,4} \S+) INFO - "
     r"|[\d-]{10} [\d:,]{12} ERROR [^[]{0,200}\[Throwable\$WrappedPrintStream\.println\(\):\d+\] (?=\s|Caused by: ))"
 )
@@ -19,9 +19,9 @@ _SHIPPED = re.compile(
 
 Since 2.1, Doris logs each line of a printed stack as an error of its own.
 """
-_JSON_TEXT = re.compile(r'"(?:message|error\.stack_trace)": ?("(?:[^"\\]|\\.)*")')
-_QUOTED = re.compile(r'"(?:[^"\\]|\\.)*"')
-_JSON_ERROR = re.compile(r'"error\.type": ?"([\w.$]+)", ?"error\.message": ?("(?:[^"\\]|\\.)*"?)')
+_JSON_TEXT = re.compile(r'"(?:message|error\.stack_trace)": ?("(?>[^"\\]+|\\.)*+")')
+_QUOTED = re.compile(r'"(?>[^"\\]+|\\.)*+"')
+_JSON_ERROR = re.compile(r'"error\.type": ?"([\w.$]+)", ?"error\.message": ?("(?>[^"\\]+|\\.)*+"?)')
 """What was thrown: the same is in the stack, which is cut off where somebody pastes the line."""
 _JSON_LEVEL = re.compile(r'"(?:log\.)?level": ?"(\w+)')
 _THRIFT_FRAME = re.compile(r"u?'[a-z][\w.$]+:[\w$<>]+:\w+\.(?:java|scala):-?\d+',? ?")
@@ -68,6 +68,8 @@ _HEAD, _BEFORE, _AFTER, _END, _CAUSE_CHARS, _GAP = 70, 30, 110, 120, 500, 20
 
 CLASS_SHARING = re.compile(r"\[[\d.,]+s\]\[(?:warning|info|debug) *\]\[cds\b")
 """With `-XX:ArchiveClassesAtExit`, Java lists the classes that it leaves out. Exceptions among them were not thrown."""
+_THRIFT_LIST = re.compile(r"""['"]\*""")
+_PACKED = re.compile(rf'[{{"]|{_SHIPPED.pattern}|{CLASS_SHARING.pattern}|{_THRIFT_FRAME.pattern}')
 
 
 def plain(line: str) -> Iterator[str]:
@@ -76,6 +78,11 @@ def plain(line: str) -> Iterator[str]:
         return
     for one in _unpacked(line):
         yield one if len(one) <= _LONGEST else f"{one[: _LONGEST // 2]} ... {one[-_LONGEST // 2 :]}"
+
+
+def is_plain(line: str) -> bool:
+    """Return True if `plain` would leave the line as it is. This test is much faster than `plain`."""
+    return len(line) <= _LONGEST and not _PACKED.match(line) and not ("*" in line and _THRIFT_LIST.search(line))
 
 
 def unwrapped(lines: Sequence[str]) -> list[str]:
@@ -121,7 +128,7 @@ def _unpacked(line: str) -> Iterator[str]:
     elif text.startswith('"'):
         # Elasticsearch 7 has the stack in a list, one line of the log for each of its own.
         yield text.removeprefix('"stacktrace": [').strip('", ]}')
-    elif "'*" in text or '"*' in text or _THRIFT_FRAME.match(text):
+    elif _THRIFT_LIST.search(text) or _THRIFT_FRAME.match(text):
         yield _THRIFT_COUNTS.sub("", _THRIFT_FRAME.sub("", text))
     else:
         yield text

@@ -16,6 +16,8 @@ STATE = "java.lang.Thread.State: "
 _BEGINS = "Full thread dump"
 _THREAD = re.compile(rf'^"([^\n]*?)"[^\n]*\n\s*{re.escape(STATE)}(\w+)([^\n]*(?:\n(?!")[^\n]*\S[^\n]*)*)', re.MULTILINE)
 _HEAD = re.compile(r'([\s>]*)(?:"[^"]*" .*\b(?:prio|tid)=|Thread \d+ \(.*LWP |Found one Java-level deadlock)')
+_HEAD_WORDS = (('"', "prio="), ('"', "tid="), ("Thread ", "LWP "), ("Found one Java-level deadlock",))
+"""A line that matches _HEAD has all the words of one group. The word that is faster to search for comes first."""
 _OWN_FRAME = re.compile(r"\bat (?!javax?\.|sun\.|jdk\.|com\.sun\.)(?:[\w$]+\.)*([\w$]+\.[\w$<>]+)\(")
 _WANTED = re.compile(r"waiting to lock (<\w+>)")
 _MOST_LOCKS = 5
@@ -59,15 +61,26 @@ class Thread:
         return f"locked {lock}" in self.stack and not re.search(given_up, self.stack)
 
 
-def without_margin(lines: Iterable[str]) -> Iterator[str]:
-    """A dump from a ticket or a mail is indented or quoted. Its lines lose what stands before its threads' names."""
+def without_margin(log: Iterable[list[str]]) -> Iterator[list[str]]:
+    """Remove the indentation or quoting of a dump that was copied from a ticket or a mail, from blocks of lines."""
     margin = ""
-    for line in lines:
-        if head := _HEAD.match(line):
-            margin = head[1]
-        elif line.strip() not in ("", margin.strip()) and not line.startswith(margin):
-            margin = ""
-        yield "" if margin and line.strip() == margin.strip() else line.removeprefix(margin)
+    for block in log:
+        if not margin and not _has_head(block):
+            yield block
+            continue
+        lines = []
+        for line in block:
+            if head := _HEAD.match(line):
+                margin = head[1]
+            elif line.strip() not in ("", margin.strip()) and not line.startswith(margin):
+                margin = ""
+            lines.append("" if margin and line.strip() == margin.strip() else line.removeprefix(margin))
+        yield lines
+
+
+def _has_head(block: list[str]) -> bool:
+    text = "\n".join(block)
+    return any(all(word in text for word in words) for words in _HEAD_WORDS) and any(map(_HEAD.match, block))
 
 
 def threads_in(lines: Iterable[str]) -> list[Thread]:

@@ -8,6 +8,7 @@ import io
 import re
 import zlib
 from collections.abc import Iterator
+from itertools import chain
 from typing import IO, Any
 
 from bdops.core.units import format_size
@@ -29,13 +30,23 @@ _BINARY_SHARE, _FEW_CONTROLS = 0.02, 2
 
 
 def read_log_lines(source: IO[bytes], name: str) -> Iterator[str]:
-    """Yield the lines of a log without their ends, and close it. Raises UsageError if it is no readable text."""
+    """Return the lines of a log without their ends, and close it. Raises UsageError if it is no readable text."""
+    return chain.from_iterable(_read_chunks(source, name))
+
+
+def _read_chunks(source: IO[bytes], name: str) -> Iterator[list[str]]:
     try:
         with _unpacked(source, name) as stream:
             if head := _head(stream, name):
-                yield from _lines(io.TextIOWrapper(stream, encoding=_encoding(head, name), errors="replace"))
-    except (OSError, EOFError, zlib.error) as e:
-        raise UsageError(f"cannot read {name}: {getattr(e, 'strerror', None) or e}", code=UNREADABLE) from None
+                yield from _split(io.TextIOWrapper(stream, encoding=_encoding(head, name), errors="replace"))
+    except (EOFError, zlib.error, gzip.BadGzipFile) as e:
+        raise UsageError(
+            f"{name} is a truncated gzip file" if isinstance(e, EOFError) else f"{name} is a corrupt gzip file: {e}",
+            hint="Copy the file again, or pipe its readable part into this command with `zcat FILE`.",
+            code=UNREADABLE,
+        ) from None
+    except OSError as e:
+        raise UsageError(f"cannot read {name}: {e.strerror or e}", code=UNREADABLE) from None
 
 
 class _Gunzip(io.RawIOBase):
@@ -98,14 +109,19 @@ def _binary(name: str) -> UsageError:
     )
 
 
-def _lines(text: IO[str]) -> Iterator[str]:
-    half = MAX_LINE_CHARS // 2
+def _split(text: IO[str]) -> Iterator[list[str]]:
+    """Yield the complete lines of each chunk. Only the first line of a chunk can exceed MAX_LINE_CHARS."""
+    unfinished = ""
     with text:
-        while piece := text.readline(MAX_LINE_CHARS):
-            line = piece.replace("\0", "")
-            while len(piece) == MAX_LINE_CHARS and not piece.endswith("\n"):
-                piece = text.readline(MAX_LINE_CHARS)
-                line += piece.replace("\0", "")
-                if len(line) > MAX_LINE_CHARS:
-                    line = f"{line[:half]} ... {line[-half:]}"
-            yield line.removesuffix("\n")
+        while chunk := text.read(MAX_LINE_CHARS):
+            lines = chunk.replace("\0", "").split("\n")
+            lines[0] = _without_middle(unfinished + lines[0])
+            unfinished = lines.pop()
+            yield lines
+    if unfinished:
+        yield [unfinished]
+
+
+def _without_middle(line: str) -> str:
+    half = MAX_LINE_CHARS // 2
+    return line if len(line) <= MAX_LINE_CHARS else f"{line[:half]} ... {line[-half:]}"

@@ -22,17 +22,16 @@ from functools import cache
 from pkgutil import get_data
 from typing import TYPE_CHECKING, Any
 
+from bdops.core.log_entries import DEEPEST, THROWN
 from bdops.core.log_messages import (
     CGROUPS,
     CONNTRACK,
-    DEEPEST,
     FULL_COLLECTIONS,
     HOST_FILES,
     JAVA_FRAME,
     MORE_FILES,
     NOT_THE_PARENT,
     STOPPED,
-    THROWN,
     TINY_HEAP,
     Trouble,
 )
@@ -73,6 +72,7 @@ def read_troubles(component: str) -> Mapping[str, tuple[Trouble, ...]]:
                 **entry,
                 **texts,
                 "marks": tuple(marks) if pattern else _in_both_cases(marks),
+                "unless_followed_by": tuple(entry.get("unless_followed_by", ())),
                 "pattern": filled(pattern if isinstance(pattern, str) else "|".join(pattern)),
             }
         )

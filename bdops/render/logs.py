@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import islice, pairwise, takewhile
+from itertools import chain, islice, pairwise, repeat, takewhile
 
 from bdops.core.java_traces import thrown_in
 from bdops.core.log_entries import FATAL, Entry, bare_error, longest_pause, time_of
@@ -29,6 +28,7 @@ from bdops.core.log_messages import (
     reading,
     runs,
 )
+from bdops.core.log_search import Tail, blocks
 from bdops.core.log_text import plain, searchable, shortened
 from bdops.core.native_stacks import AGAIN, FIRST_FRAME, native_threads_in, without_a_standstill
 from bdops.core.result import Column, Report, Table
@@ -43,6 +43,8 @@ END_LINES = 2000
 """The end of a log. Stacks are long."""
 DUMP_LINES = 200_000
 """Enough for a thread dump of some thousand threads."""
+END_CHARS, DUMP_CHARS = 4 << 20, 32 << 20
+"""These limits apply first where the lines are very long."""
 OTHER_WARNINGS = 4
 LONG_PAUSE_S = 60
 NO_ERROR = "The end of the log has no error. To check the server itself, run `bdops why`"
@@ -151,30 +153,43 @@ def log_report(
     return Report(summary=summary, facts=facts, tables=(table,))
 
 
+class _Recorder:
+    """Keeps the end of a log, and its thread dump, while the lines pass through."""
+
+    def __init__(self, known: LogMessages) -> None:
+        self._start = known.start
+        self.end = Tail(max_lines=END_LINES, max_chars=END_CHARS)
+        self.dump = Tail(max_lines=DUMP_LINES, max_chars=DUMP_CHARS)
+        self.has_start = False
+
+    def record(self, block: list[str]) -> list[str]:
+        """Record a block of lines, and return it without line ends."""
+        block = list(map(str.rstrip, block, repeat("\n")))
+        text = "\n".join(block)
+        self.has_start = self.has_start or (bool(self._start) and self._start in text)
+        if self.dump:
+            self.dump.extend(block)
+        elif STATE in text or (FIRST_FRAME[0] in text and FIRST_FRAME in text):
+            self._begin_dump(block)
+        self.end.extend(block)
+        return block
+
+    def _begin_dump(self, block: list[str]) -> None:
+        first = next((n for n, line in enumerate(block) if STATE in line or line.startswith(FIRST_FRAME)), None)
+        if first is not None:
+            above = [*self.end.lines(), *block[:first]] or [""]
+            # Above the stacks, gdb says whether they are of a crash.
+            self.dump.extend([*above[-1 if STATE in block[first] else -END_LINES :], *block[first:]])
+
+
 def _read(lines: Iterable[str], known: LogMessages, system: str) -> _Log:
-    end: deque[str] = deque(maxlen=END_LINES)
-    dump: deque[str] = deque(maxlen=DUMP_LINES)
-    has_start = False
-
-    def remembered() -> Iterator[str]:
-        nonlocal has_start
-        for line in without_margin(lines):
-            has_start = has_start or (bool(known.start) and known.start in line)
-            if not dump and STATE in line:
-                dump.append(end[-1] if end else "")
-            elif not dump and line.startswith(FIRST_FRAME):
-                # Above the stacks, gdb says whether they are of a crash.
-                dump.extend(end or [""])
-            end.append(line.rstrip("\n"))
-            if dump:
-                dump.append(end[-1])
-            yield end[-1]
-
-    told = list(explain(remembered(), known))
+    recorder = _Recorder(known)
+    told = list(explain(chain.from_iterable(map(recorder.record, without_margin(blocks(lines)))), known))
+    end, dump = recorder.end.lines(), recorder.dump.lines()
     entries, foreign = entries_since_start(end, known), is_foreign(end, known)
     if foreign and all(one in known.troubles().get("harmless", ()) for one, _, _ in told):
         # What does no harm must not hide the error that a client was told.
-        error = bare_error(list(end)) if told else None
+        error = bare_error(end) if told else None
         told = [said for said in told if not error or said[0].lines_in(error.text)]
     # A dump that entries of a log follow is of a moment that is over.
     threads = threads_in(dump) if foreign and any(STATE in line for line in end) else []
@@ -185,13 +200,13 @@ def _read(lines: Iterable[str], known: LogMessages, system: str) -> _Log:
         known=known,
         system=system,
         told=told,
-        end=list(end),
+        end=end,
         entries=entries,
         last=gravest(entries),
         threads=threads,
         is_foreign=foreign,
-        has_start=has_start,
-        is_dump_cut=(is_native or bool(threads)) and len(dump) == DUMP_LINES,
+        has_start=recorder.has_start,
+        is_dump_cut=(is_native or bool(threads)) and recorder.dump.is_cut,
         has_progress=bool(known.progress) and any(re.search(known.progress, line) for line in end),
     )
 

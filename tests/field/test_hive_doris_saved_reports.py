@@ -315,7 +315,7 @@ def test_the_last_line_of_beeline_is_no_part_of_its_error() -> None:
 
 def test_the_margin_of_a_dump_ends_with_it() -> None:
     lines = ['\t"main" #1 prio=5 tid=0x1', "", "java.io.IOException: x", "\tat a.B.c(B.java:1)"]
-    assert list(without_margin(lines))[2:] == lines[2:]
+    assert next(without_margin([lines]))[2:] == lines[2:]
 
 
 def test_a_class_that_fails_to_start_is_not_missing_in_llap(tmp_path: Path) -> None:

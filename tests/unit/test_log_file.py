@@ -65,3 +65,13 @@ def test_a_long_line_keeps_its_start_and_its_end() -> None:
     first, second = read(b"ERROR " + b"x" * (5 * MAX_LINE_CHARS) + b" the cause\nINFO next")
     assert (first[:6], first[-9:], second) == ("ERROR ", "the cause", "INFO next")
     assert len(first) < MAX_LINE_CHARS + 10
+
+
+@pytest.mark.parametrize(
+    ("content", "problem"),
+    [(gzip.compress(TEXT)[:-12], "truncated"), (gzip.compress(TEXT)[:-8] + bytes(8), "corrupt")],
+    ids=["truncated", "corrupt"],
+)
+def test_a_damaged_gzip_file_is_named_as_such(content: bytes, problem: str) -> None:
+    with pytest.raises(UsageError, match=f"server.log is a {problem} gzip file"):
+        read(content)

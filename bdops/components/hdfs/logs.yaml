@@ -376,7 +376,7 @@ ends:
 - means: a name in its settings does not resolve on its host
   marks: &start_failed [Failed to start namenode, Exception in namenode join, Exception in secureMain,
     Failed to start journalnode, Failed to start JournalNode, Failed to start secondary namenode]
-  pattern: '{STARTS_NOT}{THROWN}(?P<said>\S*UnknownHostException: [^\n]*)'
+  pattern: '{STARTS_NOT}{THROWN}(?P<said>UnknownHostException: [^\n]*)'
   advice: >-
     The line has the name: mend DNS or /etc/hosts, or correct it in core-site.xml and hdfs-site.xml. Is it the name of a
     nameservice? Then hdfs-site.xml lacks its NameNodes

@@ -584,7 +584,7 @@ suffering:
 - means: a disk has failed, and it goes on with the others
   marks: Stopping serving logs in dir
   # When the last one fails, the broker ends.
-  pattern: Stopping serving logs in dir(?![\s\S]*(Shutdown broker because|Halting broker because dir))
+  unless_followed_by: [Shutdown broker because, Halting broker because dir]
   advice: >-
     `bdops kafka log-dirs --offline`, and `dmesg -T` on its host. Has it the only good copy of a partition (`bdops kafka
     partitions --offline`)? Then keep its data: with an empty disk it may lead, and the other replicas drop their
@@ -727,7 +727,7 @@ suffering:
     `compression.type` or a newer client library. Kafka 0.10.0.0 fails so by itself: install 0.10.0.1
 - means: it refuses records of a producer
   marks: Error processing append operation on partition
-  pattern: Error processing append operation on partition{THROWN}(?P<said>\S*(InvalidRecord|CorruptRecord|InvalidTimestamp|OutOfOrderSequence|UnknownProducerId|ProducerFenced|InvalidProducerEpoch|InvalidTxnState)Exception)
+  pattern: Error processing append operation on partition{THROWN}(?P<said>(InvalidRecord|CorruptRecord|InvalidTimestamp|OutOfOrderSequence|UnknownProducerId|ProducerFenced|InvalidProducerEpoch|InvalidTxnState)Exception)
   advice: >-
     The line says why, the one above it has the partition. A compacted topic takes no record without a key. Sequence or
     producer id: an old producer that others have replaced. Corrupt: its library or its host. The broker is well
