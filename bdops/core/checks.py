@@ -77,6 +77,7 @@ class Finding:
     `object` is its name in the component's own words (`orders-3`, `/data/x`, `logs-2026[2]`), `detail` the
     evidence with numbers. `blames` are the instances (`prod/kafka/node3`) or hosts (`prod/node3`) whose state
     explains it: what the common cause is computed from. `since` is when it began, if a server reports that.
+    `unaffected` are instances on a blamed host that it cannot explain.
     """
 
     object: str
@@ -84,6 +85,7 @@ class Finding:
     detail: str
     blames: tuple[str, ...] = ()
     since: datetime | None = None
+    unaffected: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

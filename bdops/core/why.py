@@ -170,6 +170,7 @@ class Problem:
     blames: tuple[str, ...] = ()
     hint: str | None = None
     onset: Onset = field(default_factory=Onset)
+    unaffected: tuple[str, ...] = ()
 
     @property
     def cluster(self) -> str:
@@ -248,9 +249,8 @@ def problems_of(results: Iterable[CheckResult], history: Iterable[Series] = ()) 
         past = samples.get((result.subject, result.code), ())
         for f in wrong:
             onset = _onset(f, result.subject, past)
-            found.append(
-                Problem(result.subject, result.code, f.object, f.severity, f.detail, f.blames, result.hint, onset)
-            )
+            fields = (f.object, f.severity, f.detail, f.blames, result.hint, onset, f.unaffected)
+            found.append(Problem(result.subject, result.code, *fields))
     return tuple(found)
 
 
@@ -416,7 +416,8 @@ class Causes:
                 others = self._by_code.get((problem.cluster, code), ())
                 candidates += [(p, place) for p in others if p.blames == (place,)]
             if host_of(place) != place:
-                candidates += [(p, host_of(place)) for p in self._by_place.get(host_of(place), ())]
+                on_host = self._by_place.get(host_of(place), ())
+                candidates += [(p, host_of(place)) for p in on_host if place not in p.unaffected]
             if nearest := self._nearest(problem, tier, candidates):
                 links.append(Link(nearest[0], "place", nearest[1]))
         # One cause may be to blame for several places, as a host is for its instances.

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 from statistics import median
 
-from bdops.components.host.state import DataDir, HostService, HostState, ObservedHost
+from bdops.components.host.state import DataDir, ExpectedHost, HostService, HostState, ObservedHost
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
 from bdops.core.units import format_duration, format_size, plural
 
@@ -164,7 +165,9 @@ def _use(
     metrics: list[Metric] = []
     worst = 0.0
     filesystems = 0
+    expected = {e.name: e for e in state.expected or ()}
     for host in _read(state):
+        finding = partial(_disk_finding, state, host, expected.get(host.name))
         for path in _not_told(state, host):
             findings.append(Finding(f"{host.name}:{path}", Severity.UNKNOWN, "not told", _blame(state, host)))
         shared: dict[str, list[DataDir]] = {}
@@ -172,13 +175,13 @@ def _use(
             if d.exists:
                 shared.setdefault(d.mount or d.path, []).append(d)
             elif limit.name == "disk_use":
-                findings.append(Finding(f"{host.name}:{d.path}", Severity.CRITICAL, MISSING, _blame(state, host)))
+                findings.append(finding(d.path, [d], Severity.CRITICAL, MISSING))
         for mount, dirs in shared.items():
             filesystems += 1
             if failed := _FAILED.get((dirs[0].stuck, dirs[0].read_only)):
                 if limit.name == "disk_use":
                     text = f"{failed}; data: {', '.join(d.path for d in dirs)}"
-                    findings.append(Finding(f"{host.name}:{mount}", Severity.CRITICAL, text, _blame(state, host)))
+                    findings.append(finding(mount, dirs, Severity.CRITICAL, text))
                 continue
             used = percent(dirs[0])
             if used is None:
@@ -192,7 +195,7 @@ def _use(
             if (severity := limit.severity(used)) is not Severity.OK:
                 paths = ", ".join(d.path for d in dirs)
                 text = f"{used:.0f} % {word}, {detail(dirs[0])}; data: {paths}"
-                findings.append(Finding(f"{host.name}:{mount}", severity, text, _blame(state, host)))
+                findings.append(finding(mount, dirs, severity, text))
     if not filesystems and not findings:
         if not _read(state):
             return Verdict("no host could be read", severity=Severity.UNKNOWN)
@@ -203,6 +206,22 @@ def _use(
         (limit.metric(worst), *metrics),
         hint=_IF_MISSING if findings and all(f.detail == MISSING for f in findings) else None,
     )
+
+
+def _disk_finding(
+    state: HostState,
+    host: ObservedHost,
+    expected: ExpectedHost | None,
+    place: str,
+    dirs: list[DataDir],
+    severity: Severity,
+    detail: str,
+) -> Finding:
+    """Return a finding that explains no instance whose directories are all elsewhere. Every process uses `/`."""
+    paths = {d.path for d in dirs}
+    instances = expected.instance_dirs if expected and place != "/" else {}
+    unaffected = tuple(name for name, own in instances.items() if paths.isdisjoint(own))
+    return Finding(f"{host.name}:{place}", severity, detail, _blame(state, host), unaffected=unaffected)
 
 
 def _not_told(state: HostState, host: ObservedHost) -> list[str]:

@@ -65,6 +65,9 @@ def read_state(cluster: Cluster, *, timeout_s: float, readings: frozenset[str] |
                 rack=h.rack,
                 data_dirs=directories[h.name],
                 services=tuple(services[h.name]),
+                instance_dirs={
+                    i.name: data_dirs([i]) for i in instances.get(h.name, ()) if getattr(i.settings, "data_dirs", ())
+                },
             )
             for h in cluster.hosts
         ),

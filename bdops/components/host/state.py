@@ -14,7 +14,10 @@ FORBID = {"extra": "forbid"}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpectedHost:
-    """A host as the inventory has it. `data_dirs` and `services` (instance names) are what is looked at there."""
+    """A host as the inventory has it. `data_dirs` and `services` (instance names) are what is looked at there.
+
+    `instance_dirs` has the data and log directories of each instance whose `data_dirs` are in the inventory.
+    """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
 
@@ -23,6 +26,7 @@ class ExpectedHost:
     rack: str | None = None
     data_dirs: tuple[str, ...] = ()
     services: tuple[str, ...] = ()
+    instance_dirs: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -10,7 +10,9 @@ import pytest
 from bdops.core.changes import Series, sample_of
 from bdops.core.checks import CheckResult, Severity
 from bdops.core.why import Causes, matching, problems_of
+from tests.answers import checks_of
 from tests.unit.core.test_why import CAUSATION, DISK, DOWN, SERVICE, chain, result
+from tests.unit.host.test_checks import data_dir, host, state
 
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)
 BROKER = ("prod/kafka/node3",)
@@ -48,6 +50,18 @@ def test_a_busy_host_explains_a_slow_server_but_not_one_that_has_ended() -> None
 )
 def test_a_full_disk_explains_a_log_only_if_its_error_fits(line: str, causes: list[str]) -> None:
     assert causes_of(result("KAFKA_SERVER_LOG", ("node3", line, BROKER)), DISK) == causes
+
+
+@pytest.mark.parametrize(
+    ("path", "mount", "causes"),
+    [("/kafka/data", "/kafka", ["HOST_DISK_USE"]), ("/hdfs/data", "/hdfs", []), ("/hdfs/data", "/", ["HOST_DISK_USE"])],
+)
+def test_a_full_disk_explains_only_the_instances_that_use_it(path: str, mount: str, causes: list[str]) -> None:
+    hosts = state(host(3, dirs=(data_dir(path, mount, used=100, free=0),)))
+    assert hosts.expected
+    directories = {BROKER[0]: ("/kafka/data",), "prod/hdfs/node3/datanode": ("/hdfs/data",)}
+    hosts = replace(hosts, expected=(replace(hosts.expected[0], data_dirs=(path,), instance_dirs=directories),))
+    assert causes_of(SERVICE, checks_of(hosts)["HOST_DISK_USE"]) == causes
 
 
 def began(check: CheckResult, minute: int) -> CheckResult:
