@@ -97,7 +97,7 @@ class Tail:
     def lines(self) -> list[str]:
         """Return the lines that fit both limits, oldest first."""
         lines = [line for block, _ in self._blocks for line in block][-self._max_lines :]
-        fitting = bisect_right(list(accumulate(map(len, reversed(lines)))), self._max_chars)
+        fitting = bisect_right(list(accumulate(len(line) + 1 for line in reversed(lines))), self._max_chars)
         return lines[-max(1, fitting) :]
 
     @property

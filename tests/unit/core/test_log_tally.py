@@ -105,7 +105,7 @@ def test_a_search_counts_lines_with_any_characters() -> None:
 
 
 def test_a_tail_is_limited_by_lines_and_by_characters() -> None:
-    tail = Tail(max_lines=3, max_chars=10)
+    tail = Tail(max_lines=3, max_chars=12)
     tail.extend(["a", "b"])
     assert (tail.lines(), tail.is_cut) == (["a", "b"], False)
     tail.extend(["c", "d"])
