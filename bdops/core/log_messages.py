@@ -328,10 +328,16 @@ def trouble_of(error: str, known: LogMessages) -> Trouble | None:
 
 def told_by(error: str, known: LogMessages) -> Trouble | None:
     """What an error means that a server has passed on, by all lists: it may be one from another server's log."""
-    troubles = known.troubles()
-    vague = troubles.get("vague", ())
-    every = (*(trouble for trouble in known.others if trouble not in vague), *known.ends, *vague)
+    vague = known.troubles().get("vague", ())
+    others, ends, families = (_with_marks(error, rules, known) for rules in (known.others, known.ends, vague))
+    every = (*(trouble for trouble in others if trouble not in families), *ends, *families)
     return next((trouble for trouble in every if trouble.lines_in(error)), None)
+
+
+def _with_marks(text: str, troubles: Iterable[Trouble], known: LogMessages) -> list[Trouble]:
+    """Return the troubles that have a mark in the text."""
+    marks = rule_set(known).line_search.texts_in(text)
+    return [trouble for trouble in troubles if not marks.isdisjoint(trouble.marks)]
 
 
 def meaning(error: str, known: LogMessages) -> Trouble | None:
@@ -419,7 +425,8 @@ def _since_start(lines: list[str], known: LogMessages) -> list[str]:
 
 def is_known(entry: Entry, known: LogMessages) -> bool:
     """Whether any message that bdops knows is in an entry."""
-    return any(trouble.lines_in(entry.text) for trouble in (*known.ends, *known.others))
+    text = entry.text
+    return any(trouble.lines_in(text) for trouble in _with_marks(text, (*known.ends, *known.others), known))
 
 
 def chief_of(entries: Sequence[Entry]) -> tuple[Entry, int] | None:

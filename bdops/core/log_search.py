@@ -42,6 +42,10 @@ class TextSearch:
         self._texts = sorted(set(texts) - {""})
         self._automaton = BytesAhoCorasick(list(map(_encode, self._texts)), implementation=Implementation.DFA)
 
+    def texts_in(self, text: str) -> set[str]:
+        """Return the texts that occur in a text."""
+        return {self._texts[index] for index in self._search([text], overlapping=True)[0]}
+
     def matching_lines(self, lines: Sequence[str]) -> list[int]:
         """Return the indexes of the lines that contain any of the texts, in order."""
         return list(dict.fromkeys(self._search(lines, overlapping=False)[1]))

@@ -74,14 +74,15 @@ _PACKED = re.compile(rf'[{{"]|{_SHIPPED.pattern}|{CLASS_SHARING.pattern}|{_THRIF
 
 def plain(line: str) -> Iterator[str]:
     """The lines of one entry: a stack in JSON is one line there, and many here. None of Java's class sharing."""
-    if CLASS_SHARING.match(line):
-        return
-    for one in _unpacked(line):
-        yield one if len(one) <= _LONGEST else f"{one[: _LONGEST // 2]} ... {one[-_LONGEST // 2 :]}"
+    if is_plain(line):
+        yield line
+    elif not CLASS_SHARING.match(line):
+        for one in _unpacked(line):
+            yield one if len(one) <= _LONGEST else f"{one[: _LONGEST // 2]} ... {one[-_LONGEST // 2 :]}"
 
 
 def is_plain(line: str) -> bool:
-    """Return True if `plain` would leave the line as it is. This test is much faster than `plain`."""
+    """Return True if `plain` would leave the line as it is."""
     return len(line) <= _LONGEST and not _PACKED.match(line) and not ("*" in line and _THRIFT_LIST.search(line))
 
 
