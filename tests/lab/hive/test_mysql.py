@@ -189,6 +189,19 @@ def test_a_dump_fails_if_a_table_is_altered_meanwhile(owner: Database, reader: D
         client.run(owner, "DROP TABLE upgraded;", timeout_s=60)
 
 
+def test_a_dump_fails_if_a_table_without_transactions_is_written_meanwhile(owner: Database, reader: Database) -> None:
+    client.run(owner, "CREATE TABLE `un``safe é` (id int) ENGINE=MyISAM;", timeout_s=60)
+    dump = mysql.dumped(reader, lambda what: None)
+    try:
+        next(dump)
+        client.run(owner, "INSERT INTO `un``safe é` VALUES (1);", timeout_s=60)
+        with pytest.raises(BdopsError, match="written during the dump"):
+            list(dump)
+    finally:
+        dump.close()
+        client.run(owner, "DROP TABLE `un``safe é`;", timeout_s=60)
+
+
 def test_the_password_is_in_no_command_line(reader: Database) -> None:
     lines: set[bytes] = set()
 

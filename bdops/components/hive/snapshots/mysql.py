@@ -18,6 +18,7 @@ from bdops.components.hive.settings import SETTINGS, Database
 from bdops.components.hive.snapshots.dump import (
     OWNER,
     RESTORED,
+    SILENT_S,
     Contents,
     Driver,
     Restored,
@@ -27,6 +28,7 @@ from bdops.components.hive.snapshots.dump import (
 )
 from bdops.core.model import SecretRef
 from bdops.core.timeouts import request_timeout
+from bdops.core.units import listed
 from bdops.errors import ConfigError, NotAuthorised, OperationFailed
 from bdops.snapshots import throwaway
 from bdops.snapshots.throwaway import LOCALHOST
@@ -50,9 +52,9 @@ _INSERT = re.compile(rb"INSERT INTO `[^`]+` \((.*?)\) VALUES")
 
 
 def dumped(database: Database, waiting: Callable[[str], None]) -> Iterator[bytes]:
-    """Yield the gzipped dump. Raises instead of ending if the dump may lack tables, or mixes two schemas."""
+    """Yield the gzipped dump. Raises instead of ending if the dump may lack tables, or is not of one moment."""
     _require_select_on_all_tables(database)
-    columns = _columns(database)
+    columns, checksums = _columns(database), _checksums_outside_transaction(database)
     argv = mysql.command(database, "mysqldump")
     argv += ["--single-transaction", "--quick", "--hex-blob", "--complete-insert", "--quote-names", "--no-tablespaces"]
     if not mysql.is_mariadb(argv[0]):
@@ -67,6 +69,13 @@ def dumped(database: Database, waiting: Callable[[str], None]) -> Iterator[bytes
             "tables were created, altered or dropped during the dump, which its transaction does not hide",
             where=database.where,
             hint="Take the snapshot again after the schema upgrade has finished",
+            code="HIVE_DATABASE_FAILED",
+        )
+    if written := sorted(row.partition("\t")[0] for row in _checksums_outside_transaction(database) - checksums):
+        raise OperationFailed(
+            f"tables that are not InnoDB were written during the dump, so it is inconsistent: {listed(written)}",
+            where=database.where,
+            hint="Convert them with `ALTER TABLE NAME ENGINE=InnoDB`, or stop the metastores during the snapshot",
             code="HIVE_DATABASE_FAILED",
         )
     yield packer.flush()
@@ -98,6 +107,19 @@ def _columns(database: Database) -> set[str]:
         "SELECT table_name, column_name, column_type FROM information_schema.columns WHERE table_schema = database();"
     )
     return set(mysql.run(database, select, timeout_s=request_timeout(ASK_S)).splitlines())
+
+
+def _checksums_outside_transaction(database: Database) -> set[str]:
+    """Return the name and checksum of each table that the dump's transaction does not cover. This needs only SELECT."""
+    select = (
+        "SELECT concat('`', replace(table_name, '`', '``'), '`') FROM information_schema.tables "
+        "WHERE table_schema = database() AND table_type = 'BASE TABLE' AND engine <> 'InnoDB';"
+    )
+    run = partial(mysql.run, database, options=["--skip-column-names", "--raw"])
+    tables = run(select, timeout_s=request_timeout(ASK_S)).splitlines()
+    if not tables:
+        return set()
+    return set(run(f"CHECKSUM TABLE {', '.join(tables)};", timeout_s=request_timeout(SILENT_S)).splitlines())
 
 
 def read_contents(file: Path, database: Database) -> Contents | None:

@@ -141,8 +141,8 @@ def _cautions(found: Contents, kind: str) -> Iterator[str]:
         yield f"the dump lacks {listed(found.lacks)}. Is the database damaged? A prune keeps the whole snapshots too"
     if found.outside_transaction:
         yield (
-            f"not InnoDB, and so maybe of another moment than the rest: {listed(found.outside_transaction)}. "
-            "`ALTER TABLE NAME ENGINE=InnoDB` mends that"
+            f"these tables are not InnoDB, so a write to them fails a snapshot: {listed(found.outside_transaction)}. "
+            "Convert them with `ALTER TABLE NAME ENGINE=InnoDB`"
         )
     if found.other_schemas:
         yield (
