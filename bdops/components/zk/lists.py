@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from bdops.components.zk import ensemble
-from bdops.components.zk.client.session import Znode
+from bdops.components.zk.client.tree import Znode
 from bdops.components.zk.gates import gate_facts
 from bdops.components.zk.standing import in_step
 from bdops.components.zk.state import Member, Server, ZkState

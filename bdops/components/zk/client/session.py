@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from bdops.components.zk.client.wire import tls_context
@@ -12,14 +11,12 @@ from bdops.components.zk.settings import Settings
 from bdops.core.model import Instance
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration
-from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
+from bdops.errors import BdopsError, NotAuthorised, Unreachable
 from bdops.net.zookeeper import zookeeper_client
 
 if TYPE_CHECKING:
     from kazoo.client import KazooClient
 
-# Questions on their way at once: hides the round trip, and bounds what is held in memory.
-_IN_FLIGHT = 64
 TLS_PROBE_S = 2.0
 CONFIG_NODE = "/zookeeper/config"
 WRONG_PORT = "does it run? Is this its client port (`clientPort` in zoo.cfg)?"
@@ -39,21 +36,6 @@ LOGIN_FAILED = frozenset(
     }
 )
 """The codes of errors of a session that was given, and is of no use without a login."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Znode:
-    """A znode. `owner`: the session (hex) of an ephemeral one.
-
-    `hidden`: its ACL does not let us list its children, or (numbers None) see anything but its name.
-    """
-
-    path: str
-    children: int | None = None
-    data_bytes: int | None = None
-    owner: str | None = None
-    modified_ms: int | None = None
-    hidden: bool = False
 
 
 @contextmanager
@@ -109,7 +91,7 @@ def ensemble_config(instance: Instance, *, timeout_s: float) -> tuple[str, int |
 
     with session([instance], timeout_s=timeout_s) as client:
         try:
-            data, _ = _answer(client.get_async(CONFIG_NODE), CONFIG_NODE, timeout_s)
+            data, _ = result_of(client.get_async(CONFIG_NODE), CONFIG_NODE, timeout_s)
         except NoNodeError:
             data = b""
         return bytes(data).decode(errors="replace"), client.last_zxid or None
@@ -140,65 +122,8 @@ def _why_none(instances: Sequence[Instance]) -> BdopsError | None:
     return next((e for e in errors if e.code != "ZK_WORD_NOT_WHITELISTED"), None)
 
 
-def walk(client: KazooClient, root: str, *, depth: int | None = None, timeout_s: float) -> Iterator[Znode]:
-    """The znodes below and including `root`, parents first, as they are read.
-
-    Holds one list of names for each level of the path it is at, and `_IN_FLIGHT` znodes. `depth` 0 is the
-    root alone. Raises OperationFailed when there is no such znode, Unreachable when the servers fall silent.
-    """
-    root = "/" + root.strip("/")
-    top = next(_stats(client, [root], timeout_s=timeout_s), None)
-    if top is None:
-        raise OperationFailed(f"there is no znode {root}", hint="bdops zk tree --depth 1", code="ZK_NO_NODE")
-    levels: list[Iterator[Znode]] = [iter([top])]
-    while levels:
-        znode = next(levels[-1], None)
-        if znode is None:
-            levels.pop()
-            continue
-        names: list[str] = []
-        hidden = False
-        if znode.children and (depth is None or len(levels) <= depth):
-            names, hidden = _children(client, znode.path, timeout_s=timeout_s)
-        yield replace(znode, hidden=True) if hidden else znode
-        if names:
-            base = znode.path.rstrip("/")
-            levels.append(_stats(client, [f"{base}/{name}" for name in names], timeout_s=timeout_s))
-
-
-def _stats(client: KazooClient, paths: list[str], *, timeout_s: float) -> Iterator[Znode]:
-    """The znodes of these paths, in order; those that are gone by now are left out."""
-    for start in range(0, len(paths), _IN_FLIGHT):
-        asked = [(path, client.exists_async(path)) for path in paths[start : start + _IN_FLIGHT]]
-        for path, answer in asked:
-            try:
-                stat = _answer(answer, path, timeout_s)
-            except NotAuthorised:
-                yield Znode(path=path, hidden=True)
-                continue
-            if stat is not None:
-                yield Znode(
-                    path=path,
-                    children=stat.numChildren,
-                    data_bytes=stat.dataLength,
-                    owner=hex(stat.ephemeralOwner) if stat.ephemeralOwner else None,
-                    modified_ms=stat.mtime,
-                )
-
-
-def _children(client: KazooClient, path: str, *, timeout_s: float) -> tuple[list[str], bool]:
-    """The sorted names of the children, and whether they are hidden from us."""
-    from kazoo.exceptions import NoNodeError
-
-    try:
-        return sorted(_answer(client.get_children_async(path), path, timeout_s)), False
-    except NotAuthorised:
-        return [], True
-    except NoNodeError:
-        return [], False
-
-
-def _answer(answer: Any, path: str, timeout_s: float) -> Any:
+def result_of(answer: Any, path: str, timeout_s: float) -> Any:
+    """Wait for the result of a read. Raises NotAuthorised and Unreachable."""
     from kazoo.exceptions import ConnectionLoss, NoAuthError, SessionExpiredError
     from kazoo.handlers.threading import KazooTimeoutError
 

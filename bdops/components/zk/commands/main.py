@@ -58,7 +58,7 @@ def tree(
     """
     from bdops.components.zk import lists
     from bdops.components.zk.client.session import session as zk_session
-    from bdops.components.zk.client.session import walk
+    from bdops.components.zk.client.tree import walk
 
     session = session_of(ctx)
     instances = session.deployment("zk", selector).instances
