@@ -18,6 +18,7 @@ import pytest
 from bdops.components.es import mappings, parse
 from bdops.components.es.checks.hot_spots import crowded
 from bdops.components.es.client import Node
+from bdops.components.es.cluster_state import STATE_PATH, VERSION_PATH
 from bdops.components.es.lifecycle import lifecycle, managed_by_ism
 from bdops.components.es.read import read_state
 from bdops.components.es.snapshots import parse as snapshots
@@ -300,13 +301,14 @@ def test_a_live_cluster_is_asked_for_policies_fields_and_licence() -> None:
     nodes = {"a": {"name": "node1"}}
     mapping = {"_doc": {"properties": {"a": {"type": "text"}, "b": {"type": "text"}}}}
     settings = {"index.creation_date": "1", "index.number_of_shards": "1"}
-    state = {"cluster_uuid": "u", "master_node": "a", "nodes": nodes}
-    asked = "/_cluster/state/master_node,nodes,metadata,routing_table,blocks,customs"
+    state = {"cluster_uuid": "u", "master_node": "a", "nodes": nodes, "version": 1, "state_uuid": "s"}
+    asked = f"/{STATE_PATH}"
     policy = "index.plugins.index_state_management.policy_id"
     failing = {"action": {"name": "rollover", "failed": True}, "info": {"message": "Missing rollover_alias"}}
     failed = {"logs-0": {policy: None}, "logs-1": {policy: "hot", **failing}}
     opensearch = {
         "/_cluster/state/master_node": state,
+        f"/{VERSION_PATH}": state,
         asked: {**state, "metadata": {"indices": {"logs-1": {"settings": settings}}}},
         "/_cluster/state/metadata/logs-1": {"metadata": {"indices": {"logs-1": {"mappings": mapping}}}},
         "/_plugins/_ism/explain/*": failed,

@@ -14,6 +14,7 @@ from bdops.components.es import filter_changes, losses, restart
 from bdops.components.es.ageing import steps as ageing
 from bdops.components.es.board import Templates
 from bdops.components.es.client import Node
+from bdops.components.es.cluster_state import StateCache
 from bdops.components.es.drain import exclusion, proof, stop
 from bdops.components.es.gates import NEEDED, gate_facts
 from bdops.components.es.leftovers import ARCHIVED, CLUSTER, ENABLE, FILTERS, VOTING_EXCLUSIONS
@@ -91,17 +92,19 @@ class EsActor(BaseActor):
         settings: Settings = deployment.settings
         self.rules: RestartRules = settings.restart
         self._own: dict[str, tuple[float, Own]] = {}
+        self._cache = StateCache()
         self._lock = threading.Lock()
 
     # -- reading ---------------------------------------------------------------------------------------------
 
     def read(self, *, timeout_s: float) -> EsState:
-        """One small request to every node, three to the cluster; the disks of those nodes that are due."""
+        """One small request to every node, three to the master; the cluster state if it changed; disks when due."""
         return self._read(READINGS, timeout_s)
 
     def _read(self, readings: frozenset[str], timeout_s: float) -> EsState:
         deadline = time.monotonic() + timeout_s
-        return self._with_own(read_through(self._nodes, self._deployment, readings, timeout_s=timeout_s), deadline)
+        state = read_through(self._nodes, self._deployment, readings, timeout_s=timeout_s, cache=self._cache)
+        return self._with_own(state, deadline)
 
     def _with_own(self, state: EsState, deadline: float) -> EsState:
         now = time.monotonic()
@@ -390,9 +393,14 @@ class EsActor(BaseActor):
             raise
 
     def entry(self, *, but: str | None = None) -> Node:
-        """A node that answers and knows a master, one that is not about to stop if there is one. Raises Unreachable."""
+        """Return a node that answers and knows a master. Raises Unreachable.
+
+        The node that is about to stop (`but`) is the last choice. Other nodes come before the elected master.
+        """
         why: BdopsError | None = None
-        for instance in sorted(self._failover.order(self._nodes), key=lambda name: name == but):
+        master = self._cache.master_name
+        order = self._failover.order(sorted(self._nodes, key=lambda name: self._nodes[name].name == master))
+        for instance in sorted(order, key=lambda name: name == but):
             try:
                 node = self._nodes[instance].with_min_timeout(request_timeout(0))
                 with self._failover.trying(instance):

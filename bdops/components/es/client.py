@@ -42,6 +42,10 @@ MAX_RESPONSE_BYTES = 256 << 20
 """The largest response is the routing table, at about 250 bytes for each shard copy."""
 
 
+class TooManyRequestsError(StateUnknown):
+    """A node rejected a read with HTTP 429: a queue is full, or a circuit breaker has tripped."""
+
+
 class Node:
     """One node's HTTP interface; safe to use from many threads. Secrets are resolved once, when it is made.
 
@@ -105,9 +109,10 @@ class Node:
     def request(
         self, method: str, path: str, params: Params | None = None, body: Any = None, *, timeout_s: float
     ) -> JsonResponse:
-        """One HTTP exchange, which ends within `timeout_s`. Any status but 401 and 403 is an answer.
+        """One HTTP exchange, which ends within `timeout_s`. Most error statuses are returned as answers.
 
-        Raises Unreachable, NotAuthorised, OperationFailed for a block, and StateUnknown for an oversized response.
+        Raises Unreachable, NotAuthorised, OperationFailed for a block, StateUnknown for an oversized response, and
+        TooManyRequestsError for a GET that is rejected with 429.
         """
         timeout_s = max(timeout_s, self._min_timeout_s)
         headers = self._headers.copy()
@@ -122,7 +127,10 @@ class Node:
             raw = _read_body(response, self.where)
         except urllib3.exceptions.HTTPError as e:
             raise no_answer(e, self.where, timeout_s) from None
-        return self._decode(method, response.status, raw)
+        answer = self._decode(method, response.status, raw)
+        if (method, answer.status) == ("GET", 429):
+            raise TooManyRequestsError(f"GET /{path} failed: {reason_of(answer)}", where=self.where)
+        return answer
 
     def _decode(self, method: str, status: int, raw: bytearray) -> JsonResponse:
         try:

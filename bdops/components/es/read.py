@@ -1,7 +1,7 @@
 """Reads an Elasticsearch cluster: every node about itself, and one node that answers about the cluster.
 
 Calls that fan out to all nodes (`_nodes/stats`, `_cat/shards`) are never made: one paused node would hang them. So
-each node is asked for its own figures, and what concerns the cluster comes from the elected master's state.
+each node is asked for its own figures, and what concerns the cluster comes from the cluster state.
 """
 
 from __future__ import annotations
@@ -9,13 +9,24 @@ from __future__ import annotations
 import threading
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from concurrent.futures import Future
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from datetime import UTC, datetime
+from functools import partial
 from typing import Any
 
-from bdops.components.es import followers, lifecycle, mappings, parse, policies, recoveries
-from bdops.components.es.client import Node, node_name
+from bdops.components.es import followers, mappings, overload, parse, policies, recoveries
+from bdops.components.es.client import Node, TooManyRequestsError, node_name
+from bdops.components.es.cluster_state import (
+    STATE_PARAMS,
+    STATE_PATH,
+    VERSION_PARAMS,
+    VERSION_PATH,
+    StateCache,
+    StateVersion,
+    state_version,
+)
 from bdops.components.es.log_lines import MESSAGES
 from bdops.components.es.refusals import CONNECTION_REFUSED, PROXY
 from bdops.components.es.repositories import RepositoryReader
@@ -29,6 +40,7 @@ from bdops.components.es.state import (
     Explanation,
     Index,
     License,
+    PendingTasks,
     Recovery,
     Repository,
     Server,
@@ -45,6 +57,8 @@ from bdops.readings.reading import read_all, why_unread
 
 MAX_EXPLANATIONS = 24
 """Explain calls a run: each costs the master a simulation, and shards of one cause have one explanation."""
+FOLLOWER_WAIT_S = 1.0
+"""How long to wait for a second node when only the elected master has answered."""
 MARGIN_S = 0.2
 """What is left of the time for parsing, so that an answer at the last moment still counts."""
 
@@ -56,15 +70,10 @@ READINGS = frozenset(
     (*CLUSTER_STATE, "servers", "sizes", "health", "explanations", "settings", "stability", "pending_tasks")
 ) | {"repositories", "license", "fields", "recoveries"}
 
+_DEFERRABLE = frozenset(("repositories", "ism", "schedules"))
+"""Tasks that make the master read snapshot repositories or all indices. `explanations` backs off by itself."""
 
 _NONE_BROKEN: Mapping[str, BdopsError] = {}
-
-_STATE_FILTER = (
-    "cluster_uuid,master_node,nodes.*.name,nodes.*.ephemeral_id,nodes.*.transport_address,nodes.*.roles,"
-    "nodes.*.attributes,nodes.*.version,snapshots,blocks,metadata.cluster_coordination,metadata.node_shutdown,"
-    "metadata.cluster_uuid,snapshot_deletions,metadata.indices.*.settings,metadata.indices.*.state,"
-    f"routing_table.indices.*.shards,{lifecycle.WANTED},{followers.WANTED}"
-)
 
 _PRESSURE = ",".join(
     f"nodes.*.{part}"
@@ -121,15 +130,16 @@ def read_through(
     *,
     timeout_s: float,
     broken: Mapping[str, BdopsError] = _NONE_BROKEN,
+    cache: StateCache | None = None,
 ) -> EsState:
     """These readings and no others, through clients (by instance) that are there already.
 
     Without `servers` each node is asked for its master alone, in one small request: no version, heap or disks.
-    `broken` are the instances for which no client could be made.
+    `broken` are the instances for which no client could be made. A caller that polls passes the same `cache`.
     """
     unread: dict[str, str] = {}
     servers = {i.name: _silent(i, broken[i.name], "unknown") for i in deployment.instances if i.name in broken}
-    reader = _Reader(nodes, time.monotonic() + timeout_s)
+    reader = _Reader(nodes, time.monotonic() + timeout_s, cache)
     ask = reader.server if "servers" in wanted else reader.pulse
     own = {f"server {name}": _bind(ask, node) for name, node in nodes.items()}
     if "servers" in wanted:
@@ -166,6 +176,10 @@ def read_through(
             fields[name] = getattr(got.values[task], name) if task == "state" else got.values[task]
         else:
             unread[name] = got.unread.get(task) or "no node of the inventory could be asked"
+    if reader.unexplained:
+        unread["explanations"] = reader.unexplained
+    if fields.get("lifecycle") and (skipped := reader.skipped.get("ism") or reader.skipped.get("schedules")):
+        fields["lifecycle"], unread["lifecycle"] = None, skipped
     if fields.get("lifecycle") and got.values.get("ism"):
         (ism,) = got.values["ism"]
         fields["lifecycle"] = replace(fields["lifecycle"], stuck=ism.stuck, left_out=ism.left_out)
@@ -228,7 +242,10 @@ def with_own(state: EsState, told: Mapping[str, parse.Own]) -> EsState:
 
 
 def with_explanations(deployment: Deployment, state: EsState, index: str, *, timeout_s: float) -> EsState:
-    """The state with the explanations of one index (or pattern) as well, again up to a limit."""
+    """The state with the explanations of one index (or pattern) as well, again up to a limit.
+
+    An overloaded master gets one request, because the operator has asked about this very index.
+    """
     known = {(e.index, e.shard, e.primary) for e in state.explanations or ()}
     is_meant = matcher(index, (s.index for s in state.shards or ()))
     mine = [s for s in state.shards or () if is_meant(s.index)]
@@ -238,19 +255,26 @@ def with_explanations(deployment: Deployment, state: EsState, index: str, *, tim
     if not asked or instance is None:
         return state
     reader = _Reader({instance.name: Node(instance)}, time.monotonic() + timeout_s)
-    more = reader.explain(Node(instance), asked)
-    return replace(state, explanations=(*(state.explanations or ()), *more))
+    more = reader.explain(Node(instance), asked[:1] if "explanations" in state.unread else asked)
+    unread = {**state.unread, "explanations": reader.unexplained} if reader.unexplained else state.unread
+    return replace(state, explanations=(*(state.explanations or ()), *more), unread=unread)
 
 
 class _Reader:
     """One run of reading. The first node that answers and knows a master is the entry for the cluster's readings."""
 
-    def __init__(self, nodes: Mapping[str, Node], deadline: float) -> None:
+    def __init__(self, nodes: Mapping[str, Node], deadline: float, cache: StateCache | None = None) -> None:
         self._nodes = nodes
         self._deadline = deadline
         self.kinds: dict[str, Any] = {}
         self.refused: set[str] = set()
+        self.skipped: dict[str, str] = {}
+        self.unexplained: str | None = None
+        self._cache = cache or StateCache()
         self._entry: Node | None = None
+        self._master_ids: dict[str, str] = {}
+        self._follower: Future[Node | None] = Future()
+        self._backlog: Future[str | None] = Future()
         self._without_master: dict[str, str] = {}
         self._failures: dict[str, str] = {}
         self._changed = threading.Condition()
@@ -277,7 +301,7 @@ class _Reader:
                 {"local": "true", "filter_path": "master_node,cluster_uuid"},
                 timeout_s=self.left_s(),
             )
-            self._offer(node, knows_master=bool(view.get("master_node")))
+            self._offer(node, view.get("master_node"))
             master = view.get("master_node") or ""
             return Server(instance=node.instance, name=node.name, master=master, cluster_uuid=parse.uuid(view))
 
@@ -288,7 +312,7 @@ class _Reader:
                 {"local": "true", "filter_path": "master_node,cluster_uuid,nodes.*.name"},
                 timeout_s=self.left_s(),
             )
-            self._offer(node, knows_master=bool(view.get("master_node")))
+            self._offer(node, view.get("master_node"))
             info = node.get("_nodes/_local/jvm,thread_pool,os", timeout_s=self.left_s())
             wanted = f"_nodes/_local/stats/{_parted(info)}/search"
             stats = node.get(wanted, {"filter_path": _PRESSURE}, timeout_s=self.left_s())
@@ -332,11 +356,12 @@ class _Reader:
         )
         return _parsed(node, lambda: parse.sizes(node.name, stats))
 
-    def _offer(self, node: Node, *, knows_master: bool) -> None:
+    def _offer(self, node: Node, master_id: str | None) -> None:
         with self._changed:
-            if knows_master and self._entry is None:
-                self._entry = node
-            elif not knows_master:
+            if master_id:
+                self._entry = self._entry or node
+                self._master_ids[node.instance] = master_id
+            else:
                 self._without_master[node.instance] = node.name
             self._changed.notify_all()
 
@@ -350,6 +375,24 @@ class _Reader:
                     raise self._no_entry()
                 self._changed.wait(left)
             return self._entry
+
+    def _find_follower(self, published: StateVersion) -> Node | None:
+        """Return the first node that follows the elected master, or None if there is no such node in time."""
+
+        def follower() -> Node | None:
+            nodes = (self._nodes[name] for name, master in self._master_ids.items() if master == published.master_id)
+            return next((node for node in nodes if node.name != published.master_name), None)
+
+        def all_answered() -> bool:
+            return len({*self._master_ids, *self._without_master, *self._failures}) == len(self._nodes)
+
+        with self._changed:
+            self._changed.wait_for(lambda: follower() or all_answered(), min(FOLLOWER_WAIT_S, self.left_s() / 4))
+            return follower()
+
+    def _renderer(self) -> Node:
+        """Return the node for responses that are expensive to render: not the master, if there is a choice."""
+        return self._follower.result() or self.entry()
 
     def _no_entry(self) -> BdopsError:
         if self._without_master:
@@ -365,7 +408,6 @@ class _Reader:
             "health": self.health,
             "settings": self.settings,
             "stability": self.stability,
-            "pending_tasks": self.pending_tasks,
             "repositories": self.repositories,
             "explanations": self.explanations,
             "license": self.license,
@@ -378,15 +420,38 @@ class _Reader:
                 "ism": _bind(self._of_policies, policies.lifecycle_of_ism),
                 "schedules": _bind(self._of_policies, policies.snapshot_schedules),
             }
+        if "pending_tasks" in wanted or "explanations" in wanted:
+            tasks["pending_tasks"] = self.pending_tasks
+        else:
+            self._backlog.set_result(None)
+        tasks |= {name: _bind(self._unless_overloaded, name, tasks[name]) for name in _DEFERRABLE & tasks.keys()}
         if "followers" in wanted:
             tasks["followers"] = _bind(self._of_policies, followers.with_reasons)
         if any(name in CLUSTER_STATE for name in wanted) or {"explanations", "fields", "recoveries"} & wanted:
             tasks["state"] = self.cluster_state
             self._reads_state = True
+        else:
+            self._follower.set_result(None)
         return tasks
 
-    def _get(self, path: str, params: Mapping[str, str | int], parser: Callable[[Any], Any]) -> Any:
-        node = self.entry()
+    def _unless_overloaded(self, name: str, task: Callable[[], Any]) -> Any:
+        try:
+            self._require_spare_capacity()
+            return task()
+        except TooManyRequestsError as e:
+            self.skipped[name] = why_unread(e)
+            raise
+
+    def _require_spare_capacity(self) -> None:
+        """Wait for the master's task queue to be read. Raises TooManyRequestsError if the master is overloaded."""
+        if backlog := self._backlog.result():
+            raise TooManyRequestsError(f"{overload.SKIPPED}: {backlog}")
+
+    def _get(
+        self, path: str, params: Mapping[str, str | int], parser: Callable[[Any], Any], node: Node | None = None
+    ) -> Any:
+        """Query the elected master, through this node or the entry."""
+        node = node or self.entry()
         left = self.left_s()
         with _behind(node):
             body = node.get(path, {**params, "master_timeout": f"{int(left * 900)}ms"}, timeout_s=left)
@@ -394,11 +459,11 @@ class _Reader:
 
     def cluster_state(self) -> parse.ClusterState:
         try:
-            self._state = self._get(
-                "_cluster/state/master_node,nodes,metadata,routing_table,blocks,customs",
-                {"flat_settings": "true", "filter_path": _STATE_FILTER, "expand_wildcards": "all"},
-                parse.cluster_state,
-            )
+            published = self._published_version()
+            node = self._renderer()
+            local = partial(node.get, STATE_PATH, {**STATE_PARAMS, "local": "true"}, timeout_s=self.left_s())
+            masters = partial(self._get, STATE_PATH, STATE_PARAMS, dict, node)
+            self._state = _parsed(node, partial(self._cache.current, published, local_copy=local, masters_copy=masters))
         except BaseException as e:
             self._state_error = e
             raise
@@ -406,6 +471,15 @@ class _Reader:
             self._state_done.set()
         assert self._state is not None
         return self._state
+
+    def _published_version(self) -> StateVersion:
+        follower = None
+        try:
+            published: StateVersion = self._get(VERSION_PATH, VERSION_PARAMS, state_version)
+            follower = self._find_follower(published)
+            return published
+        finally:
+            self._follower.set_result(follower)
 
     def health(self) -> Any:
         # Languid events are last in the master's queue: an answer in time shows that the queue is being worked off.
@@ -425,7 +499,7 @@ class _Reader:
             "include_defaults": "true",
             "filter_path": f"persistent,transient,{defaults}",
         }
-        return self._get("_cluster/settings", params, parse.settings)
+        return self._get("_cluster/settings", params, parse.settings, self._renderer())
 
     def stability(self) -> Any:
         """Without a master a node says what its election waits for."""
@@ -436,8 +510,17 @@ class _Reader:
         body = node.get("_health_report/master_is_stable", {"verbose": "true"}, timeout_s=self.left_s())
         return _parsed(node, lambda: parse.stability(body))
 
-    def pending_tasks(self) -> Any:
-        return self._get("_cluster/pending_tasks", {}, parse.pending_tasks)
+    def pending_tasks(self) -> PendingTasks:
+        backlog = None
+        try:
+            tasks: PendingTasks = self._get("_cluster/pending_tasks", {}, parse.pending_tasks)
+            backlog = overload.backlog(tasks)
+            return tasks
+        except TooManyRequestsError:
+            backlog = "a request was rejected with HTTP 429"
+            raise
+        finally:
+            self._backlog.set_result(backlog)
 
     def repositories(self) -> tuple[Repository, ...]:
         return RepositoryReader(self._get, self._indices, self.left_s).read()
@@ -469,7 +552,9 @@ class _Reader:
                 raise StateUnknown("needs the indices")
             return {}
         params = {"filter_path": "metadata.indices.*.mappings", "ignore_unavailable": "true", "expand_wildcards": "all"}
-        found: dict[str, int] = self._get(f"_cluster/state/metadata/{names}", params, mappings.fields)
+        node = self._renderer()
+        body = node.get(f"_cluster/state/metadata/{names}", {**params, "local": "true"}, timeout_s=self.left_s())
+        found: dict[str, int] = _parsed(node, lambda: mappings.fields(body))
         return found
 
     def sending(self) -> tuple[Recovery, ...]:
@@ -492,14 +577,26 @@ class _Reader:
         self._state_done.wait(self.left_s())
         if self._state is None:
             raise StateUnknown(f"needs the shards: {why_unread(self._state_error or TimeoutError('not read in time'))}")
-        return self.explain(self.entry(), worth_explaining(self._state.shards, MAX_EXPLANATIONS))
+        if asked := worth_explaining(self._state.shards, MAX_EXPLANATIONS):
+            self._require_spare_capacity()
+        return self.explain(self._renderer(), asked)
 
     def explain(self, node: Node, asked: Sequence[Shard]) -> tuple[Explanation, ...]:
-        """The explanations of these copies, less those that have a node by now."""
-        got = read_all({s.name: _bind(self._explain, node, s) for s in asked}, timeout_s=self.left_s())
-        if got.unread and not got.values:
-            raise StateUnknown(f"no explanation was to be had: {next(iter(got.unread.values()))}")
-        return tuple(e for s in asked if (e := got.values.get(s.name)) is not None)
+        """Return the explanations of those of these copies that are still unassigned.
+
+        The master gets one request at a time, and none after a failure. `unexplained` then has the reason.
+        """
+        explanations = []
+        try:
+            for shard in asked:
+                if time.monotonic() > self._deadline - 2 * MARGIN_S:
+                    raise Unreachable("the time ran out")
+                explanations.append(self._explain(node, shard))
+        except BdopsError as e:
+            if not explanations:
+                raise StateUnknown(f"no explanation was to be had: {why_unread(e)}") from e
+            self.unexplained = f"stopped after {len(explanations)} of {len(asked)} requests: {why_unread(e)}"
+        return tuple(filter(None, explanations))
 
     def _explain(self, node: Node, shard: Shard) -> Explanation | None:
         wanted = {"index": shard.index, "shard": shard.shard, "primary": shard.primary}

@@ -20,6 +20,7 @@ from bdops.components.es.checks.elections import (
 from bdops.components.es.checks.joining import JOINS_WITHIN, deposed, kept_out, waited_for
 from bdops.components.es.copies import unassigned_since
 from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.overload import BUSY_TASKS, BUSY_WAIT_S
 from bdops.components.es.standing import ages, elsewhere, may_lead, not_joined, roles
 from bdops.components.es.state import NO_SECURITY, NOT_INITIALIZED, EsState
 from bdops.core.checks import ABSENT, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
@@ -390,6 +391,6 @@ CHECKS: tuple[Check[EsState], ...] = (
         _pending,
         needs=("pending_tasks",),
         uses=("master", "shards"),
-        thresholds=(Threshold("count", "", 50, 500), Threshold("oldest", "s", 10, 60)),
+        thresholds=(Threshold("count", "", BUSY_TASKS, 500), Threshold("oldest", "s", BUSY_WAIT_S, 60)),
     ),
 )

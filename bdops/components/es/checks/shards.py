@@ -223,7 +223,7 @@ def _unassigned(state: EsState, limits: Limits) -> Verdict:
     for (reason, primary), shards in rest.items():
         kind = ("primary", "primaries") if primary else ("replica", "replicas")
         names = f"{reason}, not explained one by one: {listed(s.name for s in shards)}"
-        if state.explanations is None:
+        if state.explanations is None or "explanations" in state.unread:
             names += f" (no explanations: {state.unread.get('explanations', 'absent from the state')})"
         blamed = tuple(dict.fromkeys(name for s in shards for name in blames(state, s)))
         findings.append(
