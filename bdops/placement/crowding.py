@@ -17,12 +17,12 @@ class Crowding:
 
     def __init__(self, layout: Layout, request: Request, where: Domains) -> None:
         self._beyond = 0
-        self._group, self._request = layout.group_of(), request
-        self._held = np.zeros((len(layout.groups), len(layout.nodes)), dtype=np.int64)
+        self.group, self._request = layout.group_of(), request
+        self._held = np.zeros((len(layout.groups), len(layout.nodes)), dtype=np.int32)
         places = np.full(len(layout.groups), where.receivers.sum())
         if request.most_held is not None:
             places = ((request.most_held > 0) & where.receivers).sum(axis=1)
-        copies = np.bincount(self._group, weights=layout.factors, minlength=len(layout.groups))
+        copies = np.bincount(self.group, weights=layout.factors, minlength=len(layout.groups))
         self._even = np.ceil(copies / np.maximum(places, 1))
 
     def relax(self) -> bool:
@@ -36,18 +36,19 @@ class Crowding:
         """Count the copies anew."""
         row, column = np.nonzero(copies >= 0)
         self._held[:] = 0
-        np.add.at(self._held, (self._group[row], copies[row, column]), 1)
+        np.add.at(self._held, (self.group[row], copies[row, column]), 1)
 
     def move(self, row: int, here: int, there: int) -> None:
         """A copy of a row has moved."""
-        self._held[self._group[row], [here, there]] += [-1, 1]
+        self._held[self.group[row], here] -= 1
+        self._held[self.group[row], there] += 1
 
     def allows(
-        self, rows: NDArray[np.int64], here: NDArray[np.int16], there: int | NDArray[np.int16]
+        self, rows: NDArray[np.int64], here: NDArray[np.integer], there: int | NDArray[np.integer]
     ) -> NDArray[np.bool_]:
         """Whether a copy of each row may go from one node to the other."""
-        group = self._group[rows]
-        held, allowed = self._held[group, there], np.ones(len(rows), dtype=np.bool_)
+        group = self.group[rows]
+        held, allowed = self._held[group, there], np.ones(rows.shape, dtype=np.bool_)
         if self._request.most_held is not None:
             allowed &= held < self._request.most_held[group, there]
         if self._request.keep_spread:

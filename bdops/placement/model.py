@@ -160,7 +160,7 @@ class Request:
     group_spread: bool = False
     survive_loss: bool = False
     repair_zones: bool = True
-    most_held: NDArray[np.int64] | None = None
+    most_held: NDArray[np.integer] | None = None
     keep_spread: bool = False
     most_bytes: NDArray[np.int64] | None = None
     ceiling_bytes: NDArray[np.int64] | None = None

@@ -12,6 +12,12 @@ def as_wide(copies: NDArray[np.int16], width: int) -> NDArray[np.int16]:
     return np.pad(copies, ((0, 0), (0, missing)), constant_values=-1) if missing else copies
 
 
+def by_column(copies: NDArray[np.int16], rows: NDArray[np.int64]) -> NDArray[np.intp]:
+    """Return these rows of a C-contiguous table as [width, *rows.shape]. numpy reduces the first axis much faster."""
+    width = copies.shape[1]
+    return copies.reshape(-1)[np.add.outer(np.arange(width), rows * width)].astype(np.intp)
+
+
 def count_in(marks: NDArray[np.bool_]) -> NDArray[np.int64]:
     """[rows]: how many places of each row are marked. Column by column: numpy is slow to add up short rows."""
     found = np.zeros(len(marks), dtype=np.int16)

@@ -29,7 +29,10 @@ from bdops.placement.domains import (
 )
 from bdops.placement.model import Layout, Measure, Request
 from bdops.placement.room import disk_room
-from bdops.placement.rows import added, as_wide, count_in
+from bdops.placement.rows import added, as_wide, by_column, count_in
+
+_NO_DOMAIN = -2
+"""The domain of an empty slot. It equals no node's domain."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -99,7 +102,7 @@ class Work:
         )
         self.two_levels = bool((layout.nodes.update_domain >= 0).any())
         self.width = max(layout.copies.shape[1], int(self.factors.max(initial=1)))
-        self.origin = as_wide(layout.copies, self.width)
+        self.origin = np.ascontiguousarray(as_wide(layout.copies, self.width))
         self.copies = self.origin.copy()
         self.flat = self.copies.reshape(-1)
         self.size = layout.size_bytes
@@ -177,13 +180,13 @@ class Work:
         """Put a slot's copy (or the one that was taken out of it) on a node; room on disks follows."""
         row = slot // self.width
         was = int(self.flat[slot])
-        size = float(self.size[row])
+        size, origin = float(self.size[row]), self.origin[row].tolist()
         if was >= 0:
             self.load[:, was] -= self.weights[:, row]
-            if was not in self.origin[row]:
+            if was not in origin:
                 self.room[was] += size
         self.load[:, to] += self.weights[:, row]
-        if to not in self.origin[row]:
+        if to not in origin:
             self.room[to] -= size
         if self.crowding:
             self.crowding.move(row, was, to)
@@ -210,22 +213,26 @@ class Work:
         back[index[:, None], self.origin[rows].astype(np.int64) + 1] = True
         return fits & ((self.size[rows][:, None] <= self.room) | back[:, 1:])
 
-    def allowed_on(self, slots: NDArray[np.int64], node: int | NDArray[np.int16]) -> NDArray[np.bool_]:
-        """[slots]: whether each slot's copy may go to this one node (or to that of each), by the same rules."""
-        rows = slots // self.width
-        others = self.copies[rows].astype(np.int64)
-        others[np.arange(len(slots)), slots % self.width] = -1
-        there, each = others >= 0, np.asarray(node).reshape(-1, 1)
-        fits = (self.flat[slots] != node) & ~(others == each).any(axis=1) & self.where.receivers[node]
+    def allowed_on(self, slots: NDArray[np.int64], node: int | NDArray[np.integer]) -> NDArray[np.bool_]:
+        """Return whether each slot's copy may go to its node, by the same rules. `node` is broadcast to the slots."""
+        rows, here = slots // self.width, self.flat[slots].astype(np.intp)
+        copies, origin = by_column(self.copies, rows), by_column(self.origin, rows)
+        fits = ~(copies == node).any(axis=0) & self.where.receivers[node]
         if self.crowding:
-            fits &= self.crowding.allows(rows, self.flat[slots], node)
-        near = there & (self.where.zone[others] == self.where.zone[each])
-        fits &= near.sum(axis=1) < self._most_on(rows, each, self.where.zone, self.even_caps, self.caps)
+            fits &= self.crowding.allows(rows, here, node)
+        levels = [(self.where.zone, self.even_caps, self.caps)]
         if self.two_levels:
-            near = there & (self.where.update[others] == self.where.update[each])
-            most = self._most_on(rows, each, self.where.update, self.even_update_caps, self.update_caps)
-            fits &= near.sum(axis=1) < most
-        return fits & ((self.size[rows] <= self.room[node]) | (self.origin[rows] == each).any(axis=1))
+            levels.append((self.where.update, self.even_update_caps, self.update_caps))
+        for domain, even, caps in levels:
+            domain_of = np.append(domain, _NO_DOMAIN)
+            target = domain[node]
+            others = (domain_of[copies] == target).sum(axis=0) - (domain_of[here] == target)
+            most = even[rows]
+            if not self.where.repair:
+                staying = np.append(np.where(self.where.leaving, _NO_DOMAIN, domain), _NO_DOMAIN)
+                most = np.minimum(np.maximum((staying[origin] == target).sum(axis=0), most), caps[rows])
+            fits &= others < most
+        return fits & ((self.size[rows] <= self.room[node]) | (origin == node).any(axis=0))
 
     def _below(
         self,
@@ -243,20 +250,6 @@ class Work:
             most = np.clip(_held(origin, there, domain), most, caps[:, None])[:, domain]
         return _held(others, others >= 0, domain)[:, domain] < most
 
-    def _most_on(
-        self,
-        rows: NDArray[np.int64],
-        each: NDArray[Any],
-        domain: NDArray[np.int32],
-        even: NDArray[np.int64],
-        caps: NDArray[np.int64],
-    ) -> NDArray[np.int64]:
-        if self.where.repair:
-            return even[rows]
-        origin = self.origin[rows]
-        there = (origin >= 0) & ~self.where.leaving[origin]
-        return np.clip((there & (domain[origin] == domain[each])).sum(axis=1), even[rows], caps[rows])
-
     def spare(self, *, back: bool = False) -> NDArray[np.float64]:
         """[nodes]: the bytes that each may gain below the request's ceiling. Bytes must be an aim where it has one.
 
@@ -273,13 +266,13 @@ class Work:
     def cost(self, slots: NDArray[np.int64]) -> NDArray[np.float64]:
         """Bytes that each slot's copy costs as it stands: its size where it was not before, 0 where it was."""
         rows = slots // self.width
-        here = (self.origin[rows] == self.flat[slots][..., None]).any(axis=-1)
+        here = (by_column(self.origin, rows) == self.flat[slots]).any(axis=0)
         return np.where(here, 0.0, self.size[rows])
 
     def cost_of_moving(self, slots: NDArray[np.int64], nodes: NDArray[np.int64]) -> NDArray[np.float64]:
-        """Bytes that moving each slot to its node costs more than leaving it where it is. The arrays are broadcast."""
+        """Bytes that moving each slot to its node costs more than leaving it where it is. `nodes` is broadcast."""
         rows = slots // self.width
-        home = (self.origin[rows] == nodes[..., None]).any(axis=-1)
+        home = (by_column(self.origin, rows) == nodes).any(axis=0)
         return np.where(home, 0.0, self.size[rows].astype(np.float64)) - self.cost(slots)
 
     def wrong(self) -> tuple[int, int, int]:

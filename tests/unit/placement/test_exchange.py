@@ -12,6 +12,7 @@ from bdops.placement.approximate import propose_bytes
 from bdops.placement.figures import PlanFigures, plan_figures
 from bdops.placement.model import Layout, Measure, Request
 from bdops.placement.room import bytes_until
+from bdops.placement.work import Work
 from tests.unit.placement.small import make
 
 NODES, GB = 12, 10**9
@@ -81,3 +82,36 @@ def test_what_else_is_on_a_disk_counts_towards_its_limit() -> None:
     with_other, full, unknown = bytes_until(layout, 0.8).tolist()
     assert (with_other, full) == (500, 0)
     assert unknown > 10**18
+
+
+@pytest.fixture
+def rule_checks(monkeypatch: pytest.MonkeyPatch) -> list[int]:
+    """Record the size of each batch of candidate moves that the planner checks. They dominate its time."""
+    batches: list[int] = []
+    allowed_on = Work.allowed_on
+
+    def counted(work: Work, slots: NDArray[np.int64], node: int) -> NDArray[np.bool_]:
+        batches.append(slots.size)
+        return allowed_on(work, slots, node)
+
+    monkeypatch.setattr(Work, "allowed_on", counted)
+    return batches
+
+
+def with_an_empty_node() -> Layout:
+    """Twenty nodes have 210 copies each."""
+    rows = [[number % 20] for number in range(4200)]
+    return make(list(range(21)), rows, [GB + number // 20 * 10**6 for number in range(4200)], groups=210)
+
+
+def test_nodes_far_from_their_count_get_several_copies_per_search(rule_checks: list[int]) -> None:
+    found = planned(with_an_empty_node(), replace(EVEN, tolerance={"bytes": 1000.0, "count": 0.0}))
+    assert found.change.moved_copies == 200
+    assert len(rule_checks) < 100
+
+
+def test_nothing_is_searched_when_no_copy_may_move(rule_checks: list[int]) -> None:
+    layout = even_counts()
+    request = replace(EVEN, pinned=np.ones(len(layout), dtype=np.bool_), keep_spread=True)
+    assert not planned(layout, request).change.moved_copies
+    assert not rule_checks

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cache
 from math import ceil
 
 import numpy as np
@@ -34,6 +35,8 @@ ANY = 1000.0
 """A tolerance that no node is out of."""
 _DIFFER = 3
 """So many shards more, or less, than others may a node get where its disk cannot be brought near to its share else."""
+_NEAR_MISS = 0.01
+"""A plan whose nodes are out of their bands by less than this part of a share, all together, has failed by chance."""
 _ROUNDS = 4
 """How often at most a plan is gone on with, so that a second one has nothing left to do, or made anew."""
 _HALVINGS = 7
@@ -71,7 +74,13 @@ def planned(state: EsState, asked: Asked, refused: Collection[tuple[str, int]] =
 
     Raises StateUnknown when it is not known who holds what; Refused when disks are over `until`, and no move helps.
     """
-    found = pools(state)
+    return plan_for_pools(state, pools(state), asked, refused)
+
+
+def plan_for_pools(
+    state: EsState, found: Sequence[Pool], asked: Asked, refused: Collection[tuple[str, int]] = ()
+) -> Plan:
+    """As `planned`, for a caller that has the state's pools already."""
     assert state.settings is not None
     by = factors(state.settings)
     plan = _plan(found, by, asked, refused)
@@ -169,13 +178,14 @@ def planned_around(
 
     A disk that is too full for a copy now may have room once the large ones have left it: the gate looks at that.
     """
-    plan, told = planned(state, asked), dict[ShardMove, str]()
+    found = pools(state)
+    plan, told = plan_for_pools(state, found, asked), dict[ShardMove, str]()
     for _ in range(_ROUNDS):
         refused = {m: f"{rule}: {why}" for m, (rule, why) in refused_of(plan.moves).items() if rule != FULL}
         if not refused:
             break
         told |= refused
-        plan = planned(state, asked, {(move.index, move.shard) for move in told})
+        plan = plan_for_pools(state, found, asked, {(move.index, move.shard) for move in told})
     if not told:
         return plan, ()
     move, why = next(iter(told.items()))
@@ -186,8 +196,8 @@ def planned_around(
 
 def refused_by_rules(state: EsState, moves: Sequence[ShardMove]) -> dict[ShardMove, tuple[str, str]]:
     """What `planned_around` asks, where there is no cluster to ask: one move after the other, as it would answer."""
-    movement = Movement(state)
-    at = {(s.index, s.shard, s.node): s for s in movement.shards}
+    movement, indices = Movement(state), {move.index for move in moves}
+    at = {(s.index, s.shard, s.node): s for s in movement.shards if s.index in indices}
     refused: dict[ShardMove, tuple[str, str]] = {}
     for move in moves:
         shard = at[move.index, move.shard, move.source]
@@ -262,10 +272,18 @@ def _best(layout: Layout, requests: Sequence[Request]) -> Solution:
     """
     if not _out_of_band(layout, requests[-1]):
         return propose_bytes(layout, requests[-1])
+
+    @cache
+    def attempt(number: int) -> tuple[float, Solution]:
+        solution = propose_bytes(layout, requests[number])
+        return _out_of_band(_after(layout, solution.copies), requests[number]), solution
+
     found: list[tuple[float, Solution]] = []
-    for request in requests:
-        solution = propose_bytes(layout, request)
-        found.append((_out_of_band(_after(layout, solution.copies), request), solution))
+    for number in range(len(requests)):
+        # If counts that differ by `_DIFFER` are not nearly enough, a smaller difference is not enough either.
+        if 0 < number < _DIFFER and found[0][0] > _NEAR_MISS and attempt(_DIFFER)[0] > _NEAR_MISS:
+            continue
+        found.append(attempt(number))
         if not found[-1][0]:
             break
     return min(found, key=lambda one: one[0])[1]
