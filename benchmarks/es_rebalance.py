@@ -1,6 +1,6 @@
 """Plans that even out Elasticsearch's disks, beside a script that swaps shards and Elasticsearch's own balancer.
 
-`python benchmarks/es_rebalance.py [--only NAME] [--no-balancer]`. bdops plans each case in a fresh process, from the
+`python -m benchmarks.es_rebalance [--only NAME] [--no-balancer]`. bdops plans each case in a fresh process, from the
 state's file to the report. Its bars: never more bytes than the swap script, and an empty second plan; on the first case
 also 2 s and 5 % over the proven bound. The balancer is Elasticsearch's own code without a cluster, and takes minutes.
 """
@@ -16,9 +16,6 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from timing import BDOPS, answer_with_costs
-
-sys.path.insert(0, str(Path(__file__).parents[1]))
 from bdops.components.es.lab.servers import home
 from bdops.components.es.rebalance.aims import Asked
 from bdops.components.es.rebalance.moves import ShardMove
@@ -28,6 +25,7 @@ from bdops.components.es.state import EsState
 from bdops.lab.lab import Lab
 from bdops.lab.store import LabRecord
 from bdops.readings.state_file import save_state
+from benchmarks.timing import BDOPS, answer_with_costs
 from tests.es_clusters import after, cluster
 from tests.es_peers import Balancer, swaps
 

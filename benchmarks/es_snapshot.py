@@ -1,6 +1,6 @@
 """What `bdops es snapshot create` takes over Elasticsearch's own call (PUT, wait_for_completion=true).
 
-    bdops lab up es && bdops lab load es && python benchmarks/es_snapshot.py [--runs 5] [--lab NAME]
+    bdops lab up es && bdops lab load es && python -m benchmarks.es_snapshot [--runs 5] [--lab NAME]
 
 An index of random documents, and a repository whose nodes may write so many bytes a second: a snapshot then takes as
 long as is asked for (`--seconds`), whatever else the machine does. After each run the snapshot is deleted, so that the
@@ -15,12 +15,11 @@ import json
 import random
 import time
 
-from timing import BDOPS, against, chosen_lab, medians, wall_s
-
 from bdops.components.es.client import Node
 from bdops.components.es.lab.api import any_node
 from bdops.components.es.lab.load import repository_dir
 from bdops.lab.lab import Lab
+from benchmarks.timing import BDOPS, against, chosen_lab, medians, wall_s
 
 REPOSITORY, INDEX, NAME = "bench", "bench", "bench-1"
 NODES = 3

@@ -36,7 +36,7 @@ from tests.es_clusters import DEFAULTS, after, cluster
 
 SHAPES = (
     *("usual", "random", "skew", "new-nodes", "mixed-disks", "many-small", "one-huge", "many-racks"),
-    *("dead-servers", "under-replicated", "relocating"),
+    *("dead-servers", "under-replicated", "relocating", "full-disks", "index-filters"),
 )
 COMMANDS = ("why logs-00001", "can-stop node001", "rebalance --dry-run", "drain node001 --dry-run")
 VERSION = "8.19.21"
@@ -61,6 +61,8 @@ def generate(scale: float, seed: int, shape: str) -> EsState:
         "dead-servers": _with_dead_nodes,
         "under-replicated": _without_replicas,
         "relocating": _with_drain,
+        "full-disks": _with_full_disks,
+        "index-filters": _with_index_filters,
     }
     return _with_health(changes[shape](state) if shape in changes else state)
 
@@ -199,6 +201,33 @@ def _with_drain(state: EsState) -> EsState:
         shards.append(shard)
     excluded = {"cluster.routing.allocation.exclude._name": ",".join(targets)}
     return replace(state, shards=tuple(shards), settings=replace(state.settings, persistent=excluded))
+
+
+def _with_full_disks(state: EsState) -> EsState:
+    """Fill every second node beyond the flood stage, raise its load, and block all indices."""
+    servers = tuple(
+        replace(s, load=0.9, disks=tuple(replace(d, available_bytes=d.total_bytes // 100) for d in s.disks or ()))
+        if n % 2
+        else s
+        for n, s in enumerate(state.servers or ())
+    )
+    blocked = tuple(replace(index, blocks=("index.blocks.read_only_allow_delete",)) for index in state.indices or ())
+    return replace(state, servers=servers, indices=blocked)
+
+
+def _with_index_filters(state: EsState) -> EsState:
+    """Give the indices in turn an excluded node, a limit of shards per node, and allocation for primaries only."""
+    names = [member.name for member in state.members or ()]
+    indices = []
+    for n, index in enumerate(state.indices or ()):
+        settings = [
+            ("exclude._name", names[n // 3 % len(names)]),
+            ("total_shards_per_node", "9"),
+            ("enable", "primaries"),
+        ]
+        name, value = settings[n % 3]
+        indices.append(replace(index, allocation={f"index.routing.allocation.{name}": value}))
+    return replace(state, indices=tuple(indices))
 
 
 def _with_health(state: EsState) -> EsState:
