@@ -28,7 +28,7 @@ NOT_AN_INDEX = (
 AHEAD_S = 32 * 86400
 """An index whose date ends later than this comes from a wrong clock, and is not the newest of its series."""
 _COPY_MARKS = re.compile(
-    r"^((reindexed(-v\d+)?|restored|partial|shrink(-[\w-]{4}(?=-))?)[-_])+|([-_](reindex(ed)?|restored|\d{6}))+$"
+    r"^((reindexed(-v\d+)?|restored|partial|dlm-(clone|frozen)|shrink(-[\w-]{4}(?=-))?)[-_])+|([-_](reindex(ed)?|restored|\d{6}))+$"
 )
 """What the upgrade assistant, ILM, a rollover and people add to the name of an index."""
 
