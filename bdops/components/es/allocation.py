@@ -76,7 +76,10 @@ class Allocation:
         self._kind_of: dict[str, int] = {}
         self._answers: dict[tuple[int, str], No | None] = {}
         self._unwanted: dict[tuple[int, str], No | None] = {}
-        self._takers: dict[int, tuple[str, ...]] = {}
+        self._takers: dict[int, list[list[str]]] = {}
+        self._conflicts: dict[int, No | None] = {}
+        self._tiers: dict[tuple[str, ...], str | None] = {}
+        self._kept_by: dict[tuple[int, int], str | None] = {}
         self._places: dict[int, tuple[str, ...]] = {}
         self._place_sets: dict[int, frozenset[str]] = {}
         self._zoned: dict[tuple[object, ...], No | None] = {}
@@ -142,6 +145,12 @@ class Allocation:
 
         It means nobody, or single nodes (`_id`, `_name`), which are fewer than the index has copies.
         """
+        key = self._kind(index), index.replicas
+        if key not in self._kept_by:
+            self._kept_by[key] = self._too_narrow(index)
+        return self._kept_by[key]
+
+    def _too_narrow(self, index: Index) -> str | None:
         answers = [_filtered(INDEX, index.allocation, m) for m in self._members.values()]
         against = [no.why for no in answers if no and no.sure]
         few = len(answers) - len(against) <= index.replicas
@@ -161,10 +170,14 @@ class Allocation:
         if shard.search_only:
             return {node: self._barred[node] or self._not_searching(node) or self._full.get(node) for node in there}
         index = self._index(shard)
-        if not (self._one_a_host or self._limit > 0 or self._overload or TOTAL in index.allocation):
+        if not self._counts_copies(index):
             return self._uncounted(index, copies, there)
         found = {node: self._unfit(index, node, copies) for node in there}
         return {node: no if no and no.sure else self._within_host(shard.node, node) or no for node, no in found.items()}
+
+    def _counts_copies(self, index: Index) -> bool:
+        """Return whether a rule counts this index's copies by node or host."""
+        return bool(self._one_a_host or self._limit > 0 or self._overload or TOTAL in index.allocation)
 
     def _uncounted(self, index: Index, copies: Sequence[Shard], nodes: Sequence[str]) -> dict[str, No | None]:
         """Where no rule counts copies by node or host, shards with copies in the same zones get the same answers."""
@@ -221,15 +234,12 @@ class Allocation:
     def _sorted_places(self, index: Index) -> tuple[str, ...]:
         kind = self._kind(index)
         if kind not in self._places:
-            self._places[kind] = tuple(
-                node
-                for node, member in sorted(self._members.items())
-                if not any(
-                    no and no.sure
-                    for no in (_filtered(INDEX, index.allocation, member), self._of_another_tier(index, node))
-                )
-            )
+            self._places[kind] = tuple(sorted(node for node in self._members if self._is_place(index, node)))
         return self._places[kind]
+
+    def _is_place(self, index: Index, node: str) -> bool:
+        answers = _filtered(INDEX, index.allocation, self._members[node]), self._of_another_tier(index, node)
+        return not any(no and no.sure for no in answers)
 
     def gaps(self) -> Iterator[str]:
         """What awareness asks for and does not find: nodes without the attribute, forced values without a node."""
@@ -270,27 +280,37 @@ class Allocation:
     def tier_of(self, index: Index) -> tuple[tuple[str, ...], str | None]:
         """The tiers that an index prefers, and the first of them that has a node, which is the only one that counts."""
         wanted = index.tiers or tuple(t for t in index.allocation.get(TIER_PREFERENCE, "").split(",") if t)
-        known = [self._roles[n] or () for n in self._members]
-        return wanted, next((t for t in wanted if any(_is_of(its, t) for its in known)), None)
+        if wanted not in self._tiers:
+            known = [self._roles[n] or () for n in self._members]
+            self._tiers[wanted] = next((t for t in wanted if any(_is_of(its, t) for its in known)), None)
+        return wanted, self._tiers[wanted]
 
     def _index(self, shard: Shard) -> Index:
         return self._indices.get(shard.index) or self._indices.setdefault(shard.index, Index(name=shard.index))
 
     def _anywhere(self, index: Index, copies: Sequence[Shard], *, but: str | None = None) -> No | None:
         """Why no node without a copy may take one; None: one may."""
-        kind = self._kind(index)
-        if kind not in self._takers:
-            answers = {n: self._of_index(index, n) for n in self._members}
-            self._takers[kind] = tuple(n for n, no in answers.items() if no is None or not no.sure)
         taken = {*_nodes(copies), but}
         sure = True
-        for node in self._takers[kind]:
-            if node not in taken:
+        for alike in self._possible_takers(index):
+            if node := next((node for node in alike if node not in taken), None):
                 no = self._to(index, node, copies)
                 if no is None:
                     return None
                 sure = sure and no.sure
         return No("", "no other node may take one", sure)
+
+    def _possible_takers(self, index: Index) -> list[list[str]]:
+        """Return the nodes that the index's settings may allow, grouped so that a group's nodes get the same answer."""
+        kind = self._kind(index)
+        if kind not in self._takers:
+            groups: dict[object, list[str]] = defaultdict(list)
+            for node in self._members:
+                if (no := self._of_index(index, node)) is None or not no.sure:
+                    traits = self._zones[node], no is None, node in self._cacheless
+                    groups[node if self._counts_copies(index) else traits].append(node)
+            self._takers[kind] = list(groups.values())
+        return self._takers[kind]
 
     def _to(self, index: Index, node: str, copies: Sequence[Shard], *, returning: bool = False) -> No | None:
         """Why the node may not take a copy. `returning`: it comes back without its copies, and may take them again."""
@@ -335,8 +355,13 @@ class Allocation:
 
     def _at_odds(self, index: Index) -> No | None:
         """Where the tier of an index has nodes, and its filter means some, and no node is both."""
-        if self._sorted_places(index):
-            return None
+        kind = self._kind(index)
+        if kind not in self._conflicts:
+            has_place = any(self._is_place(index, node) for node in self._members)
+            self._conflicts[kind] = None if has_place else self._filter_against_tier(index)
+        return self._conflicts[kind]
+
+    def _filter_against_tier(self, index: Index) -> No | None:
         answers = [_filtered(INDEX, index.allocation, m) for m in self._members.values()]
         no, (_, tier) = next(filter(None, answers), None), self.tier_of(index)
         if no is None or tier is None or all(answers):

@@ -13,9 +13,11 @@ from typing import Any
 
 from bdops.components.es.allocation import Allocation, No, given_up
 from bdops.components.es.leftovers import cluster_filters
+from bdops.components.es.lookups import shards_by_node
 from bdops.components.es.standing import Nodes
 from bdops.components.es.state import EsState, Index, Shard
 from bdops.core.gate import Budget, Permission, with_objects
+from bdops.core.indexes import per_state
 from bdops.core.units import plural
 
 
@@ -25,10 +27,10 @@ def shard_budgets(state: EsState, nodes: Nodes, baseline: Mapping[str, Any]) -> 
         indices={i.name: i for i in state.indices or ()},
         nodes=nodes,
         allocation=Allocation(state),
-        alone_before=baseline.get("alone"),
+        alone_before=None if (alone_before := baseline.get("alone")) is None else frozenset(alone_before),
     )
     shared: dict[Budget, list[str]] = defaultdict(list)
-    for (index, number), copies in by_shard(state.shards or ()).items():
+    for (index, number), copies in copies_by_shard(state).items():
         for budget in (*ask.started(copies), *ask.coming_back(copies)):
             if len(budget.members) > budget.spare:
                 shared[budget].append(f"{index}[{number}]")
@@ -47,18 +49,38 @@ def by_shard(shards: Iterable[Shard], *, search_only: bool = False) -> dict[tupl
     return found
 
 
+@per_state
+def copies_by_shard(state: EsState) -> Mapping[tuple[str, int], Sequence[Shard]]:
+    """Return the copies of each shard of a state, without search replicas."""
+    return dict(by_shard(state.shards or ()))
+
+
 def settled(shard: Shard) -> Shard:
     """A copy that is being moved as it will be: it counts where it goes."""
     return replace(shard, node=shard.relocating_to, relocating_to=None) if shard.relocating_to else shard
 
 
-def copy_sizes(state: EsState) -> dict[tuple[str, int], int]:
+def settled_shards(state: EsState) -> tuple[Shard, ...]:
+    """Return all copies as they will be once the running moves have finished."""
+    return tuple([settled(shard) if shard.relocating_to else shard for shard in state.shards or ()])
+
+
+@per_state
+def settled_copies(state: EsState) -> tuple[tuple[Shard, ...], Mapping[tuple[str, int], Sequence[Shard]]]:
+    """Return `settled_shards`, and the same objects by shard, without search replicas."""
+    shards = settled_shards(state)
+    return shards, dict(by_shard(shards))
+
+
+@per_state
+def copy_sizes(state: EsState) -> Mapping[tuple[str, int], int]:
     """Of each shard the largest copy; what is mounted in part takes nothing but its cache."""
     cached = {i.name for i in state.indices or () if i.partial}
-    found: dict[tuple[str, int], int] = defaultdict(int)
+    found: dict[tuple[str, int], int] = {}
     for size in state.sizes or ():
-        if size.index not in cached:
-            found[size.index, size.shard] = max(found[size.index, size.shard], size.store_bytes)
+        key = size.index, size.shard
+        if size.index not in cached and size.store_bytes >= found.get(key, 0):
+            found[key] = size.store_bytes
     return found
 
 
@@ -92,9 +114,9 @@ def staying_away(state: EsState) -> Mapping[str, tuple[Shard, No]]:
     nodes, allocation = Nodes.of(state), Allocation(state)
     return {
         f"{index}[{number}]": (copy, no)
-        for (index, number), copies in by_shard(state.shards or ()).items()
-        for copy in copies
-        if copy.node in _replaceable(copies, nodes) and (no := allocation.coming_back(copies, copy.node))
+        for (index, number), copies in copies_by_shard(state).items()
+        for copy in _replaceable(copies, nodes)
+        if copy.node and (no := allocation.coming_back(copies, copy.node))
     }
 
 
@@ -103,14 +125,14 @@ def missing_for_good(state: EsState, expected: Collection[str]) -> frozenset[str
     if not expected:
         return frozenset()
     allocation = Allocation(state)
-    shards = {f"{i}[{n}]": copies for (i, n), copies in by_shard(state.shards or ()).items()}
+    shards = {f"{i}[{n}]": copies for (i, n), copies in copies_by_shard(state).items()}
     return frozenset(name for name in expected if name in shards and not allocation.has_place(shards[name]))
 
 
-def _replaceable(copies: Sequence[Shard], nodes: Nodes) -> frozenset[str]:
-    """The holders whose copy is a replica after their stop. The last copy is none: it starts from its own disk."""
-    holders = {s.node for s in copies if s.is_active and s.node is not None} & nodes.up & nodes.live
-    return frozenset(holders) if len(holders) > 1 else frozenset()
+def _replaceable(copies: Sequence[Shard], nodes: Nodes) -> list[Shard]:
+    """The copies that are replicas after their node's stop. The last copy is none: it starts from its own disk."""
+    serving = [s for s in copies if s.node in nodes.up and s.node in nodes.live and s.is_active]
+    return serving if len(serving) > 1 else []
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -120,7 +142,7 @@ class _Copies:
     indices: Mapping[str, Index]
     nodes: Nodes
     allocation: Allocation
-    alone_before: Sequence[str] | None
+    alone_before: frozenset[str] | None
 
     def started(self, copies: Sequence[Shard]) -> Iterator[Budget]:
         """What may go of a shard's started copies, without its name: as it is, and as it is once its moves are done."""
@@ -145,7 +167,7 @@ class _Copies:
             rule, acceptable, verdict = "ES_NO_REPLICA", True, Permission.REFUSE
             harm = "no replicas: neither readable nor writable while its node is down; " + (
                 "`bdops es drain` moves it away"
-                if self.allocation.places(index.name) - holders
+                if not self.allocation.places(index.name) <= holders
                 else "no other node may take it"
             )
             if index.from_snapshot:
@@ -185,7 +207,7 @@ class _Copies:
 
     def coming_back(self, copies: Sequence[Shard]) -> Iterator[Budget]:
         """One budget for each node whose copy would stay away after a restart."""
-        for node in _replaceable(copies, self.nodes):
+        for node in filter(None, (copy.node for copy in _replaceable(copies, self.nodes))):
             no = self.allocation.coming_back(copies, node)
             if no is not None:
                 yield Budget(
@@ -241,7 +263,7 @@ def _drains(state: EsState, nodes: Nodes) -> Iterator[Budget]:
     """
     excluded = {node for left in cluster_filters(state) if left.excludes for node in left.nodes}
     for node in sorted(excluded & nodes.live & nodes.instances.keys()):
-        there = [s for s in state.shards or () if s.node == node]
+        there = shards_by_node(state).get(node, ())
         if any(s.relocating_to for s in there):
             yield Budget(
                 rule="ES_DRAIN",

@@ -29,7 +29,7 @@ from bdops.components.es.standing import (
     unread_part,
 )
 from bdops.components.es.state import LIFT_READ_ONLY, EsState, Shard
-from bdops.components.es.staying import OPEN_THEM, left_on_disks, lost, only_there
+from bdops.components.es.staying import OPEN_THEM, LostShards, only_there
 from bdops.components.es.watermarks import watermarks
 from bdops.core.gate import Budget, GateFacts, Obstacle, Permission
 from bdops.core.quorum import Quorum
@@ -122,10 +122,12 @@ def can_stop_facts(state: EsState) -> GateFacts:
 
 def _not_empty(state: EsState, nodes: Nodes) -> Iterator[Budget]:
     """Who has a node emptied means to give it up, and scripts go by the exit code alone."""
-    known = roles(state)
-    for node in sorted(to_be_emptied(state) & nodes.live):
-        if holds_data(known.get(node)) and (left := lost(state, (node,))):
-            starting = {s.name for s in state.shards or () if s.unassigned and _is_starting(state, s)}
+    if not (emptied := sorted(to_be_emptied(state) & nodes.live)):
+        return
+    known, lost = roles(state), LostShards(state)
+    starting = {s.name for s in state.shards or () if s.unassigned and _is_starting(state, s)}
+    for node in emptied:
+        if holds_data(known.get(node)) and (left := lost.on((node,))):
             yield Budget(
                 rule="ES_DRAIN_LOST",
                 members=nodes.named((node,)),
@@ -140,34 +142,35 @@ def _not_empty(state: EsState, nodes: Nodes) -> Iterator[Budget]:
 
 def _not_for_good(state: EsState, nodes: Nodes) -> Iterator[tuple[str, str]]:
     """A stop leaves the disks as they are. But who asks may mean to give the node up, as it looks empty."""
-    known, listing = roles(state), {s.node for s in state.shards or ()}
+    known, listing, lost = roles(state), {s.node for s in state.shards or ()}, LostShards(state)
     for node, instance in nodes.instances.items():
-        if node not in listing and holds_data(known.get(node)) and (left := left_on_disks(state, (node,))):
+        if node not in listing and holds_data(known.get(node)) and (left := lost.describe((node,))):
             yield instance, f"keep its disks: {left}. {OPEN_THEM}"
 
 
 def _down_with_data(state: EsState, nodes: Nodes) -> Iterator[tuple[str, str]]:
     """To stop what is down takes nothing away. But a yes must not be read as leave to empty or replace it."""
     known = roles(state)
-    for node, instance in nodes.instances.items():
-        if node in nodes.live or not holds_data(known.get(node)):
-            continue
+    down = [node for node in nodes.instances if node not in nodes.live and holds_data(known.get(node))]
+    for node, left in only_there(state, down, nodes.live).items() if down else ():
+        instance = nodes.instances[node]
         if state.shards is None:
             yield instance, "it is down, and its data must be kept: whether others have its shards is not known"
-        elif left := only_there(state, node, nodes.live):
+        elif left:
             why = f"it may have the only copy of {listed(left, 3)}. Start it with its disks, and delete nothing there"
             yield instance, f"it is down, and its data must be kept: {why}"
 
 
 def _unread(state: EsState, missing: Iterable[str], nodes: Nodes) -> Iterator[Obstacle]:
     down = {s.instance for s in nodes.servers.values() if s.refused}
+    others = frozenset(nodes.instances.values()) - down
     for reading in missing:
         yield Obstacle(
             rule="ES_READING",
             object=reading,
             harm=f"not known: {state.unread.get(reading, 'absent from the state')}",
             verdict=Permission.UNKNOWN,
-            instances=frozenset(nodes.instances.values()) - down,
+            instances=others,
         )
 
 
@@ -270,7 +273,7 @@ def _is_starting(state: EsState, shard: Shard) -> bool:
 
 
 def _red(state: EsState, nodes: Nodes, baseline: Mapping[str, Any]) -> Iterator[Budget]:
-    old = baseline.get("red")
+    old = None if (red := baseline.get("red")) is None else frozenset(red)
     groups: dict[tuple[bool, bool], list[str]] = defaultdict(list)
     for shard in state.shards or ():
         if shard.primary and not shard.is_active:

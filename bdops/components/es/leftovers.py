@@ -7,13 +7,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from functools import cache
 from typing import Literal
 
 from bdops.components.es.filters import means
+from bdops.components.es.lookups import shards_by_index
 from bdops.components.es.shutdowns import heeded_shutdowns
 from bdops.components.es.standing import holds_data, roles
 from bdops.components.es.state import EsState, Member, Shutdown
 from bdops.core.actor import Leftover
+from bdops.core.indexes import per_state
 from bdops.core.units import listed, plural
 
 ENABLE = "cluster.routing.allocation.enable"
@@ -121,10 +124,11 @@ def cluster_filters(state: EsState) -> Iterator[Left]:
 
 def index_excludes(state: EsState) -> Iterator[Left]:
     """Nodes that indices are kept from. Other filters of an index are how it is meant to lie."""
+    matched = cache(lambda name, value: _filter(state, "", "index", name, value, name.removeprefix(INDEX_EXCLUDE)))
     for index in state.indices or ():
         for name, value in index.allocation.items():
             if name.startswith(INDEX_EXCLUDE) and value.strip():
-                yield _filter(state, index.name, "index", name, value, name.removeprefix(INDEX_EXCLUDE))
+                yield replace(matched(name, value), object=index.name)
 
 
 def short_of_replicas(state: EsState) -> list[str]:
@@ -216,7 +220,8 @@ def _off(state: EsState, left: Left) -> Leftover:
     if left.name not in (ENABLE, INDEX_ENABLE):
         return _leftover(left, "shards are not evened out over the nodes; without it they begin to move", fixable=False)
     harm = "shards of the next node that goes, or of the next index, stay unassigned"
-    waiting = sum(s.state == "UNASSIGNED" and left.object in (CLUSTER, s.index) for s in state.shards or ())
+    shards = state.shards if left.object == CLUSTER else shards_by_index(state).get(left.object)
+    waiting = sum(s.state == "UNASSIGNED" for s in shards or ())
     if waiting:
         harm += f"; once it is removed, {plural(waiting, 'copy', 'copies')} without a node will be built"
     if in_use := _why_in_use(state):
@@ -224,6 +229,7 @@ def _off(state: EsState, left: Left) -> Leftover:
     return _leftover(left, harm, fixable=left.level != "defaults" and not in_use)
 
 
+@per_state
 def _why_in_use(state: EsState) -> str | None:
     """Return why somebody may be in the middle of maintenance, or why that is unknown. None means that nobody is."""
     if state.members is None or state.expected is None or state.shards is None:

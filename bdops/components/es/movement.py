@@ -14,7 +14,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from bdops.components.es.allocation import CLUSTER, INDEX, MAX_RETRIES, NO_CACHE, Allocation, No
-from bdops.components.es.copies import by_shard, copy_sizes, settled
+from bdops.components.es.copies import by_shard, copy_sizes, settled_copies
 from bdops.components.es.leftovers import ENABLE, INDEX_ENABLE, INDEX_REBALANCE, REBALANCE
 from bdops.components.es.shutdowns import heeded_shutdowns
 from bdops.components.es.standing import ages
@@ -70,7 +70,7 @@ class Movement:
     """The rules in force in one state. Copies that are being moved count where they go."""
 
     def __init__(self, state: EsState) -> None:
-        self.shards = tuple(map(settled, state.shards or ()))
+        self.shards, copies = settled_copies(state)
         self.rules = Allocation(replace(state, shards=self.shards))
         self._settings = state.settings or ClusterSettings()
         self._of_index = {i.name: i.allocation for i in state.indices or ()}
@@ -80,7 +80,7 @@ class Movement:
         self._no_slots = no_slots(state)
         self._most_primaries = int(self._settings.value(CLUSTER + _PRIMARIES) or 0)
         self._given: Counter[tuple[str | None, str | None]] = Counter()
-        self._copies = {kind: by_shard(self.shards, search_only=kind) for kind in (False, True)}
+        self._copies = {False: copies, True: by_shard(self.shards, search_only=True)}
         self._placed: dict[tuple[bool, str, int], list[Shard]] = {}
         self._state = state
         self._nodes_differ = bool(self._marked) or len(set(self._ages.values())) > 1 or self._most_primaries > 0
@@ -241,12 +241,9 @@ def balancer_stands(state: EsState) -> str | None:
     if no := No("concurrent_rebalance", f"{AT_ONCE} is 0") if settings.value(AT_ONCE) == "0" else no_slots(state):
         return f"evens nothing out while {with_cure(no)}"
     allowed = (settings.value(ALLOW_REBALANCE) or "").lower()
-    waiting = {
-        s.name
-        for s in state.shards or ()
-        if not s.is_active
-        and (allowed == "indices_all_active" or (s.primary and allowed == "indices_primaries_active"))
-    }
+    if allowed not in ("indices_all_active", "indices_primaries_active"):
+        return None
+    waiting = {s.name for s in state.shards or () if not s.is_active and (s.primary or allowed == "indices_all_active")}
     if waiting:
         return (
             f"evens nothing out until {listed(sorted(waiting), 3)} {'has' if len(waiting) == 1 else 'have'} started "

@@ -539,7 +539,7 @@ class _Reader:
     def _of_policies(self, ask: Callable[..., tuple[Any, ...]]) -> tuple[Any, ...]:
         """Some users may not ask."""
         self._indices()
-        node = self.entry()
+        node = self._renderer()
         with suppress(NotAuthorised):
             found: tuple[Any, ...] = _parsed(node, _bind(ask, node, self._state, self.left_s))
             return found

@@ -29,14 +29,16 @@ def targets(state: EsState, instances: Collection[str], verb: str) -> tuple[Targ
     """What does not serve comes first (rank 0), then tier by tier, nodes without data; so again the master-eligible
     ones, and the elected one last."""
     wanted = set(instances)
-    up, known = serving(state), roles(state)
+    up, known, held = serving(state), roles(state), Counter(s.node for s in state.shards or ())
     found = [
-        _target(state, n, known[n.name], verb, up.get(n.instance)) for n in state.expected or () if n.instance in wanted
+        _target(state, n, known[n.name], verb, up.get(n.instance), held[n.name])
+        for n in state.expected or ()
+        if n.instance in wanted
     ]
     return tuple(sorted(found, key=lambda t: t.rank))
 
 
-def _target(state: EsState, node: ExpectedNode, its: Roles, verb: str, serves: bool | None) -> Target:
+def _target(state: EsState, node: ExpectedNode, its: Roles, verb: str, serves: bool | None, held: int) -> Target:
     elected = state.master == node.name
     note = []
     if serves is False:
@@ -46,7 +48,6 @@ def _target(state: EsState, node: ExpectedNode, its: Roles, verb: str, serves: b
         rank = _RANK_ELECTED
     else:
         rank = _tier(its) + (_RANK_MASTERS if may_lead(its) else 1)
-    held = sum(s.node == node.name for s in state.shards or ())
     if held:
         note.append(plural(held, "shard"))
     if elected:
@@ -88,7 +89,8 @@ def consequences(state: EsState, instances: Collection[str], verb: str) -> tuple
     """Elections, primaries that move, indices without a replica."""
     if verb == "start":
         return ()
-    nodes = {n.name: n.instance for n in state.expected or () if n.instance in set(instances)}
+    wanted = set(instances)
+    nodes = {n.name: n.instance for n in state.expected or () if n.instance in wanted}
     shards = [s for s in state.shards or () if s.node in nodes]
     found = []
     # Nodes go one after the other: what another one of them holds is there meanwhile.

@@ -70,7 +70,8 @@ def without_known_cache(state: EsState) -> frozenset[str]:
     Those that only mount snapshots have one by default, and OpenSearch's `search` and `warm` do not start without.
     """
     mounted = {i.name for i in state.indices or () if i.partial}
-    proved = {n for s in state.shards or () if s.index in mounted for n in (s.node, s.relocating_to)}
+    shards = (state.shards or ()) if mounted else ()
+    proved = {n for s in shards if s.index in mounted for n in (s.node, s.relocating_to)}
     return frozenset(
         name
         for name, its in roles(state).items()

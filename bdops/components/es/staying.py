@@ -17,29 +17,44 @@ OPEN_THEM = "Open closed indices (`POST INDEX/_open`), so that they move; for th
 
 
 def lost(state: EsState, nodes: Collection[str]) -> list[str]:
-    """The shards without a copy that works, of which these nodes' disks may have the last one.
+    """The shards without a copy that works, of which these nodes' disks may have the last one."""
+    return LostShards(state).on(nodes)
+
+
+class LostShards:
+    """The shards without a working copy, found once for questions about many nodes.
 
     An index that was closed before version 7.2 has no copies at all until it is opened. Where the node of a primary
     has left, any other may have had a replica: stale or not, that is all that the cluster still has.
     """
-    indices = {i.name: i for i in state.indices or ()}
-    mounted = {name for name, index in indices.items() if index.from_snapshot}
-    there = {m.name for m in state.members or ()}
-    replicated = {name for name, index in indices.items() if index.replicas}
-    found = [
-        s.name
-        for s in state.shards or ()
-        if s.primary and s.unassigned and s.index not in mounted and s.unassigned.reason not in _WITHOUT_DATA
-        if s.unassigned.last_node is None
-        or s.unassigned.last_node in nodes
-        or (s.unassigned.last_node not in there and s.index in replicated)
-    ]
-    routed = {s.index for s in state.shards or ()}
-    return found + [f"{name} (closed)" for name, index in indices.items() if not index.open and name not in routed]
+
+    def __init__(self, state: EsState) -> None:
+        indices = {i.name: i for i in state.indices or ()}
+        mounted = {name for name, index in indices.items() if index.from_snapshot}
+        there = {m.name for m in state.members or ()}
+        replicated = {name for name, index in indices.items() if index.replicas}
+        # Each shard's name, and the only node that may have it. None stands for any node.
+        self._holders: list[tuple[str, str | None]] = []
+        for s in state.shards or ():
+            if s.primary and s.unassigned and s.index not in mounted and s.unassigned.reason not in _WITHOUT_DATA:
+                last = s.unassigned.last_node
+                self._holders.append((s.name, None if last not in there and s.index in replicated else last))
+        routed = {s.index for s in state.shards or ()}
+        closed = (name for name, index in indices.items() if not index.open and name not in routed)
+        self._holders += [(f"{name} (closed)", None) for name in closed]
+
+    def on(self, nodes: Collection[str]) -> list[str]:
+        """Return the shards of which these nodes' disks may have the last copy."""
+        return [name for name, holder in self._holders if holder is None or holder in nodes]
+
+    def describe(self, nodes: Collection[str]) -> str | None:
+        """Return a sentence on those shards, or None if there are none."""
+        left = self.on(nodes)
+        return f"the last copy of {listed(left, 3)} may be on disk there, and does not move" if left else None
 
 
-def only_there(state: EsState, node: str, live: Collection[str]) -> list[str]:
-    """The shards of which a node that is down may have the last copy. `live` are the nodes that are not down.
+def only_there(state: EsState, down: Collection[str], live: Collection[str]) -> dict[str, list[str]]:
+    """Return, for each node that is down, the shards of which it may have the last copy.
 
     The cluster names a node that has left by its id, or not at all, and the node of a replica may have the last copy
     as well as that of the primary. Until the cluster misses a node, its copies are listed as started.
@@ -47,16 +62,18 @@ def only_there(state: EsState, node: str, live: Collection[str]) -> list[str]:
     active = [s for s in state.shards or () if s.is_active and not s.search_only]
     safe = {(s.index, s.shard) for s in active if s.node in live}
     mounted = {i.name for i in state.indices or () if i.from_snapshot}
-    alone = [s.name for s in active if s.node == node and (s.index, s.shard) not in safe and s.index not in mounted]
+    alone: dict[str, list[str]] = {node: [] for node in down}
+    for shard in active:
+        if shard.node in alone and (shard.index, shard.shard) not in safe and shard.index not in mounted:
+            alone[shard.node].append(shard.name)
     last = {s.unassigned.last_node for s in state.shards or () if s.unassigned and s.unassigned.last_node}
-    return [*alone, *lost(state, last)]
+    anywhere = lost(state, last)
+    return {node: [*names, *anywhere] for node, names in alone.items()}
 
 
 def left_on_disks(state: EsState, nodes: Collection[str]) -> str | None:
     """A sentence on what these nodes may hold that no count of shards shows; None: nothing, or it was not read."""
-    if state.shards is None or not (left := lost(state, nodes)):
-        return None
-    return f"the last copy of {listed(left, 3)} may be on disk there, and does not move"
+    return None if state.shards is None else LostShards(state).describe(nodes)
 
 
 def snapshotted(state: EsState, nodes: Collection[str]) -> set[tuple[str, str]]:

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from bdops.components.es.lookups import instances_by_node
 from bdops.components.es.standing import numbers, unread_part, versions
 from bdops.components.es.state import EsState, Server
 from bdops.core.checks import NOT_TOLD, Finding, Severity
+from bdops.core.indexes import per_state
 from bdops.core.units import listed
 
 LOST = "what no snapshot has of them is lost"
@@ -17,11 +19,11 @@ NEARLY = 0.98
 
 def instances(state: EsState, names: Iterable[str | None]) -> tuple[str, ...]:
     """The inventory's instances behind node names; unknown names and None are left out."""
-    known = {n.name: n.instance for n in state.expected or ()}
-    known.update({s.name: s.instance for s in state.servers or ()})
+    known = instances_by_node(state)
     return tuple(dict.fromkeys(known[name] for name in names if name in known))
 
 
+@per_state
 def missing_nodes(state: EsState) -> tuple[str, ...]:
     """Names of the inventory's nodes that the cluster does not count as members; none when that is not known."""
     if state.members is None or state.expected is None:

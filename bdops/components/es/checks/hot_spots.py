@@ -9,10 +9,12 @@ from statistics import median
 from bdops.components.es.allocation import Allocation
 from bdops.components.es.checks.common import instances
 from bdops.components.es.coverage import to_back_up
+from bdops.components.es.lookups import shards_by_index
 from bdops.components.es.mappings import newest_of_series
 from bdops.components.es.standing import Roles, data_roles, holds_data, roles
 from bdops.components.es.state import EsState, Server
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.core.indexes import per_state
 from bdops.core.units import listed
 
 RECENT = 3
@@ -28,13 +30,7 @@ def crowded(state: EsState, nodes: Collection[str], times: float = 1, over: int 
     An even spread is one over the nodes where the index may lie: a limit for more of them leaves shards without a node.
     `times`: only more than so many times its even share counts, and only `over` shards more than it, or more.
     """
-    allocation = Allocation(state)
-    # What the servers make for themselves is small, and often newer than all else.
-    theirs = (i for i in to_back_up(state.indices or ()) if i.created_at)
-    for name in (i.name for i in newest_of_series(theirs)[:RECENT]):
-        held = Counter(s.node for s in state.shards or () if s.index == name and s.node)
-        places = allocation.places(name)
-        even = -(-sum(held.values()) // len(places)) if places else 0
+    for name, held, even in _newest_indices(state):
         if node := next((n for n in nodes if held[n] > times * even > 0 and held[n] >= even + over), None):
             more = "one" if held[node] == even + 1 else held[node] - even
             return (
@@ -43,6 +39,19 @@ def crowded(state: EsState, nodes: Collection[str], times: float = 1, over: int 
                 "template"
             )
     return None
+
+
+@per_state
+def _newest_indices(state: EsState) -> list[tuple[str, Counter[str], int]]:
+    """Return the newest indices, each with its copies by node and the count of an even spread."""
+    allocation, newest = Allocation(state), []
+    # What the servers make for themselves is small, and often newer than all else.
+    theirs = (i for i in to_back_up(state.indices or ()) if i.created_at)
+    for index in newest_of_series(theirs)[:RECENT]:
+        held = Counter(s.node for s in shards_by_index(state).get(index.name, ()) if s.node)
+        places = allocation.places(index.name)
+        newest.append((index.name, held, -(-held.total() // len(places)) if places else 0))
+    return newest
 
 
 def _alike(state: EsState) -> Iterator[list[Server]]:

@@ -10,7 +10,7 @@ from datetime import timedelta
 from bdops.components.es.allocation import GIVEN_UP, Allocation, No
 from bdops.components.es.checks.common import LOST, instances
 from bdops.components.es.checks.elections import busy_with_moves
-from bdops.components.es.copies import by_shard, staying_away
+from bdops.components.es.copies import copies_by_shard, staying_away
 from bdops.components.es.coverage import to_back_up
 from bdops.components.es.drain.proof import emptying
 from bdops.components.es.leftovers import (
@@ -25,6 +25,7 @@ from bdops.components.es.leftovers import (
     switched_off,
     to_be_emptied,
 )
+from bdops.components.es.lookups import shards_by_index
 from bdops.components.es.mappings import newest_of_series
 from bdops.components.es.movement import CURES, slowed
 from bdops.components.es.names import escape
@@ -273,7 +274,7 @@ def _unwanted(state: EsState, metrics: tuple[Metric, ...]) -> Verdict:
     allocation = Allocation(state)
     found = _by_index(
         (copy, no)
-        for copies in by_shard(state.shards or ()).values()
+        for copies in copies_by_shard(state).values()
         for copy in copies
         if copy.state == "STARTED" and copy.node and (no := allocation.unwanted(copies, copy.node))
     )
@@ -407,7 +408,7 @@ def _blocks(state: EsState, limits: Limits) -> Verdict:
     full = _flooded(state)
     for index in state.indices:
         if _FLOODED in index.blocks:
-            holders = {s.node for s in state.shards or () if s.index == index.name}
+            holders = {s.node for s in shards_by_index(state).get(index.name, ())}
             guilty = sorted(full & {h for h in holders if h})
             why = f"; over the flood stage: {listed(guilty)}" if guilty else "; no disk is over the flood stage now"
             findings.append(

@@ -24,6 +24,7 @@ from bdops.components.es.overload import BUSY_TASKS, BUSY_WAIT_S
 from bdops.components.es.standing import ages, elsewhere, may_lead, not_joined, roles
 from bdops.components.es.state import NO_SECURITY, NOT_INITIALIZED, EsState
 from bdops.core.checks import ABSENT, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
+from bdops.core.indexes import group_by
 from bdops.core.log_check import advice_by_logs, hint_by_logs, log_check
 from bdops.core.quorum import Quorum
 from bdops.core.units import format_duration, listed, plural
@@ -37,6 +38,7 @@ def _nodes(state: EsState, limits: Limits) -> Verdict:
     servers = {s.name: s for s in state.servers}
     missing, apart = set(missing_nodes(state)), elsewhere(state)
     findings: list[Finding] = []
+    lost_with = group_by(state.shards or (), lambda shard: shard.unassigned and shard.unassigned.last_node)
     for node in state.expected:
         server = servers.get(node.name)
         error = server.error if server else None
@@ -45,9 +47,7 @@ def _nodes(state: EsState, limits: Limits) -> Verdict:
             if node.name in apart:
                 where = "in a cluster of its own" if server and server.master else "of a cluster that has no master"
                 text = f"{where} (another `cluster_uuid`): it can never join this one as it is"
-            since = unassigned_since(
-                s for s in state.shards or () if s.unassigned and s.unassigned.last_node == node.name
-            )
+            since = unassigned_since(lost_with.get(node.name, ()))
             findings.append(Finding(node.instance, Severity.CRITICAL, text, (node.instance,), since=since))
         elif error and server:
             still = " (the cluster still counts it as a member)" if state.members is not None else ""

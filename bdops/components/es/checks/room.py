@@ -9,6 +9,7 @@ from bdops.components.es.checks.common import LOST, is_opensearch
 from bdops.components.es.copies import bytes_to_come
 from bdops.components.es.devices import devices
 from bdops.components.es.leftovers import ENABLE, cluster_filters
+from bdops.components.es.lookups import bytes_by_node, shard_holders, shards_by_node
 from bdops.components.es.movement import SNAPSHOT, Movement, kept
 from bdops.components.es.standing import data_roles, holds_data, not_joined, only_frozen, roles
 from bdops.components.es.state import EsState, Server
@@ -117,13 +118,12 @@ def _little_data(state: EsState, marks: Watermarks) -> str | None:
 
 def _held(state: EsState, server: Server) -> int | None:
     """The bytes of a node's shards; None: not told."""
-    sizes = [z.store_bytes for z in state.sizes or () if z.node == server.name]
-    return sum(sizes) if sizes else None
+    return bytes_by_node(state).get(server.name)
 
 
 def _is_empty(state: EsState, server: Server) -> bool:
     """Whether it is known that a node has no shard, while others have some."""
-    holders = {node for s in state.shards or () for node in (s.node, s.relocating_to)}
+    holders = shard_holders(state)
     return bool(state.sizes and holders) and server.name not in holders and _held(state, server) is None
 
 
@@ -278,7 +278,7 @@ def _pinned(state: EsState, marks: Watermarks, servers: Collection[Server], free
     """The rule that keeps a node over the high watermark, though these others have room; None: there is none."""
     for server in servers:
         over = sum(max(0, marks.high.free_needed_bytes(d.total_bytes) - d.available_bytes) for d in devices(server))
-        if not over or any(s.node == server.name and s.relocating_to for s in state.shards or ()):
+        if not over or any(s.relocating_to for s in shards_by_node(state).get(server.name, ())):
             continue
         wanted, by = (over, "bytes") if state.sizes else (1, "copies")
         no = kept(Movement(state), {server.name}, free, wanted, by=by, forced=True)

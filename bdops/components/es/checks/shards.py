@@ -19,6 +19,7 @@ from bdops.components.es.movement import Movement, balancer_stands, kept
 from bdops.components.es.standing import MOUNTING, data_roles, holds_data, not_loaded, roles
 from bdops.components.es.state import Decision, EsState, Explanation, Index, Member, Shard
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.core.indexes import per_state
 from bdops.core.units import listed, plural
 
 DECIDERS = {
@@ -77,11 +78,22 @@ def blames(state: EsState, shard: Shard) -> tuple[str, ...]:
         return ()
     if lost.reason == "ALLOCATION_FAILED":
         return instances(state, (lost.last_node,))
+    if lost.reason not in _GONE:
+        return ()
+    # Elasticsearch names a node that left by an id that the inventory does not know.
+    by_name, every = _missing_instances(state)
+    return by_name.get(lost.last_node, every)
+
+
+@per_state
+def _missing_instances(state: EsState) -> tuple[Mapping[str | None, tuple[str, ...]], tuple[str, ...]]:
+    """Return the instance of each node that is not in the cluster, and all of those instances."""
     missing = missing_nodes(state)
-    if lost.reason in _GONE:
-        # Elasticsearch names a node that left by an id that the inventory does not know.
-        return instances(state, (lost.last_node,) if lost.last_node in missing else missing)
-    return ()
+    return {name: instances(state, (name,)) for name in missing}, instances(state, missing)
+
+
+def _all_blamed(state: EsState, shards: Iterable[Shard]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(name for names in dict.fromkeys(blames(state, s) for s in shards) for name in names))
 
 
 def _status(state: EsState, limits: Limits) -> Verdict:
@@ -173,7 +185,7 @@ def _index_findings(state: EsState) -> Iterable[Finding]:
         missing = [plural(primaries, "primary", "primaries")] if primaries else []
         if len(shards) > primaries:
             missing.append(plural(len(shards) - primaries, "replica"))
-        blamed = tuple(dict.fromkeys(name for s in shards for name in blames(state, s)))
+        blamed = _all_blamed(state, shards)
         text = f"{' and '.join(missing)} not active ({', '.join(sorted({s.state.lower() for s in shards}))})"
         if index in waiting:
             text += f"; writes to it fail: they wait for {waiting[index]} copies"
@@ -225,7 +237,7 @@ def _unassigned(state: EsState, limits: Limits) -> Verdict:
         names = f"{reason}, not explained one by one: {listed(s.name for s in shards)}"
         if state.explanations is None or "explanations" in state.unread:
             names += f" (no explanations: {state.unread.get('explanations', 'absent from the state')})"
-        blamed = tuple(dict.fromkeys(name for s in shards for name in blames(state, s)))
+        blamed = _all_blamed(state, shards)
         findings.append(
             Finding(plural(len(shards), *kind), _severity(primary), names, blamed, since=unassigned_since(shards))
         )

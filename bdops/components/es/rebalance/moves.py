@@ -12,7 +12,7 @@ from typing import Literal
 
 from bdops.arguments import arguments_of, as_json
 from bdops.components.es.acting import level_of
-from bdops.components.es.copies import by_shard
+from bdops.components.es.copies import copies_by_shard
 from bdops.components.es.devices import devices
 from bdops.components.es.leftovers import THRESHOLD
 from bdops.components.es.standing import fraction
@@ -200,7 +200,7 @@ def outdated(state: EsState, steps: Sequence[Step]) -> dict[str, list[str]]:
 
 def stands(state: EsState, moves: Sequence[ShardMove]) -> tuple[Stand, ...]:
     """How far each move has come. The shards must have been read."""
-    shards = by_shard(state.shards or ())
+    shards = copies_by_shard(state)
     return tuple(_stand(move, shards.get((move.index, move.shard), ())) for move in moves)
 
 
@@ -271,7 +271,7 @@ def _against(state: EsState, left: Sequence[ShardMove], job: Collection[ShardMov
     held = held_by_snapshots(state)
     if writing := [m.name for m in left if (m.name, m.source) in held]:
         yield _reason("ES_MOVE_SNAPSHOT", writing, "a running snapshot has not written it yet")
-    shards = by_shard(state.shards or ())
+    shards = copies_by_shard(state)
     counted = ((m.name, shards.get((m.index, m.shard), ())) for m in left)
     if last := [name for name, copies in counted if len(copies) > 1 and sum(s.is_active for s in copies) == 1]:
         yield _reason("ES_MOVE_LAST_COPY", last, "one copy is left, and to move it holds up the building of the others")

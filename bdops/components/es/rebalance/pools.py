@@ -5,15 +5,15 @@ Nodes of one tier are a pool; where an index may lie on nodes of two of them, th
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache
+from operator import attrgetter
 
 import numpy as np
 from numpy.typing import NDArray
 
 from bdops.components.es.allocation import TOTAL, Allocation
-from bdops.components.es.copies import by_shard, bytes_to_come, copy_sizes, settled
+from bdops.components.es.copies import bytes_to_come, copy_sizes, settled_copies
 from bdops.components.es.devices import devices
 from bdops.components.es.movement import given_up_moving
 from bdops.components.es.rebalance.takers import closed_to
@@ -30,7 +30,8 @@ READINGS = frozenset({"members", "servers", "shards", "indices", "settings", "si
 """What is needed to know who holds what, and who may."""
 
 WORDS = Words(copies="copies", row="shard", rows="shards", group="index", groups="indices")
-_ANY = 2**31
+_ANY = np.iinfo(np.int16).max
+_node = attrgetter("node")
 _ALIKE = 1.25
 """Disks count as alike until the largest is so many times the smallest."""
 
@@ -46,7 +47,7 @@ class Pool:
     """
 
     layout: Layout
-    most_held: NDArray[np.int64]
+    most_held: NDArray[np.int16]
     pinned: NDArray[np.bool_]
     shut: frozenset[int]
     low_free_bytes: NDArray[np.int64] | None = None
@@ -76,16 +77,18 @@ def pools(state: EsState) -> tuple[Pool, ...]:
     if missing := unread(state, sorted(READINGS - {"shutdowns"}), ""):
         raise StateUnknown(f"where the shards are is not known: {missing.harm}", where=f"{state.cluster}/es")
     sizes, rules = copy_sizes(state), Allocation(state)
-    shards = by_shard(map(settled, state.shards or ()))
+    _, shards = settled_copies(state)
     _require_sizes(state, shards)
     places = {index: rules.places(index) for index in {index for index, _ in shards}}
     marked = rules.barred | {s.node for s in heeded_shutdowns(state) if s.type != "RESTART"}
     found = []
     for names in _trading(places.values()):
         # What no node of theirs has, as all copies are lost or lie where they should not, is nothing to trade.
-        inside = {index for index, nodes in places.items() if nodes and nodes <= names}
-        keys = sorted(key for key, held in shards.items() if key[0] in inside and any(s.node in names for s in held))
-        if sum(sizes.get(key, 0) for key in keys):
+        covered = {nodes for nodes in set(places.values()) if nodes and nodes <= names}
+        keys = sorted(
+            key for key, held in shards.items() if places[key[0]] in covered and not names.isdisjoint(map(_node, held))
+        )
+        if any(map(sizes.get, keys)):
             members = [m for m in state.members or () if m.name in names]
             _require_disks(state, names)
             found.append(_pool(state, rules, members, marked, [(key, shards[key], sizes.get(key, 0)) for key in keys]))
@@ -94,10 +97,8 @@ def pools(state: EsState) -> tuple[Pool, ...]:
 
 def _require_sizes(state: EsState, shards: Iterable[tuple[str, int]]) -> None:
     """A size that a node did not tell is not zero."""
-    told = {(s.index, s.shard) for s in state.sizes or ()}
     silent = {name: why for name, why in state.unread.items() if name.startswith("sizes/")}
-    lost = sorted(set(shards) - told)
-    if silent and lost:
+    if silent and (lost := sorted(set(shards) - {(s.index, s.shard) for s in state.sizes or ()})):
         names = listed((f"{index}[{number}]" for index, number in lost), 3)
         raise StateUnknown(
             f"the sizes of {plural(len(lost), 'shard')} are not known ({names}): {next(iter(silent.values()))}",
@@ -136,22 +137,7 @@ def _pool(
 ) -> Pool:
     number = {m.name: n for n, m in enumerate(members)}
     indices = sorted({index for (index, _), _, _ in rows})
-    settings = {i.name: i.allocation for i in state.indices or ()}
-    most_held = np.zeros((len(indices), len(members)), dtype=np.int64)
-    numbered = cache(lambda places: np.array([number[name] for name in places]))
-    closed = closed_to(state, rules.aware_of)
-    for n, index in enumerate(indices):
-        limit = int(settings.get(index, {}).get(TOTAL, -1))
-        most_held[n, numbered(rules.places(index))] = limit if limit > 0 else _ANY
-        most_held[n, [number[name] for name in closed.get(index, ()) if name in number]] = 0
-    width = max(len(copies) for _, copies, _ in rows)
-    placed, pinned = [], []
-    for _, held, _ in rows:
-        # The primary first: others copy from it.
-        there = [number[s.node] for s in sorted(held, key=lambda s: not s.primary) if s.node in number]
-        placed.append(there + [-1] * (width - len(there)))
-        pinned.append(len(there) < len(held) or any(s.state != "STARTED" or given_up_moving(s) for s in held))
-    copies = np.array(placed, dtype=np.int16)
+    copies, pinned = _placement([held for _, held, _ in rows], number)
     first = np.searchsorted([index for (index, _), _, _ in rows], [*indices, "\U0010ffff"])
     return Pool(
         layout=Layout(
@@ -165,11 +151,43 @@ def _pool(
             cluster=state.cluster,
             words=WORDS,
         ),
-        most_held=most_held,
-        pinned=np.array(pinned),
+        most_held=_most_held(state, rules, indices, list(number)),
+        pinned=pinned,
         shut=frozenset(number[name] for name in marked & number.keys()),
         low_free_bytes=_low_free_bytes(state, members),
     )
+
+
+def _placement(
+    shards: Sequence[Sequence[Shard]], number: Mapping[str, int]
+) -> tuple[NDArray[np.int16], NDArray[np.bool_]]:
+    """Return the nodes of each shard, the primary first because others copy from it, and which shards must stay."""
+    every = [copy for copies in shards for copy in copies]
+    counts = np.array([len(copies) for copies in shards])
+    row = np.repeat(np.arange(len(shards)), counts)
+    node = np.array([number.get(copy.node or "", -1) for copy in every])
+    replica = np.array([not copy.primary for copy in every])
+    stays = (node < 0) | np.array([copy.state != "STARTED" or given_up_moving(copy) for copy in every])
+    column = np.arange(len(every)) - (np.cumsum(counts) - counts)[row]
+    placed = np.full((len(shards), counts.max()), -1, dtype=np.int16)
+    placed[row, column] = node[np.lexsort((replica, node < 0, row))]
+    return placed, np.bincount(row, weights=stays) > 0
+
+
+def _most_held(state: EsState, rules: Allocation, indices: Sequence[str], names: Sequence[str]) -> NDArray[np.int16]:
+    """Return [indices, nodes]: how many copies each node may hold. Most indices share one of a few rows."""
+    limits = {index.name: int(index.allocation.get(TOTAL, -1)) for index in state.indices or ()}
+    closed = closed_to(state)
+    kinds: dict[tuple[frozenset[str], frozenset[str], int], int] = {}
+    kind_of_index = [
+        kinds.setdefault((rules.places(index), closed.get(index, frozenset()), limits.get(index, -1)), len(kinds))
+        for index in indices
+    ]
+    table = [
+        [(limit if 0 < limit < _ANY else _ANY) if name in places and name not in barred else 0 for name in names]
+        for places, barred, limit in kinds
+    ]
+    return np.array(table, dtype=np.int16)[kind_of_index]
 
 
 def _low_free_bytes(state: EsState, members: Sequence[Member]) -> NDArray[np.int64] | None:

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from bdops.components.es.allocation import Allocation
-from bdops.components.es.copies import settled
+from bdops.components.es.copies import settled_shards
 from bdops.components.es.movement import Movement, with_cure
 from bdops.components.es.standing import ages, holds_data, roles
 from bdops.components.es.state import EsState
 from bdops.components.es.watermarks import heeded
+from bdops.core.indexes import per_state
 from bdops.core.units import listed
 
 
-def closed_to(state: EsState, aware_of: Sequence[str]) -> dict[str, frozenset[str]]:
+@per_state
+def closed_to(state: EsState) -> Mapping[str, frozenset[str]]:
     """For each index the nodes that may take none of its shards, however much room they have.
 
     No node takes what a newer one has written (`NodeVersionAllocationDecider`). Where only some primaries of an index
@@ -22,18 +24,16 @@ def closed_to(state: EsState, aware_of: Sequence[str]) -> dict[str, frozenset[st
     """
     known = ages(state)
     oldest: dict[str, tuple[int, ...]] = {}
-    for shard in state.shards or ():
-        if shard.primary and shard.node:
-            its = known.get(shard.node, ())
-            oldest[shard.index] = min(its, oldest.get(shard.index, its))
-    bare = frozenset((*_without_zone(state, aware_of), *_at_limit(state)))
+    for index, age in {(s.index, known.get(s.node, ())) for s in state.shards or () if s.primary and s.node}:
+        oldest[index] = min(age, oldest.get(index, age))
+    bare = frozenset((*_without_zone(state, Allocation(state).aware_of), *_at_limit(state)))
     closed = {least: bare | {name for name, its in known.items() if its < least} for least in set(oldest.values())}
     return {index: closed[least] for index, least in oldest.items()}
 
 
 def taking_nothing(state: EsState, aware_of: Sequence[str], indices: Collection[str]) -> dict[str, str]:
     """The nodes that take no shard of any of these indices, each with why and what helps."""
-    every = closed_to(state, aware_of)
+    every = closed_to(state)
     closed = {every[index] for index in indices if index in every}
     older = "an older version than the nodes that have them; upgrade it (ES_VERSIONS)"
     found = dict.fromkeys(frozenset.intersection(*closed) if closed else (), older)
@@ -62,10 +62,11 @@ def of_no_index(state: EsState) -> Iterator[str]:
         )
 
 
-def _at_limit(state: EsState) -> dict[str, str]:
+@per_state
+def _at_limit(state: EsState) -> Mapping[str, str]:
     """Nodes with as many shards as the cluster allows one. They cannot even swap: a copy comes before one goes."""
     if any(s.relocating_to for s in state.shards or ()):
-        state = replace(state, shards=tuple(map(settled, state.shards or ())))
+        state = replace(state, shards=settled_shards(state))
     rules = Allocation(state)
     return {m.name: with_cure(no) for m in state.members or () if (no := rules.at_limit(m.name))}
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cache
 from typing import Any
 
 import numpy as np
@@ -16,19 +17,20 @@ from bdops.components.es.checks.hot_spots import crowded
 from bdops.components.es.checks.recoveries import AFTER_FAILED_MOVES, failing_moves
 from bdops.components.es.checks.room import INTO_A_NODE, USUAL_AT_ONCE, overfilled
 from bdops.components.es.checks.zones import against_zones
-from bdops.components.es.copies import copy_sizes, settled
+from bdops.components.es.copies import copy_sizes, settled_shards
 from bdops.components.es.devices import devices
 from bdops.components.es.leftovers import THRESHOLD, switched_off
 from bdops.components.es.movement import AT_ONCE, SNAPSHOT, Movement, balancer_stands, kept, slowed
 from bdops.components.es.rebalance.aims import Asked
 from bdops.components.es.rebalance.coarse import too_coarse
-from bdops.components.es.rebalance.plan import planned
+from bdops.components.es.rebalance.plan import plan_for_pools
 from bdops.components.es.rebalance.pools import Pool, pools
 from bdops.components.es.rebalance.takers import of_no_index, taking_nothing
 from bdops.components.es.rebalance.weights import Factors, bytes_on, factors, left_alone_from, shards_on
 from bdops.components.es.standing import MOUNTING, holds_data, roles
 from bdops.components.es.state import EsState
 from bdops.components.es.staying import held_by_snapshot
+from bdops.core.indexes import group_by, per_state
 from bdops.core.result import Column, Report, Table
 from bdops.core.units import format_size, listed, plural
 from bdops.placement.domains import domains, even_shares
@@ -104,11 +106,12 @@ def why_uneven(state: EsState, undesired: Mapping[str, int] | None) -> Report:
     if larger := _larger_copies(state):
         facts["larger copies"] = larger
     if uneven:
-        plan = planned(state, Asked(tolerance=HEAVY))
-        cost = f"{plural(len(plan.moves), 'copy', 'copies')}, {format_size(plan.moved_bytes)}"
+        plan = plan_for_pools(state, found, Asked(tolerance=HEAVY))
+        moves = plan.moves
+        cost = f"{plural(len(moves), 'copy', 'copies')}, {format_size(plan.moved_bytes)}"
         facts["_plan_bytes"] = plan.moved_bytes
         none = "not known until the moves are over" if moving else "no move helps"
-        facts["to even them out"] = f"{cost}: bdops es rebalance --dry-run" if plan.moves else none
+        facts["to even them out"] = f"{cost}: bdops es rebalance --dry-run" if moves else none
     then = "is content with that" if content else _held_back(state) or "would still move shards"
     light = {row["node"] for row in uneven if row["off_share"] < 0}
     passed = _passed_over(state, found)
@@ -125,7 +128,8 @@ def why_uneven(state: EsState, undesired: Mapping[str, int] | None) -> Report:
     besides = [*([f"but {hidden}"] if hidden else []), *_by_rules(state, found, passed, held)]
     if zones := against_zones(state):
         besides.append(f"{zones.summary} (ES_SHARD_SKEW)")
-    if away := [name for name in missing_nodes(state) if holds_data(roles(state)[name])]:
+    known = roles(state)
+    if away := [name for name in missing_nodes(state) if holds_data(known[name])]:
         besides.append(f"{listed(away, 3)} {'is' if len(away) == 1 else 'are'} not in the cluster: see ES_NODES")
     return Report(
         summary="; ".join([summary, *besides]),
@@ -189,8 +193,8 @@ def _passed_over(state: EsState, found: Iterable[Pool]) -> dict[str, str]:
     """The nodes that have less than their share and get no more, each with why."""
     aware_of, passed = Allocation(state).aware_of, dict[str, str]()
     for pool in found:
-        why = taking_nothing(state, aware_of, pool.layout.groups)
         light = bytes_on(pool, pool.layout.copies) < (1 - HEAVY) * _shares(pool)
+        why = taking_nothing(state, aware_of, pool.layout.groups) if light.any() else {}
         passed |= {name: why[name] for n, name in enumerate(pool.names) if light[n] and name in why}
     return passed
 
@@ -234,16 +238,18 @@ def _by_filters(state: EsState, found: Iterable[Pool]) -> Iterator[str]:
             f"{k}: {v}" for k, v in index.allocation.items() if v and k.startswith(FILTERS) and "._tier" not in k
         ]
         for index in state.indices or ()
+        if index.allocation
     }
-    sizes = copy_sizes(state)
+    sizes = copy_sizes(state) if any(filters.values()) else {}
     filtered = sum(size for (index, _), size in sizes.items() if filters.get(index))
     if free and max(free) - min(free) > ZONES_APART and filtered > FILTERED * sum(sizes.values()):
         counted = Counter(rule for rules in filters.values() for rule in rules).most_common()
         named = listed((f"{rule} on {plural(count, 'index', 'indices')}" for rule, count in counted), 2)
         yield f"filters say which nodes may hold what ({named}), and no move evens disks out against them"
     rules = Allocation(state)
-    placed = (settled(s) for s in state.shards or () if s.node and not s.search_only)
-    if astray := [s.index for s in placed if s.node not in rules.places(s.index)]:
+    places = cache(rules.places)
+    placed = (s for s in settled_shards(state) if s.node and not s.search_only)
+    if astray := [s.index for s in placed if s.node not in places(s.index)]:
         yield (
             f"{plural(len(astray), 'copy is on a node', 'copies are on nodes')} that the index's tier or filter rules "
             f"out ({listed(sorted(set(astray)), 3)}), and may be missing from these figures"
@@ -257,7 +263,7 @@ def _mounted(state: EsState) -> Iterator[str]:
     meant = {name for name, its in roles(state).items() if MOUNTING.intersection(its or ())} - rules.barred
     places = {index.name: rules.places(index.name) & meant for index in state.indices or () if index.partial}
     held: dict[frozenset[str], Counter[str | None]] = defaultdict(Counter)
-    for shard in map(settled, state.shards or ()):
+    for shard in settled_shards(state) if places else ():
         if places.get(shard.index):
             held[places[shard.index]][shard.node] += 1
     for nodes, counts in held.items():
@@ -278,13 +284,19 @@ def _mounted(state: EsState) -> Iterator[str]:
 
 def _no_place_for_primaries(state: EsState, name: str, pool: Pool) -> bool:
     """Whether each node that should take primaries of this one has a copy of all of them."""
-    placed = [settled(s) for s in state.shards or () if s.node]
-    primaries = Counter(s.node for s in placed if s.primary)
-    takers = [n for n in pool.names if primaries[n] <= primaries[name] - MORE_PRIMARIES_IF_ASKED]
-    held = {(s.index, s.shard, s.node) for s in placed}
-    return bool(takers) and all(
-        (s.index, s.shard, n) in held for s in placed if s.primary and s.node == name for n in takers
-    )
+    primaries = _primaries_by_node(state)
+    takers = {n for n in pool.names if len(primaries.get(n, ())) <= len(primaries[name]) - MORE_PRIMARIES_IF_ASKED}
+    return bool(takers) and all(takers <= holders for holders in primaries[name])
+
+
+@per_state
+def _primaries_by_node(state: EsState) -> Mapping[str | None, Sequence[set[str | None]]]:
+    """Return, for each primary on each node, all nodes that hold a copy of that shard."""
+    primaries: dict[str | None, list[set[str | None]]] = {}
+    for copies in group_by(settled_shards(state), lambda s: (s.index, s.shard)).values():
+        for primary in (s for s in copies if s.primary):
+            primaries.setdefault(primary.node, []).append({s.node for s in copies})
+    return primaries
 
 
 def _many_primaries(state: EsState, found: Iterable[Pool]) -> Iterator[tuple[str, Pool, str]]:
@@ -292,7 +304,7 @@ def _many_primaries(state: EsState, found: Iterable[Pool]) -> Iterator[tuple[str
     assert state.settings is not None
     asked = (state.settings.value(PREFER_PRIMARY) or "").lower() == "true"
     more = MORE_PRIMARIES_IF_ASKED if asked else MORE_PRIMARIES
-    placed = [settled(s) for s in state.shards or () if s.node]
+    placed = [s for s in settled_shards(state) if s.node]
     held, primaries = Counter(s.node for s in placed), Counter(s.node for s in placed if s.primary)
     for pool in found:
         every, copies = sum(primaries[name] for name in pool.names), sum(held[name] for name in pool.names)

@@ -84,21 +84,22 @@ def left_alone_from(pool: Pool, copies: NDArray[np.int16], by: Factors) -> float
     where = domains(layout, Request(exclude=pool.shut))
     caps = row_caps(layout.factors, where.zone_sizes)
     group, weight = layout.group_of(), by.of_nodes(pool, copies)
-    held = np.zeros(pool.most_held.shape)
+    held = np.zeros(pool.most_held.shape, dtype=np.int16)
     row, column = np.nonzero(copies >= 0)
-    np.add.at(held, (group[row], copies[row, column]), by.index)
+    np.add.at(held, (group[row], copies[row, column]), 1)
     own = by.shard + by.index + by.byte * layout.size_bytes
-    held += weight
     may = (pool.most_held > 0) & where.receivers
     # No shard needs more than it would if zones did not matter: most need not be looked at.
-    heaviest = np.where(copies >= 0, held[group[:, None], copies], -np.inf).max(axis=1)
-    at_most = (heaviest - np.where(may, held, np.inf).min(axis=1)[group] - by.slack) / own
+    heaviest = np.where(copies >= 0, by.index * held[group[:, None], copies] + weight[copies], -np.inf).max(axis=1)
+    by_weight = np.argsort(weight)
+    lightest = weight[by_weight[may.take(by_weight, axis=1).argmax(axis=1)]] + by.index * held.min(axis=1)
+    at_most = np.where(may.any(axis=1)[group], (heaviest - lightest[group] - by.slack) / own, -np.inf)
     order = np.argsort(-at_most)
     for rows in np.split(order, range(_ROWS, len(order), _ROWS)):
         if at_most[rows[0]] <= need:
             break
         some, each = copies[rows], np.arange(len(rows))
-        heavy, open_ = held[group[rows]], may[group[rows]]
+        heavy, open_ = by.index * held[group[rows]] + weight, may[group[rows]]
         for place in range(some.shape[1]):
             open_[each, some[:, place]] &= some[:, place] < 0
         for place in range(some.shape[1]):
