@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
+from itertools import chain
+from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from bdops.core.gate import Answer, GateFacts, Permission, judge
+from bdops.core.gate import Answer, GateFacts, Permission, Reason, judge
+from bdops.core.indexes import group_by
 from bdops.core.result import Column, Report, Table
 from bdops.core.units import listed
 from bdops.core.waves import largest_safe_set
@@ -54,13 +58,30 @@ def answer_can_stop(
         summary = f"{len(found.names)} of {len(names)} may go down together ({how}): {', '.join(found.names) or 'none'}"
         extra: dict[str, Any] = {"largest": list(found.names), "proved": found.proved}
         if not found.names:
-            answer = judge(facts, names, accepted)
+            answer = _merged(judge(facts, names, accepted))
     else:
         answer = judge(facts, names, accepted)
         summary = f"{answer.verdict.value.upper()}: {', '.join(answer.candidates)}"
         extra = {}
     session.show(report(answer, summary, extra, notes_of(facts, answer)))
     session.exit_code = answer.verdict.exit_code
+
+
+def _merged(answer: Answer) -> Answer:
+    """Join the reasons that differ only in objects and instances. A whole cluster has one for each set of replicas."""
+
+    def merge(reasons: Sequence[Reason]) -> tuple[Reason, ...]:
+        groups = group_by(reasons, attrgetter("rule", "verdict", "harm", "acceptable"))
+        return tuple(
+            replace(
+                group[0],
+                objects=tuple(dict.fromkeys(chain.from_iterable(reason.objects for reason in group))),
+                instances=tuple(sorted(set(chain.from_iterable(reason.instances for reason in group)))),
+            )
+            for group in groups.values()
+        )
+
+    return replace(answer, reasons=merge(answer.reasons), accepted=merge(answer.accepted))
 
 
 def notes_of(facts: GateFacts, answer: Answer) -> list[str]:
