@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from heapq import nlargest
@@ -201,6 +201,7 @@ class Constraints:
         """Return orders for greedy packing: as given, by degree (Welsh and Powell), and by weight in each pool."""
         degrees = {name: self._neighbors[name].bit_count() for name in names}
         orders = [tuple(names)]
-        for sizes in (degrees, *(capacity.weight for capacity in self._capacities)):
+        measures: list[Mapping[str, int | Fraction]] = [degrees, *(capacity.weight for capacity in self._capacities)]
+        for sizes in measures:
             orders += (tuple(sorted(names, key=lambda n: sizes.get(n, 0), reverse=rev)) for rev in (True, False))
         return list(dict.fromkeys(orders))
