@@ -189,7 +189,7 @@ def words(operation: Operation, given: Mapping[str, Any]) -> list[str]:
 
 def data_of(session: Collector) -> tuple[str, dict[str, Any]]:
     """What an operation showed: its summary, and its facts and rows as JSON values."""
-    from bdops.render.envelope import plain
+    from bdops.render.values import plain
 
     data: dict[str, Any] = {}
     for report in session.reports:
@@ -226,7 +226,7 @@ def check_data(result: Any, codes: Sequence[str] = ()) -> tuple[Any, dict[str, A
     from fnmatch import fnmatchcase
 
     from bdops.core.checks import Severity, worst
-    from bdops.render.envelope import plain
+    from bdops.render.values import plain
 
     found = [r for r in result.results if not codes or any(fnmatchcase(r.code, c) for c in codes)]
     severity = worst(r.severity for r in found) if found else Severity.UNKNOWN

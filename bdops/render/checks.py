@@ -16,9 +16,10 @@ from bdops.core.shell import quote
 from bdops.core.shown import all_shown, shown
 from bdops.core.units import listed, plural
 from bdops.render.cells import folded_names
-from bdops.render.envelope import envelope, plain, write_envelope
+from bdops.render.envelope import envelope, write_envelope
 from bdops.render.page import DIM, GREEN, MAGENTA, RED, YELLOW, Page
 from bdops.render.summary import cause_words, summary_line
+from bdops.render.values import plain
 
 SHOWN_LINES = 8
 """Lines of findings of one result that a table shows, like ones folded into one; `-v` and JSON show all."""

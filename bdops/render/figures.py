@@ -7,8 +7,8 @@ from itertools import islice
 
 from bdops.core.result import Report
 from bdops.core.review import Figures, Sheet
-from bdops.render.envelope import plain
 from bdops.render.report import format_cell
+from bdops.render.values import plain
 
 KEPT_ROWS = 2000
 """Of a table that is kept with a plan or put on a page."""

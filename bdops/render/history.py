@@ -15,9 +15,10 @@ from bdops.core.shown import all_shown
 from bdops.core.trend import Forecast
 from bdops.core.units import format_duration, format_size, listed, plural
 from bdops.render.checks import SHOWN_LINES, painted
-from bdops.render.envelope import envelope, plain, write_envelope
+from bdops.render.envelope import envelope, write_envelope
 from bdops.render.page import Page
 from bdops.render.summary import summary_line
+from bdops.render.values import plain
 
 
 def show_past(

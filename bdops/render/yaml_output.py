@@ -14,7 +14,7 @@ from typing import Any, TextIO
 import yaml
 
 from bdops.core.redaction import Verbatim
-from bdops.render.envelope import UNSAFE_CHARACTERS, escape_unsafe, plain, redacted
+from bdops.render.values import UNSAFE_CHARACTERS, escape_unsafe, plain, redacted
 
 _DUMPER = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
 _MAPPING_START, _MAPPING_END = yaml.MappingStartEvent(None, None, True), yaml.MappingEndEvent()

@@ -18,7 +18,7 @@ from bdops.core.shell import command
 from bdops.errors import ConfigError
 from bdops.readings.state_file import parse_state, state_schema
 from bdops.registry import COMPONENTS, component
-from bdops.render.envelope import plain
+from bdops.render.values import plain
 from tests.canaries import ODD_NAME, suggested_commands, texts_of, unsafe_commands
 from tests.contract.cli import bdops
 
