@@ -26,6 +26,7 @@ class Measure:
     `identity` changes when the object is deleted and created again. With `exact`, every decrease is a loss.
     A `part` may come and go in ordinary use, so `--forget-deleted` disregards its decrease.
     A `rough` amount varies without any loss, as the size of an index does with merges, so only a fall by half counts.
+    `thing` is the object's name in a record's content, if it has one.
     """
 
     object: str
@@ -35,6 +36,7 @@ class Measure:
     exact: bool = False
     part: bool = False
     rough: bool = False
+    thing: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +64,7 @@ class Drop:
     reason: str
     definite: bool
     forgettable: bool
+    thing: str | None = None
 
     @property
     def token(self) -> str:
@@ -100,7 +103,7 @@ def _recreated(series: Series) -> Iterator[Drop]:
     for (id, before), (later, after) in pairwise(known):
         if before.identity != after.identity:
             reason = f"{before.object} was recreated before {later}"
-            yield Drop(id, later, before.object, reason, definite=True, forgettable=True)
+            yield Drop(id, later, before.object, reason, definite=True, forgettable=True, thing=before.thing)
 
 
 def _decreased(series: Series) -> Iterator[Drop]:
@@ -113,7 +116,15 @@ def _decreased(series: Series) -> Iterator[Drop]:
 
     def drop(before: tuple[str, int], after: tuple[str, int], *, definite: bool) -> Drop:
         reason = f"{measure.object} has {before[1]:,} {measure.unit} in {before[0]}, and {after[1]:,} in {after[0]}"
-        return Drop(before[0], after[0], measure.object, reason, definite=definite, forgettable=measure.part)
+        return Drop(
+            before[0],
+            after[0],
+            measure.object,
+            reason,
+            definite=definite,
+            forgettable=measure.part,
+            thing=measure.thing,
+        )
 
     peak = last_steady = run[0]
     for previous, current in pairwise(run):
@@ -134,4 +145,4 @@ def _decreased(series: Series) -> Iterator[Drop]:
         yield drop(peak, run[-1], definite=False)
     if measure.amount is None:
         reason = f"the {measure.unit} of {measure.object} in {newest} are unknown"
-        yield Drop(run[-1][0], newest, measure.object, reason, definite=False, forgettable=True)
+        yield Drop(run[-1][0], newest, measure.object, reason, definite=False, forgettable=True, thing=measure.thing)

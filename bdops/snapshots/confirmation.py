@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from bdops.core.actor import ActContext
 from bdops.errors import BdopsError, OperationFailed, Refused
 from bdops.snapshots.arguments import Deletion
+from bdops.snapshots.census import Drop
 from bdops.snapshots.holds import drops_of, reason_of
-from bdops.snapshots.record import SnapshotRecord, Vault, in_order
+from bdops.snapshots.record import SOME_OF, Reliance, SnapshotRecord, Vault, in_order
 from bdops.snapshots.targets import require_unneeded
 
 UNCONFIRMED = "KEPT_SNAPSHOT_UNCONFIRMED"
@@ -37,6 +38,36 @@ def replacements(record: SnapshotRecord, staying: Sequence[SnapshotRecord], min_
                 chosen.add(other.id)
                 wanted -= content
     return [other for other in trusted if other.id in chosen]
+
+
+def reliances(ordered: Sequence[SnapshotRecord], going: Collection[str], drops: Iterable[Drop]) -> list[Reliance]:
+    """Return the kept snapshots that take over the data of the deleted snapshots, which are `going`.
+
+    For each thing that is the next snapshot that has it, and the snapshot from before a gradual loss of it.
+    """
+    place = {record.id: number for number, record in enumerate(ordered)}
+    staying = {record.id for record in ordered if record.trusted and record.id not in going}
+    deleted = {r.id: {t.removesuffix(SOME_OF) for t in r.content} for r in ordered if r.good and r.id in going}
+    series: dict[str, dict[str, set[int]]] = {id: {} for id in staying}
+
+    def replaces(kept: str, id: str, thing: str) -> None:
+        series[kept].setdefault(thing, {place[kept]}).add(place[id])
+
+    next_with: dict[str, str] = {}
+    for record in reversed(ordered):
+        if record.id in staying:
+            next_with |= dict.fromkeys(record.content, record.id)
+        for thing in next_with.keys() & deleted.get(record.id, ()):
+            replaces(next_with[thing], record.id, thing)
+    for first, last, name in {(d.snapshot, d.seen_in, d.thing) for d in drops if d.snapshot in staying}:
+        for id in (id for id in deleted if place[first] < place[id] < place[last]):
+            for thing in deleted[id] if name is None else deleted[id] & {name}:
+                replaces(first, id, thing)
+    return [
+        Reliance(record, {thing: [ordered[n] for n in sorted(places)] for thing, places in series[record.id].items()})
+        for record in ordered
+        if series.get(record.id)
+    ]
 
 
 def problem_of(vault: Vault, record: SnapshotRecord) -> BdopsError | None:

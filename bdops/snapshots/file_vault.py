@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from pathlib import Path
 from typing import Self
 
 from bdops.arguments import arguments_of
 from bdops.core.actor import Act, ActContext
 from bdops.core.model import Deployment
-from bdops.core.plan import Step
+from bdops.core.plan import Step, Target
 from bdops.core.shell import command
 from bdops.errors import OperationFailed, Refused
 from bdops.snapshots.arguments import Deletion
@@ -19,7 +20,7 @@ from bdops.snapshots.confirmation import deletable
 from bdops.snapshots.folder import SnapshotFolder
 from bdops.snapshots.holds import hold_before_losses
 from bdops.snapshots.places import default_folder
-from bdops.snapshots.record import CLEAN_UP, DELETE, SnapshotRecord, left_out_since
+from bdops.snapshots.record import CLEAN_UP, DELETE, Reliance, SnapshotRecord, left_out_since
 from bdops.snapshots.restore_tests import testing
 
 
@@ -60,6 +61,9 @@ class FileVault:
                     hint="give another --name, or move that file away",
                     code="FILE_IN_THE_WAY",
                 )
+
+    def restore_tests(self, reliances: Sequence[Reliance], at: datetime) -> Sequence[Target]:
+        return ()
 
     def mark(self, id: str, mark: Mapping[str, str]) -> None:
         self.files.mark(id, mark)

@@ -13,7 +13,7 @@ from bdops.errors import BdopsError, UsageError
 from bdops.snapshots import holds
 from bdops.snapshots.arguments import Creation
 from bdops.snapshots.census import Census, Drop
-from bdops.snapshots.confirmation import GONE, problem_of, replacements, require_confirmed
+from bdops.snapshots.confirmation import GONE, problem_of, reliances, replacements, require_confirmed
 from bdops.snapshots.file_vault import FileVault
 from bdops.snapshots.record import SnapshotRecord, Vault, corrected_times, for_retention, in_order
 from bdops.snapshots.retention import DELETED, Fate, Keep, decide, either, oldest_alone
@@ -90,13 +90,15 @@ def parts_of(given: Sequence[str] | None, known: Sequence[str], default: Sequenc
 class Pruning:
     """What becomes of each snapshot. `lost`: see targets.lost_with; `others`: how many were not asked about.
 
-    `kept` names the snapshots that replace each deleted snapshot. `marks` are recorded before anything is deleted.
+    `kept` names the snapshots that replace each deleted snapshot. The restore `tests` pass and the `marks` are
+    recorded before anything is deleted.
     """
 
     fates: tuple[Fate, ...]
     lost: Mapping[str, Sequence[str]]
     others: int = 0
     kept: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    tests: tuple[Target, ...] = ()
     marks: tuple[Target, ...] = ()
 
     @property
@@ -104,7 +106,7 @@ class Pruning:
         return sum(1 for f in self.fates if not f.stays)
 
     def proposal(self, destination: str) -> Proposal:
-        targets = (*self.marks, *prune_targets(self.fates, destination, self.lost, self.kept))
+        targets = (*self.tests, *self.marks, *prune_targets(self.fates, destination, self.lost, self.kept))
         return Proposal(tuple(replace(target, rank=rank) for rank, target in enumerate(targets, 1)))
 
 
@@ -197,7 +199,8 @@ def plan_prune(
     while True:
         fates = _in_safe_order(vault, applied.fates(chosen), others)
         going = {fate.snapshot.id for fate in fates if not fate.stays}
-        kept = _replacements(chosen, going, min_good, holds.open_drops(chosen, censuses))
+        drops = holds.open_drops(chosen, censuses)
+        kept = _replacements(chosen, going, min_good, drops)
         relied_on = {id for ids in kept.values() for id in ids}
         problems |= {r.id: problem_of(vault, r) for r in chosen if r.id in relied_on and r.id not in problems}
         gone = {id: problem.message for id in relied_on if (problem := problems[id]) and problem.code == GONE}
@@ -211,6 +214,7 @@ def plan_prune(
         lost=lost_with(fates, (*chosen, *others)),
         others=0 if match else len(others),
         kept=kept,
+        tests=() if accept_unconfirmed else tuple(vault.restore_tests(reliances(chosen, going, drops), applied.now)),
         marks=tuple(_mark_target(record, mark) for record, mark in marks),
     )
 

@@ -13,7 +13,7 @@ from itertools import pairwise
 from typing import Any, Literal, Protocol
 
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
-from bdops.core.plan import Step
+from bdops.core.plan import Step, Target
 from bdops.snapshots.census import Census
 from bdops.snapshots.retention import Candidate
 
@@ -231,6 +231,17 @@ def marked(record: SnapshotRecord | None, wanted: Mapping[str, Any]) -> Progress
     return DONE if with_mark(record, wanted) == record else pending("the mark to be recorded")
 
 
+@dataclass(frozen=True, slots=True)
+class Reliance:
+    """A snapshot that a prune keeps in place of others.
+
+    `series` has, for each thing, `kept` and the deleted snapshots whose copy it replaces, the oldest first.
+    """
+
+    kept: SnapshotRecord
+    series: Mapping[str, Sequence[SnapshotRecord]]
+
+
 class Vault(Protocol):
     """One deployment's snapshots in one destination, and the acts of jobs that change them."""
 
@@ -256,6 +267,10 @@ class Vault(Protocol):
 
         Raises BdopsError: with the code BACKUP_GONE or BACKUP_DAMAGED, or with any other if it is unknown.
         """
+        ...
+
+    def restore_tests(self, reliances: Sequence[Reliance], at: datetime) -> Sequence[Target]:
+        """Return the restore tests that must pass before a prune deletes; none if `confirm` covers the data."""
         ...
 
     def mark(self, id: str, mark: Mapping[str, str]) -> None:

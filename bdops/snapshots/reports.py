@@ -159,6 +159,7 @@ def pruning_report(found: Pruning) -> Report:
         "last copies": f"{plural(past, 'snapshot')} only for what is deleted since; --forget-deleted lets them go"
         if past
         else None,
+        "restore tests": [f"{test.name}: {test.note}" for test in found.tests] or None,
         "in no good snapshot any more": sorted({thing for things in found.lost.values() for thing in things}) or None,
     }
     columns = (Column("snapshot"), Column("taken_at"), Column("good"), Column("fate"), Column("why"))

@@ -17,8 +17,8 @@ from bdops.snapshots.record import SnapshotRecord, in_order
 MAX_ERROR = 300
 _OF_THE_JOB = frozenset({"LEASE_LOST", "JOURNAL_UNWRITABLE"})
 """Failures that say nothing about the snapshot, and after which a job must not act."""
-_NOT_TESTED = frozenset({"SNAPSHOT_CHANGED", "FLINK_DRILL_COMMITS"})
-"""Refusals before the test begins."""
+_NOT_TESTED = frozenset({"SNAPSHOT_CHANGED", "FLINK_DRILL_COMMITS", "RESTORE_NOT_ALLOCATED"})
+"""Refusals before the snapshot is read."""
 
 
 def testing(
@@ -62,6 +62,8 @@ def _hint(error: BdopsError) -> str:
     """Return the error's hint, unless it is about a job that is still open."""
     if error.hint and not any(word in error.hint for word in ("abort", "resume")):
         return error.hint
+    if error.code in _NOT_TESTED:
+        return "Fix the cause and run the command again."
     return "Fix the cause and test this snapshot again by name, or make a new snapshot and test it."
 
 

@@ -180,6 +180,7 @@ def test_there_only_those_go_that_are_older_than_all_that_stay(why: str | None, 
         why_oldest_alone=lambda: why,
         census=lambda records: {},
         confirm=lambda record: None,
+        restore_tests=lambda reliances, at: (),
     )
     found = plan_prune(vault, "prod", parse_keep("1d"), min_good=1, match="*", forget_deleted=False)
     assert sorted(int(f.snapshot.id) for f in found.fates if not f.stays) == going

@@ -16,6 +16,7 @@ from bdops.components.es.snapshots import vault
 from bdops.components.es.snapshots.census import CLOCK_LAG
 from bdops.components.es.snapshots.parse import is_mark
 from bdops.lab.lab import Lab
+from bdops.snapshots.record import DRILL
 from tests.conftest import Bdops
 from tests.faults import jobs
 from tests.faults.retention import Snapshots
@@ -107,3 +108,22 @@ def test_the_documents_of_a_closed_index_are_counted(lab: Lab, snapshots: Snapsh
     repository = vault.EsVault(REPOSITORY, lambda: node)
     (measure,) = repository.census(repository.records())["closed"].measures
     assert (measure.unit, measure.amount) == ("documents", 30)
+
+
+def test_a_prune_finds_a_missing_data_file_and_restores_no_unchanged_index(lab: Lab, snapshots: Snapshots) -> None:
+    node, folder = any_node(lab), repository_dir(lab) / REPOSITORY
+    write(node, range(30))
+    snapshots.create("first", "intact", options=ONLY)
+    snapshots.prune()
+    assert names(node) == {"intact"}
+    assert not [event for event in jobs.newest_events(lab) if event.get("act") == DRILL]
+
+    shared = set(folder.rglob("__*"))
+    write(node, range(30, 60))
+    snapshots.create("damaged", options=ONLY)
+    max(set(folder.rglob("__*")) - shared, key=lambda file: file.stat().st_size).unlink()
+    snapshots.run("prune", "--keep", "1y", "--min-good", "1", code=1)
+    assert names(node) == {"intact", "damaged"}
+    assert not node.get("bdops-drill-*", {"expand_wildcards": "all"}, timeout_s=60)
+    records = vault.EsVault(REPOSITORY, lambda: node).records()
+    assert [record.id for record in records if record.trusted] == ["intact"]

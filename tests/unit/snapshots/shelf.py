@@ -19,7 +19,7 @@ from bdops.snapshots.census import Census, Measure
 from bdops.snapshots.file_vault import FileVault
 from bdops.snapshots.folder import FILE, SHA256, SnapshotFolder
 from bdops.snapshots.planning import Pruning, holding, plan_prune
-from bdops.snapshots.record import SnapshotRecord
+from bdops.snapshots.record import DRILL, Reliance, SnapshotRecord
 from bdops.snapshots.retention import parse_keep
 
 Tables = Mapping[str, tuple[str, Sequence[int]]]
@@ -34,14 +34,33 @@ class TableVault(FileVault):
         return Census([Measure(f"table {name}", "rows", rows, id) for name, (id, rows) in tables], lists_all="table ")
 
 
+class OpaqueVault(TableVault):
+    """Like an Elasticsearch repository: only a restore reads the data, so only a restore shows that it is damaged."""
+
+    def confirm(self, record: SnapshotRecord) -> None:
+        return None
+
+    def restore_tests(self, reliances: Sequence[Reliance], at: datetime) -> Sequence[Target]:
+        return [
+            Target(name=one.kept.id, acts=(DRILL,), args=as_json(_drill(one.kept.id, self.files.folder)))
+            for one in reliances
+        ]
+
+    def act(self, step: Step, name: str) -> Act:
+        if name == DRILL:
+            return self.testing(Act(lambda step, _: self.files.verify(self.files.existing(step.name))))
+        return TableVault.act(self, step, name)
+
+
 @dataclass
 class Shelf:
     path: Path
+    kind: type[TableVault] = TableVault
     now: datetime = datetime(2026, 3, 1, 12, tzinfo=UTC)
     vault: TableVault = field(init=False)
 
     def __post_init__(self) -> None:
-        self.vault = TableVault(SnapshotFolder(self.path, "kafka", "prod"), NO_CLUSTER)
+        self.vault = self.kind(SnapshotFolder(self.path, "kafka", "prod"), NO_CLUSTER)
 
     def names(self) -> set[str]:
         return {file.stem for file in self.path.glob("*.metadata")}
@@ -64,7 +83,7 @@ class Shelf:
         def restore(step: Step, context: object) -> None:
             raise OperationFailed("the restored copy differs")
 
-        args = ServerDrill(id=name, destination=str(self.path), java="", class_path="", folder=str(self.path / "test"))
+        args = _drill(name, self.path)
         try:
             self.vault.testing(Act(restore)).perform(_step(name, (), as_json(args)), CONTEXT)
         except FailedCleanly:
@@ -91,6 +110,10 @@ class Shelf:
                 act = self.vault.act(step, name)
                 act.perform(step, CONTEXT)
                 assert act.progress is None or act.progress(None, step, {}).done
+
+
+def _drill(name: str, path: Path) -> ServerDrill:
+    return ServerDrill(id=name, destination=str(path), java="", class_path="", folder=str(path / "test"))
 
 
 def _step(name: str, acts: tuple[str, ...], args: Mapping[str, Any]) -> Step:

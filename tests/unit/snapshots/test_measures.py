@@ -12,6 +12,7 @@ import pytest
 
 from bdops.components.es.snapshots import census as es_census
 from bdops.components.es.snapshots import parse
+from bdops.components.es.snapshots.confirmation import BATCH_BYTES, Files, restore_tests
 from bdops.components.es.snapshots.indices import LiveIndex
 from bdops.components.flink.savepoints.presence import require_present
 from bdops.components.hdfs.snapshots import catalogue
@@ -22,6 +23,7 @@ from bdops.components.kafka.snapshots.content import Metadata
 from bdops.core.model import Deployment
 from bdops.errors import StateUnknown
 from bdops.snapshots.census import drops
+from bdops.snapshots.confirmation import reliances
 from bdops.snapshots.record import SnapshotRecord, newest_good
 
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)
@@ -99,3 +101,19 @@ def test_a_savepoint_is_confirmed_only_where_bdops_can_look(tmp_path: Path) -> N
     for elsewhere in (f"s3://bucket{tmp_path}", f"hdfs://prod{tmp_path}", f"file:{tmp_path}/other"):
         with pytest.raises(StateUnknown):
             require_present(elsewhere, flink, ())
+
+
+def test_an_elasticsearch_prune_restores_only_changed_indices_and_in_batches() -> None:
+    same = Files(count=4, size_bytes=100, uploaded=0, shards=1)
+    first, large = replace(same, uploaded=4), replace(same, uploaded=1, size_bytes=BATCH_BYTES)
+    files = {
+        "old": {"same": first, "grown": first, "large": first, "rewritten": first, ".own": first},
+        "middle": {"same": same, "grown": same, "large": same, "rewritten": first, ".own": first},
+        "kept": {"same": same, "grown": replace(same, count=5), "large": large, "rewritten": same, ".own": first},
+    }
+    files["kept"]["unknown"] = same
+    records = [replace(ONE, id=id, what=tuple(files["kept"])) for id in files]
+    tests = restore_tests(reliances(records, {"old", "middle"}, ()), lambda record: files[record.id], NOON)
+    assert [(test.args["id"], test.args["indices"]) for test in tests] == [
+        ("kept", ["grown"]), ("kept", ["large"]), ("kept", ["rewritten", "unknown"])
+    ]  # fmt: skip

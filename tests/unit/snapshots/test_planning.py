@@ -9,11 +9,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bdops.core.actor import Act
-from bdops.core.plan import Step
+from bdops.core.plan import Step, Target
 from bdops.errors import Refused, UsageError
 from bdops.snapshots.census import Census
 from bdops.snapshots.planning import Occasion, create, holding, of_age, parts_of, plan_prune
-from bdops.snapshots.record import SnapshotRecord
+from bdops.snapshots.record import Reliance, SnapshotRecord
 from bdops.snapshots.reports import pruning_report
 from bdops.snapshots.retention import parse_keep
 
@@ -40,6 +40,9 @@ class Saved:
 
     def confirm(self, record: SnapshotRecord) -> None:
         return None
+
+    def restore_tests(self, reliances: Sequence[Reliance], at: datetime) -> Sequence[Target]:
+        return ()
 
     def mark(self, id: str, mark: Mapping[str, str]) -> None:
         raise NotImplementedError

@@ -16,7 +16,7 @@ import pytest
 from bdops.errors import OperationFailed, Refused
 from bdops.snapshots.folder import FILE
 from bdops.snapshots.resuming import saved_for
-from tests.unit.snapshots.shelf import Shelf
+from tests.unit.snapshots.shelf import OpaqueVault, Shelf, TableVault
 
 SEEDS, STEPS = int(os.environ.get("BDOPS_TEST_SEEDS", "6")), 50
 
@@ -27,8 +27,8 @@ class Machine:
     A snapshot follows each loss before any write does: bdops compares amounts, and cannot see a loss that is refilled.
     """
 
-    def __init__(self, path: Path, seed: int) -> None:
-        self.shelf, self.random, self.numbers = Shelf(path), random.Random(seed), count()
+    def __init__(self, path: Path, seed: int, kind: type[TableVault]) -> None:
+        self.shelf, self.random, self.numbers = Shelf(path, kind), random.Random(seed), count()
         self.tables: dict[str, tuple[str, list[int]]] = {}
         self.restorable: dict[str, set[int]] = {}
         self.must_stay: set[str] = set()
@@ -41,7 +41,7 @@ class Machine:
         weights = {
             self.write: 5, self.create: 7, self.prune: 6, self.wipe: 1, self.drain: 1, self.drop: 1, self.restore: 1,
             self.hold: 1, self.release: 1, self.rename: 1, self.damage: 1, self.damage_record: 0.5,
-            self.remove_file: 1, self.restore_test: 1, self.jump: 2,
+            self.remove_file: 1, self.damage_newest: 1, self.restore_test: 1, self.jump: 2,
         }  # fmt: skip
         self.random.choices(list(weights), list(weights.values()))[0]()
 
@@ -112,6 +112,14 @@ class Machine:
         file = self.file(self.spoil())
         file.write_bytes(b"?" * file.stat().st_size)
 
+    def damage_newest(self) -> None:
+        """Damage that a prune meets before anything else has read the snapshot."""
+        self.write()
+        self.create()
+        del self.restorable[name := self.create()]
+        self.file(name).write_bytes(b"?" * self.file(name).stat().st_size)
+        self.prune(disturbed=False)
+
     def remove_file(self) -> None:
         self.file(self.spoil()).unlink()
 
@@ -158,7 +166,7 @@ class Machine:
 
 @pytest.mark.parametrize("seed", range(SEEDS))
 def test_the_last_restorable_copy_is_never_deleted(seed: int, tmp_path: Path) -> None:
-    machine = Machine(tmp_path, seed)
+    machine = Machine(tmp_path, seed, OpaqueVault if seed % 2 else TableVault)
     for _ in range(STEPS):
         machine.step()
     machine.verify()

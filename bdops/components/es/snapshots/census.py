@@ -61,11 +61,11 @@ def censuses(
         for name in parse.whole_ones(record, _indices(record)):
             identity, count = counted.get(name, (None, None))
             thing, internal = f"index {name}", parse.is_internal(name)
-            measures.append(Measure(thing, "documents", count, identity, part=internal))
+            measures.append(Measure(thing, "documents", count, identity, part=internal, thing=name))
             if count is None or name in uncounted:
                 size = details.get(record.id, {}).get(name, {}).get("size_in_bytes")
                 incarnation = _incarnation(record, live.get(name))
-                measures.append(Measure(thing, "bytes", size, incarnation, part=internal, rough=True))
+                measures.append(Measure(thing, "bytes", size, incarnation, part=internal, rough=True, thing=name))
             (uncounted.add if count is None else uncounted.discard)(name)
         found[record.id] = Census(measures)
     return found

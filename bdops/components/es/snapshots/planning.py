@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bdops.components.es.snapshots import parse
+from bdops.components.es.snapshots.confirmation import drill_prefix
 from bdops.components.es.snapshots.difference import INDICES, Side
 from bdops.components.es.snapshots.placement import PARTIAL
 from bdops.components.es.snapshots.replacement import (
@@ -137,7 +138,7 @@ def drill(vault: EsVault, id: str | None, patterns: Sequence[str] | None, at: da
     require_not_newer(picked.record, vault.version())
     if not (indices := parse.whole_ones(picked.record, picked.indices)):
         raise UsageError(f"{picked.record.id} has no such index with all its shards", hint="bdops es snapshot list")
-    args = picked.beside(f"bdops-drill-{at:%Y%m%d%H%M%S}-", indices)
+    args = picked.beside(drill_prefix(at), indices)
     note = f"{len(indices)} indices restored beside, compared, removed"
     return Proposal((drill_target(picked.record, args, note, at),), picked.notes)
 

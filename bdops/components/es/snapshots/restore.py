@@ -404,6 +404,8 @@ def _begin(node: Node, wanted: OfSnapshot, body: Mapping[str, Any], *, timeout_s
     try:
         ask(**body)
     except OperationFailed as e:
+        if "shards open" in e.message:  # `cluster.max_shards_per_node`, which says nothing about the snapshot
+            raise OperationFailed(e.message, where=e.where, hint=e.hint, code="RESTORE_NOT_ALLOCATED") from e
         # OpenSearch, and Elasticsearch before 7.12, have no features that could be left out.
         if f"Unknown parameter {FEATURES}" not in e.message:
             raise

@@ -14,7 +14,7 @@ from bdops.components.es.client import Node
 from bdops.components.es.names import escape, name_lists
 from bdops.components.es.refusals import JsonResponse, reason_of
 from bdops.components.es.snapshot_failures import mended_by
-from bdops.components.es.snapshots import census, drill, parse, repository, restore
+from bdops.components.es.snapshots import census, confirmation, drill, parse, repository, restore
 from bdops.components.es.snapshots.difference import Side
 from bdops.components.es.snapshots.global_state import Noted, read_global_state
 from bdops.components.es.snapshots.indices import (
@@ -33,7 +33,7 @@ from bdops.components.es.snapshots.replacement import Replacement
 from bdops.components.es.snapshots.restore import Beside, GlobalState, Over, wanted_of
 from bdops.components.es.snapshots.safety import SafetySnapshot, Saver
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
-from bdops.core.plan import Step
+from bdops.core.plan import Step, Target
 from bdops.core.shell import command
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import listed
@@ -50,6 +50,7 @@ from bdops.snapshots.record import (
     DRILL,
     MARK,
     RESTORE,
+    Reliance,
     SnapshotRecord,
     marked,
     next_sequence,
@@ -116,9 +117,8 @@ class EsVault:
         return census.censuses(records, self._read("_all", details=True), self.live(names))
 
     def confirm(self, record: SnapshotRecord) -> None:
-        """Have Elasticsearch read the metadata of each shard. It reads the data files only in a restore."""
-        path, only = f"{self._path}/{escape(record.id)}/_status", {"filter_path": "snapshots.shards_stats,error"}
-        answer = self.entry().request("GET", path, only, timeout_s=request_timeout(10 * CALL_S))
+        """Have Elasticsearch read the metadata of each shard. `restore_tests` covers the data files."""
+        answer = self._status(record, {"filter_path": "snapshots.shards_stats,error"})
         if answer.status >= 400:
             drill_it = command("bdops es snapshot drill", record.id, "--repository", self.destination)
             raise OperationFailed(
@@ -127,6 +127,21 @@ class EsVault:
                 hint=f"Test it with `{drill_it}`, then prune again.",
                 code="BACKUP_GONE" if answer.status == 404 else "REPOSITORY_UNREADABLE",
             )
+
+    def restore_tests(self, reliances: Sequence[Reliance], at: datetime) -> Sequence[Target]:
+        read: dict[str, Mapping[str, confirmation.Files]] = {}
+
+        def files_of(record: SnapshotRecord) -> Mapping[str, confirmation.Files]:
+            if record.id not in read:
+                answer = self._status(record, confirmation.FILES)
+                read[record.id] = confirmation.files_by_index(answer.body) if answer.status < 400 else {}
+            return read[record.id]
+
+        return confirmation.restore_tests(reliances, files_of, at)
+
+    def _status(self, record: SnapshotRecord, params: Mapping[str, str]) -> JsonResponse:
+        path = f"{self._path}/{escape(record.id)}/_status"
+        return self.entry().request("GET", path, params, timeout_s=request_timeout(10 * CALL_S))
 
     def _one(self, id: str) -> SnapshotRecord | None:
         """One snapshot, without what marks say of it."""

@@ -31,7 +31,7 @@ from bdops.components.flink.savepoints.writing import Request, dispose
 from bdops.components.flink.state import Job
 from bdops.core.actor import Act, ActContext
 from bdops.core.model import Deployment
-from bdops.core.plan import Step
+from bdops.core.plan import Step, Target
 from bdops.core.shell import command
 from bdops.core.units import listed
 from bdops.errors import BdopsError, OperationFailed
@@ -40,7 +40,17 @@ from bdops.snapshots.census import Census, Measure
 from bdops.snapshots.confirmation import deletable
 from bdops.snapshots.folder import SnapshotFolder
 from bdops.snapshots.places import default_folder
-from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, DRILL, SnapshotRecord, content_of, snapshot_act
+from bdops.snapshots.record import (
+    CLEAN_UP,
+    COMPARE,
+    CREATE,
+    DELETE,
+    DRILL,
+    Reliance,
+    SnapshotRecord,
+    content_of,
+    snapshot_act,
+)
 from bdops.snapshots.restore_tests import testing
 
 SIZE_S = 4.0
@@ -94,6 +104,9 @@ class FlinkVault:
 
     def confirm(self, record: SnapshotRecord) -> None:
         require_present(record.state[PATH], self.cluster.deployment, self.neighbours)
+
+    def restore_tests(self, reliances: Sequence[Reliance], at: datetime) -> Sequence[Target]:
+        return ()
 
     def mark(self, id: str, mark: Mapping[str, str]) -> None:
         self.files.mark(id, mark)

@@ -6,6 +6,7 @@ import json
 import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from itertools import islice
 from typing import Any
 
@@ -18,7 +19,7 @@ from bdops.components.hdfs.snapshots.deletion import why_oldest_alone
 from bdops.components.hdfs.snapshots.drill import UNHURRIED, Drill, FileDrill, Patience, Sample, look_at
 from bdops.components.hdfs.web_files import WebFiles
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
-from bdops.core.plan import Step
+from bdops.core.plan import Step, Target
 from bdops.core.shell import command
 from bdops.core.units import plural
 from bdops.errors import BdopsError, OperationFailed
@@ -34,6 +35,7 @@ from bdops.snapshots.record import (
     DELETE,
     DRILL,
     MARK,
+    Reliance,
     SnapshotRecord,
     left_out_since,
     marked,
@@ -122,6 +124,9 @@ class HdfsVault:
             if e.code != "SNAPSHOT_UNREADABLE":
                 raise
             raise OperationFailed(e.message, where=e.where, hint=e.hint, code="BACKUP_DAMAGED") from e
+
+    def restore_tests(self, reliances: Sequence[Reliance], at: datetime) -> Sequence[Target]:
+        return ()
 
     def mark(self, id: str, mark: Mapping[str, str]) -> None:
         root = self.root()
