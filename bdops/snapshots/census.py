@@ -68,8 +68,13 @@ class Drop:
 
     @property
     def token(self) -> str:
-        """A short name of the object for a release to record: Elasticsearch stores only 1,024 bytes."""
-        return hashlib.sha256(self.object.encode(errors="backslashreplace")).hexdigest()[:8]
+        """The name under which a release of the object is recorded."""
+        return token_of(self.object)
+
+
+def token_of(text: str) -> str:
+    """Return a short digest for a mark: Elasticsearch stores only 1,024 bytes."""
+    return hashlib.sha256(text.encode(errors="backslashreplace")).hexdigest()[:8]
 
 
 Series = Sequence[tuple[str, Measure]]

@@ -35,6 +35,8 @@ NAMES_DIGEST = "names_digest"
 """The key of a record's `state`: a digest of the names that are not kept."""
 BEFORE_RESTORE = "restore"
 """The token in a record's `released` that ends the hold of a snapshot made before a restore."""
+LIMITS = "limits"
+"""The key, in the mark of a restore test, of a token for each thing that limited the test. A full test has none."""
 _SAVED_NAME = re.compile(r".+-before-\d{8}-\d{6}(-\d+)?")
 _SAVED_REASON = re.compile(r"before .+ is restored")
 _COUNT = re.compile(r"^\d+ ")
@@ -47,6 +49,7 @@ class SnapshotRecord:
     `state` is the state of the cluster that it was taken from (a zxid, a cluster UUID, an image's transaction id).
     `hold` is why it is held; `proved_at` when a restore of it was last proved, `proof` how.
     `failed_drill` is the error of its last restore test. `released` has the tokens of automatic holds that have ended.
+    `proved_limits` and `failed_limits` are the LIMITS of those restore tests.
     `sequence` grows with each snapshot of a destination, whatever the clock says.
     """
 
@@ -68,6 +71,8 @@ class SnapshotRecord:
     proof: str | None = None
     failed_drill: str | None = None
     failed_drill_at: datetime | None = None
+    proved_limits: tuple[str, ...] = ()
+    failed_limits: tuple[str, ...] = ()
     released: tuple[str, ...] = ()
     sequence: int | None = None
 
@@ -126,6 +131,7 @@ class SnapshotRecord:
             good=self.good,
             content=self.content.difference(forgotten),
             proved=self.proved_at is not None,
+            proved_in_part=bool(self.proved_limits),
             is_doubted=self.failed_drill is not None,
             hold=self.held,
             needed=self.in_use,
@@ -214,11 +220,33 @@ def with_mark(record: SnapshotRecord, mark: Mapping[str, Any]) -> SnapshotRecord
         case "needed":
             return replace(record, needed=mark.get("why") or None)
         case "failed":
-            return replace(record, failed_drill=mark["error"], failed_drill_at=datetime.fromisoformat(mark["at"]))
+            at, limits = datetime.fromisoformat(mark["at"]), limits_of(combined(record, mark))
+            return replace(record, failed_drill=mark["error"], failed_drill_at=at, failed_limits=limits)
         case "proved":
-            at = datetime.fromisoformat(mark["at"])
-            return replace(record, proved_at=at, proof=mark.get("how"), failed_drill=None, failed_drill_at=None)
+            if covers_failure(limits_of(mark), record):
+                record = replace(record, failed_drill=None, failed_drill_at=None, failed_limits=())
+            at, limits = datetime.fromisoformat(mark["at"]), limits_of(combined(record, mark))
+            return replace(record, proved_at=at, proof=mark.get("how"), proved_limits=limits)
     return record
+
+
+def limits_of(mark: Mapping[str, Any]) -> tuple[str, ...]:
+    return tuple(mark.get(LIMITS, "").split())
+
+
+def covers_failure(limits: Collection[str], record: SnapshotRecord) -> bool:
+    """Return whether a restore test with these limits covers everything that the failed test of a snapshot did."""
+    return set(limits) <= set(record.failed_limits)
+
+
+def combined(record: SnapshotRecord, mark: Mapping[str, str]) -> dict[str, str]:
+    """Return the mark of a restore test as it is stored, so that it also stands for the earlier mark of its kind."""
+    limits = set(limits_of(mark))
+    if mark["kind"] == "failed" and record.failed_drill:
+        limits &= set(record.failed_limits)
+    if mark["kind"] == "proved" and record.proved_at and limits >= set(record.proved_limits):
+        limits = set(record.proved_limits)
+    return {**mark, LIMITS: " ".join(sorted(limits))}
 
 
 def marked(record: SnapshotRecord | None, wanted: Mapping[str, Any]) -> Progress:

@@ -11,8 +11,8 @@ from bdops.core.actor import Act, ActContext
 from bdops.core.plan import Step
 from bdops.core.redaction import redact
 from bdops.errors import BdopsError, FailedCleanly, OperationFailed
-from bdops.snapshots.arguments import OfSnapshot
-from bdops.snapshots.record import SnapshotRecord, in_order
+from bdops.snapshots.arguments import Tested
+from bdops.snapshots.record import LIMITS, SnapshotRecord, covers_failure, in_order
 
 MAX_ERROR = 300
 _OF_THE_JOB = frozenset({"LEASE_LOST", "JOURNAL_UNWRITABLE"})
@@ -35,9 +35,8 @@ def testing(
         except OperationFailed as e:
             if e.code in _OF_THE_JOB:
                 raise
-            id = arguments_of(step, OfSnapshot).id
             if e.code not in _NOT_TESTED:
-                _record(mark, id, e, context)
+                _record(mark, arguments_of(step, Tested), e, context)
             try:
                 clean_up(step, context)
             except BdopsError as left:
@@ -48,14 +47,16 @@ def testing(
     return replace(act, perform=perform)
 
 
-def _record(mark: Callable[[str, Mapping[str, str]], None], id: str, error: BdopsError, context: ActContext) -> None:
-    at = datetime.now(UTC).isoformat(timespec="seconds")
+def _record(
+    mark: Callable[[str, Mapping[str, str]], None], test: Tested, error: BdopsError, context: ActContext
+) -> None:
+    id, at, limits = test.id, datetime.now(UTC).isoformat(timespec="seconds"), test.mark.get(LIMITS, "")
     try:
-        mark(id, {"kind": "failed", "at": at, "error": redact(error.message)[:MAX_ERROR]})
+        mark(id, {"kind": "failed", "at": at, "error": redact(error.message)[:MAX_ERROR], LIMITS: limits})
     except BdopsError as e:
         context.say(f"the failure could not be recorded with {id}: {e.message}")
     else:
-        context.say(f"{id} does not count as good until a restore test of it passes")
+        context.say(f"{id} does not count as good until this restore test, or a full one, passes")
 
 
 def _hint(error: BdopsError) -> str:
@@ -68,11 +69,16 @@ def _hint(error: BdopsError) -> str:
 
 
 def open_failure(records: Iterable[SnapshotRecord]) -> str | None:
-    """Describe the newest failed restore test, unless a newer snapshot has passed a test since."""
-    passed: datetime | None = None
+    """Describe the newest failed restore test, unless a newer snapshot has since passed a test that covers it."""
+    passed: list[SnapshotRecord] = []
     for record in reversed(in_order(records)):
-        if record.failed_drill and not (passed and (record.failed_drill_at or passed) <= passed):
+        if record.failed_drill and not any(_supersedes(newer, record) for newer in passed):
             return f"the drill of {record.id} failed: {record.failed_drill}"
         if record.trusted and record.proved_at:
-            passed = max(record.proved_at, passed or record.proved_at)
+            passed.append(record)
     return None
+
+
+def _supersedes(newer: SnapshotRecord, failed: SnapshotRecord) -> bool:
+    is_later = not (failed.failed_drill_at and newer.proved_at and newer.proved_at < failed.failed_drill_at)
+    return is_later and covers_failure(newer.proved_limits, failed)

@@ -73,6 +73,7 @@ class Candidate:
     good: bool
     content: frozenset[str] = frozenset()
     proved: bool = False
+    proved_in_part: bool = False
     is_doubted: bool = False
     hold: str | None = None
     needed: str | None = None
@@ -135,6 +136,8 @@ def _fates(
     proved = next((b for b in good if b.proved), None)
     if proved:
         reasons[proved.id].append("the newest that a restore has proved")
+    if (in_full := next((b for b in good if b.proved and not b.proved_in_part), None)) and in_full is not proved:
+        reasons[in_full.id].append("the newest that passed a full restore test")
     for snapshot in ordered:
         if snapshot.hold:
             reasons[snapshot.id].append(f"held: {snapshot.hold}")

@@ -11,12 +11,14 @@ from bdops.core.plan import Target
 from bdops.core.units import listed
 from bdops.errors import OperationFailed, Refused, UsageError
 from bdops.snapshots.arguments import Dated, Deletion, Marking, OfSnapshot
+from bdops.snapshots.census import token_of
 from bdops.snapshots.record import (
     CLEAN_UP,
     COMPARE,
     CREATE,
     DELETE,
     DRILL,
+    LIMITS,
     MARK,
     RESTORE,
     SnapshotRecord,
@@ -193,10 +195,22 @@ def restore_target(args: OfSnapshot, note: str) -> Target:
 
 
 def drill_target(
-    record: SnapshotRecord, args: OfSnapshot, note: str, at: datetime, how: str = "restored beside and compared"
+    record: SnapshotRecord,
+    args: OfSnapshot,
+    note: str,
+    at: datetime,
+    how: str = "restored beside and compared",
+    *,
+    limits: Sequence[str] = (),
 ) -> Target:
-    """Restore beside, compare, note the proof, clean up. `how` is what the catalogue says of the proof."""
+    """Return the step that restores a snapshot, compares the copy, records the result as `how`, and cleans up.
+
+    `limits` describe each thing that keeps the test from covering everything, such as `--topic 'a*'`.
+    """
     mark = {"kind": "proved", "at": at.isoformat(timespec="seconds"), "how": how}
+    if limits:
+        mark["how"] += f" ({', '.join(limits)[:200]})"
+        mark[LIMITS] = " ".join(sorted(map(token_of, limits)))
     proved = Marking(id=args.id, destination=args.destination, taken_at=record.taken_at.isoformat(), mark=mark)
     return Target(
         name=args.id,

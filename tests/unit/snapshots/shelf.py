@@ -19,8 +19,9 @@ from bdops.snapshots.census import Census, Measure
 from bdops.snapshots.file_vault import FileVault
 from bdops.snapshots.folder import FILE, SHA256, SnapshotFolder
 from bdops.snapshots.planning import Pruning, holding, plan_prune
-from bdops.snapshots.record import DRILL, Reliance, SnapshotRecord
+from bdops.snapshots.record import DRILL, MARK, Reliance, SnapshotRecord
 from bdops.snapshots.retention import parse_keep
+from bdops.snapshots.targets import drill_target
 
 Tables = Mapping[str, tuple[str, Sequence[int]]]
 """By name: the table's ID, and its rows."""
@@ -79,16 +80,23 @@ class Shelf:
         creation = Creation(id=name, destination=str(self.path), by="ops", **more)
         self.vault.creation(perform).perform(_step(name, (), as_json(creation)), CONTEXT)
 
-    def fail_restore_test(self, name: str) -> None:
+    def fail_restore_test(self, name: str, *limits: str) -> None:
         def restore(step: Step, context: object) -> None:
             raise OperationFailed("the restored copy differs")
 
-        args = _drill(name, self.path)
+        args = self._restore_test(name, limits).args
         try:
-            self.vault.testing(Act(restore)).perform(_step(name, (), as_json(args)), CONTEXT)
+            self.vault.testing(Act(restore)).perform(_step(name, (), args), CONTEXT)
         except FailedCleanly:
             return
         raise AssertionError("the restore test has passed")
+
+    def pass_restore_test(self, name: str, *limits: str) -> None:
+        self.run([replace(self._restore_test(name, limits), acts=(MARK,))])
+
+    def _restore_test(self, name: str, limits: Sequence[str]) -> Target:
+        at = datetime.now(UTC) + timedelta(hours=1)
+        return drill_target(self.vault.files.existing(name), _drill(name, self.path), "", at, limits=limits)
 
     def hold(self, name: str, reason: str | None) -> None:
         self.run(holding(self.vault, name, reason).targets)

@@ -114,6 +114,40 @@ def test_a_failed_restore_test_keeps_the_snapshot_before_and_is_reported_until_a
     assert open_failure(shelf.vault.records()) is None
 
 
+@pytest.mark.parametrize("tested", ["damaged", "newer"])
+@pytest.mark.parametrize(
+    ("failures", "passed", "cleared"),
+    [
+        ([""], "a", False),
+        (["a"], "b", False),
+        (["a", "b"], "b", False),
+        (["", "a"], "a", False),
+        (["a"], "ab", False),
+        (["a"], "a", True),
+        (["ab"], "a", True),
+        (["a", "b"], "", True),
+    ],
+)
+def test_only_a_restore_test_that_covers_a_failure_clears_it(
+    shelf: Shelf, tested: str, failures: list[str], passed: str, cleared: bool
+) -> None:
+    """Each letter is an option that limits the test."""
+    create(shelf, damaged=5, newer=5)
+    for limits in failures:
+        shelf.fail_restore_test("damaged", *limits)
+    shelf.pass_restore_test(tested, *passed)
+    assert (open_failure(shelf.vault.records()) is None) == cleared
+    assert shelf.vault.files.existing("damaged").trusted == (cleared and tested == "damaged")
+
+
+def test_a_limited_restore_test_does_not_replace_a_full_one(shelf: Shelf) -> None:
+    create(shelf, full=5, limited=5, newest=5)
+    shelf.pass_restore_test("full")
+    shelf.pass_restore_test("full", "a")
+    shelf.pass_restore_test("limited", "a")
+    assert shelf.prune() == {"full", "limited", "newest"}
+
+
 def test_nothing_is_deleted_when_the_kept_snapshot_is_damaged_after_the_plan(shelf: Shelf) -> None:
     create(shelf, old=5, new=5)
     targets = shelf.plan().proposal(str(shelf.path)).targets

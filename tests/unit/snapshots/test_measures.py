@@ -20,8 +20,10 @@ from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
 from bdops.components.hive.snapshots.vault import HiveVault
 from bdops.components.kafka.snapshots import vault as kafka_vault
 from bdops.components.kafka.snapshots.content import Metadata
+from bdops.components.kafka.snapshots.planning import drill as kafka_drill
 from bdops.core.model import Deployment
 from bdops.errors import StateUnknown
+from bdops.snapshots.arguments import ServerDrill
 from bdops.snapshots.census import drops
 from bdops.snapshots.confirmation import reliances
 from bdops.snapshots.record import SnapshotRecord, newest_good
@@ -117,3 +119,15 @@ def test_an_elasticsearch_prune_restores_only_changed_indices_and_in_batches() -
     assert [(test.args["id"], test.args["indices"]) for test in tests] == [
         ("kept", ["grown"]), ("kept", ["large"]), ("kept", ["rewritten", "unknown"])
     ]  # fmt: skip
+
+
+@pytest.mark.parametrize(("topic", "cleared"), [("orders", False), ("*", True), (None, True)])
+def test_a_kafka_restore_test_of_some_topics_clears_no_failure(tmp_path: Path, topic: str, cleared: bool) -> None:
+    vault = kafka_vault.KafkaVault.of(tmp_path, Deployment(cluster="c", component="kafka", instances=(), settings=None))
+    topics = {name: {"id": name, "configs": {}, "internal": False, "partitions": []} for name in ("orders", "audit")}
+    metadata = Metadata(cluster="c", cluster_id="1", taken_at=NOON, parts={"topics": topics})
+    vault.files.write(replace(vault._written(ONE, metadata, 0), failed_drill="audit differs"))
+    server = ServerDrill(id="one", destination=vault.destination, java="", class_path="", folder="")
+    (target,) = kafka_drill(vault, "one", topic, NOON, lambda record: server).targets
+    vault.mark("one", target.args["mark"])
+    assert vault.files.existing("one").trusted == cleared

@@ -15,7 +15,16 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 from bdops.components.es.snapshots.global_state import GlobalState, Noted, decode, encode
-from bdops.snapshots.record import IN_PART, SnapshotRecord, Status, content_of, newest_with, not_among, with_mark
+from bdops.snapshots.record import (
+    IN_PART,
+    SnapshotRecord,
+    Status,
+    content_of,
+    limits_of,
+    newest_with,
+    not_among,
+    with_mark,
+)
 from bdops.snapshots.targets import find_good
 
 MARK_PREFIX = "bdops-mark-"
@@ -324,6 +333,8 @@ def _record(repository: str, body: Mapping[str, Any], marks: Mapping[str, Mappin
         proof=proof.get("how"),
         failed_drill=failed.get("error"),
         failed_drill_at=datetime.fromisoformat(failed["at"]) if failed.get("at") else None,
+        proved_limits=limits_of(proof),
+        failed_limits=limits_of(failed),
         released=tuple(marks.get("released", {}).get("released", "").split()),
         sequence=marks.get(f"{CONTENTS}-1", {}).get("sequence"),
     )

@@ -140,7 +140,10 @@ def drill(vault: EsVault, id: str | None, patterns: Sequence[str] | None, at: da
         raise UsageError(f"{picked.record.id} has no such index with all its shards", hint="bdops es snapshot list")
     args = picked.beside(drill_prefix(at), indices)
     note = f"{len(indices)} indices restored beside, compared, removed"
-    return Proposal((drill_target(picked.record, args, note, at),), picked.notes)
+    every = set(parse.whole_ones(picked.record, parse.indices_of(picked.record)))
+    left_out = every.difference(parse.kept_out(picked.record, None), indices)
+    limits = (command("--index", *sorted(patterns or ())),) if left_out else ()
+    return Proposal((drill_target(picked.record, args, note, at, limits=limits),), picked.notes)
 
 
 def restore(vault: EsVault, cluster: str, wish: Wish, asked: Occasion, accepted: Collection[str] = ()) -> Proposal:

@@ -52,6 +52,9 @@ from bdops.snapshots.record import (
     RESTORE,
     Reliance,
     SnapshotRecord,
+    combined,
+    covers_failure,
+    limits_of,
     marked,
     next_sequence,
     snapshot_act,
@@ -264,8 +267,7 @@ class EsVault:
 
     def _marked(self, step: Step) -> Progress:
         wanted = arguments_of(step, Marking)
-        found = parse.records(self.destination, self._read(escape(wanted.id), parse.marks_like(wanted.id)))
-        return marked(_of(found, wanted.id), wanted.mark)
+        return marked(self._with_marks(wanted.id), wanted.mark)
 
     def _restored(self, step: Step) -> Progress:
         wanted = wanted_of(step)
@@ -445,21 +447,22 @@ class EsVault:
 
     def _mark(self, step: Step, context: ActContext) -> None:
         planned = arguments_of(step, Marking)
-        require_as_planned(record := self._one(planned.id), planned)
+        require_as_planned(self._one(planned.id), planned)
         self.mark(planned.id, planned.mark)
-        # A test of some indices says nothing about those that failed a test before.
-        if record and planned.mark["kind"] == "proved":
-            every = set(parse.whole_ones(record, parse.indices_of(record))) - set(parse.kept_out(record, None))
-            if every <= set(arguments_of(step, Beside).indices):
-                self._replace_mark(planned.id, "failed", None)
 
     def mark(self, id: str, mark: Mapping[str, str]) -> None:
         content, kind = dict(mark), mark["kind"]
         if kind == "hold" and "released" in content:
             self._replace_mark(id, "released", {"kind": "released", "released": content.pop("released")})
-        if kind in ("failed", "proved") and (record := self._one(id)):
-            content["taken_at"] = record.taken_at.isoformat()  # `check` reads only the marks.
+        if kind in ("failed", "proved") and (record := self._with_marks(id)):
+            # `check` reads only the marks, so they have the snapshot's time.
+            content = {**combined(record, mark), "taken_at": record.taken_at.isoformat()}
+            if kind == "proved" and covers_failure(limits_of(mark), record):
+                self._replace_mark(id, "failed", None)
         self._replace_mark(id, kind, None if kind == "hold" and not mark.get("reason") else content)
+
+    def _with_marks(self, id: str) -> SnapshotRecord | None:
+        return _of(parse.records(self.destination, self._read(escape(id), parse.marks_like(id))), id)
 
     def _replace_mark(self, id: str, kind: str, content: Mapping[str, Any] | None) -> None:
         """Write the new mark, if any, before the old ones are deleted: in between, the newer one counts."""

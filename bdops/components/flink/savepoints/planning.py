@@ -348,9 +348,11 @@ def drilling(
     targets = []
     for rank, record in enumerate(chosen):
         launch = _placed(vault, state, _launch(vault, state, record.state[JOB], wishes, drill=True), record.state[PATH])
-        how = f"{Path(launch.jar).name} ran from it" + (", with --drop-state" if launch.drop_state else "")
+        how = f"{Path(launch.jar).name} ran from it"
+        limits = (f"job {launch.job}", *(("--drop-state",) if launch.drop_state else ()))
         note = f"{launch.job} with its `drill_args` beside the real one, until all tasks run"
-        target = drill_target(record, OfSnapshot(id=record.id, destination=record.destination), note, asked.at, how)
+        tested = OfSnapshot(id=record.id, destination=record.destination)
+        target = drill_target(record, tested, note, asked.at, how, limits=limits)
         args = {**as_json(Starting(launch=launch, destination=record.destination, id=record.id)), **target.args}
         targets.append(replace(target, acts=(GATE, *target.acts), rank=rank, args=args))
     return targets

@@ -17,7 +17,7 @@ from typing import Any
 from bdops.components.hdfs.namenode import NameNode
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
-from bdops.snapshots.record import SnapshotRecord
+from bdops.snapshots.record import SnapshotRecord, combined, covers_failure, limits_of
 
 OF, MADE, HOLD, PROVED, NEEDED = "bdops.of", "bdops.made", "bdops.hold", "bdops.proved", "bdops.needed"
 FAILED, RELEASED, CONTENTS = "bdops.failed", "bdops.released", "bdops.contents"
@@ -72,11 +72,15 @@ class Catalogue:
     def mark(self, namenode: NameNode, snapshot: Snapshot, mark: Mapping[str, str]) -> None:
         """Record a mark: see snapshots.record.with_mark."""
         note = dict(mark)
+        if KINDS[mark["kind"]] in (PROVED, FAILED):
+            notes = decoded(calls.attributes_of(namenode, f"{self.folder}/{snapshot.id}"))
+            record = _record(self.root, snapshot, notes)
+            note = combined(record, mark)
+            if mark["kind"] == "proved" and covers_failure(limits_of(mark), record):
+                self.write(namenode, snapshot, FAILED, {})
         kind = KINDS[note.pop("kind")]
         if kind != RELEASED and "released" in note:
             self.write(namenode, snapshot, RELEASED, {"released": note.pop("released")})
-        if kind == PROVED:
-            self.write(namenode, snapshot, FAILED, {})
         self.write(namenode, snapshot, kind, note)
 
     def write(self, namenode: NameNode, snapshot: Snapshot, kind: str, note: Mapping[str, Any]) -> None:
@@ -147,6 +151,8 @@ def _record(root: SnapshotRoot, snapshot: Snapshot, notes: Notes, *, gone_as: st
         proof=proved.get("how"),
         failed_drill=failed.get("error"),
         failed_drill_at=_moment(failed.get("at")),
+        proved_limits=limits_of(proved),
+        failed_limits=limits_of(failed),
         released=tuple(notes.get(RELEASED, {}).get("released", "").split()),
     )
 

@@ -125,10 +125,14 @@ def drill(
         return Proposal((drill_target(record, server(record), note, at, "loaded by a NameNode"),))
     stamp = f"{at:%Y%m%d%H%M%S}-{record.state['snapshot_id']}"
     folder = f"{vault.notes_path}/drills/{stamp}"
+    seed = str(record.state["snapshot_id"])  # A repeated test reads the files that failed.
     args = FileDrill(
-        id=record.id, destination=record.destination, files=files, size_bytes=size_bytes, seed=stamp, folder=folder
+        id=record.id, destination=record.destination, files=files, size_bytes=size_bytes, seed=seed, folder=folder
     )
-    return Proposal((drill_target(record, args, f"{files} files restored beside, compared, removed", at),))
+    reads_all = record.state.get("files", files + 1) <= files and (record.size_bytes or 0) <= size_bytes
+    limits = () if reads_all else (f"a sample of {files} files and {size_bytes} bytes",)
+    note = f"{files} files restored beside, compared, removed"
+    return Proposal((drill_target(record, args, note, at, limits=limits),))
 
 
 def changes_since(vault: Vault, older: str, newer: str | None, *, sized: bool) -> Iterator[Change]:

@@ -10,12 +10,13 @@ from pathlib import Path
 
 from bdops.arguments import as_json
 from bdops.components.kafka.snapshots.content import Metadata
-from bdops.components.kafka.snapshots.drill import BrokerDrill, chosen, told_of
+from bdops.components.kafka.snapshots.drill import BrokerDrill, chosen, lone, told_of
 from bdops.components.kafka.snapshots.restore import OVERWRITING, Restore, plan_restore
 from bdops.components.kafka.snapshots.vault import KafkaVault, NewMetadata, Restoring, load_file
 from bdops.components.kafka.snapshots.wish import OF_TOPICS, OFFSETS, RESTORED, Deletions, Wish
 from bdops.core.plan import Target
 from bdops.core.result import Report
+from bdops.core.shell import command
 from bdops.errors import UsageError
 from bdops.snapshots.arguments import ServerDrill
 from bdops.snapshots.planning import Occasion, Proposal, creation, parts_of
@@ -118,10 +119,12 @@ def drill(
 ) -> Proposal:
     """Restore a snapshot to a broker of its own, and compare. `server` gives what that broker needs."""
     record = find(vault, name, topic)
-    told = told_of(chosen(vault.load(record), topic))
+    snapshot = vault.load(record)
+    told = told_of(part := chosen(snapshot, topic))
+    limits = (command("--topic", topic),) if topic and lone(part) != lone(snapshot) else ()
     how = f"restored to a broker of its own and compared: {told}"
     args = BrokerDrill(**asdict(server(record)), topic=topic)
-    return Proposal((drill_target(record, args, f"{told}, on a throw-away broker", at, how),))
+    return Proposal((drill_target(record, args, f"{told}, on a throw-away broker", at, how, limits=limits),))
 
 
 def verified(vault: KafkaVault, name: str | None) -> Report:
