@@ -246,8 +246,16 @@ def snapshots_app(
         ] = None,
         forget_deleted: Annotated[
             bool,
-            typer.Option("--forget-deleted", help="Also delete the last copies of what the cluster has no more."),
+            typer.Option("--forget-deleted", help="Also delete the last copies of objects that no longer exist."),
         ] = False,
+        ignore_losses: Annotated[
+            list[str] | None,
+            typer.Option(
+                "--ignore-losses",
+                metavar="PATTERN",
+                help="Keep no snapshot because a matching object shrank or was recreated: 'directory tmp'.",
+            ),
+        ] = None,
         accept_risk: AcceptRisk = None,
         selector: SelectorArgument = None,
         destination: Destination = None,
@@ -271,6 +279,7 @@ def snapshots_app(
                 min_good=min_good,
                 match=match,
                 forget_deleted=forget_deleted,
+                ignore_losses=ignore_losses or (),
                 accept_unconfirmed=UNCONFIRMED in accepted,
             )
 

@@ -59,7 +59,7 @@ def reliances(ordered: Sequence[SnapshotRecord], going: Collection[str], drops: 
             next_with |= dict.fromkeys(record.content, record.id)
         for thing in next_with.keys() & deleted.get(record.id, ()):
             replaces(next_with[thing], record.id, thing)
-    for first, last, name in {(d.snapshot, d.seen_in, d.thing) for d in drops if d.snapshot in staying}:
+    for first, last, name in {(d.snapshot, d.seen_in, d.measure.thing) for d in drops if d.snapshot in staying}:
         for id in (id for id in deleted if place[first] < place[id] < place[last]):
             for thing in deleted[id] if name is None else deleted[id] & {name}:
                 replaces(first, id, thing)

@@ -8,6 +8,7 @@ from bdops.errors import BdopsError
 from bdops.snapshots.census import EVERY_LOSS, Census, Drop, drops
 from bdops.snapshots.record import BEFORE_RESTORE, SnapshotRecord, Vault, in_order
 
+BEFORE_LOSS = "the last snapshot before a loss"
 MAX_TOKENS = 64
 """A release of more losses than this is recorded as a release of all."""
 
@@ -20,10 +21,18 @@ def census_of(vault: Vault, records: Iterable[SnapshotRecord]) -> Mapping[str, C
 def all_drops(records: Iterable[SnapshotRecord], censuses: Mapping[str, Census]) -> list[Drop]:
     """Return the drops among the good snapshots, and those that appear without the untrusted snapshots."""
     good = [r for r in in_order(records) if r.good and r.id in censuses]
-    found = drops({r.id: censuses[r.id] for r in good})
-    if not all(r.trusted for r in good):
-        found += drops({r.id: censuses[r.id] for r in good if r.trusted})
+    trusted = {r.id: censuses[r.id] for r in good if r.trusted}
+    before_losses = {r.id for r in good if _precedes_hidden_loss(r, trusted)}
+    found = drops({r.id: censuses[r.id] for r in good}, before_losses)
+    if len(trusted) < len(good):
+        found += drops(trusted, before_losses)
     return found
+
+
+def _precedes_hidden_loss(record: SnapshotRecord, present: Collection[str]) -> bool:
+    """Return whether the snapshot is held for a loss, and the snapshot that the hold names as evidence is gone."""
+    hold = record.hold or ""
+    return hold.startswith(BEFORE_LOSS) and not any(word != record.id and word in present for word in hold.split())
 
 
 def open_drops(records: Sequence[SnapshotRecord], censuses: Mapping[str, Census]) -> list[Drop]:
@@ -43,7 +52,7 @@ def reason_of(found: Sequence[Drop]) -> str:
     """Describe a snapshot's drops by the most certain of them."""
     first = min(found, key=lambda drop: (not drop.definite, drop.forgettable))
     others = len({drop.object for drop in found}) - 1
-    what = "the last snapshot before a loss" if first.definite else "it may have data that newer snapshots lack"
+    what = BEFORE_LOSS if first.definite else "it may have data that newer snapshots lack"
     return f"{what}: {first.reason[:400]}" + (f" (and {others} more)" if others else "")
 
 
@@ -52,7 +61,7 @@ def hold_before_losses(vault: Vault, say: Callable[[str], None]) -> None:
     try:
         ours = [record for record in vault.records() if record.by is not None]
         unheld = {record.id for record in ours if not record.held}
-        losses = (d for d in open_drops(ours, census_of(vault, ours)) if d.definite and not d.forgettable)
+        losses = (d for d in open_drops(ours, census_of(vault, ours)) if d.kind == "fallen" and not d.measure.part)
         for id, found in by_snapshot(d for d in losses if d.snapshot in unheld).items():
             vault.mark(id, {"kind": "hold", "reason": reason_of(found)})
             say(f"{id} is held now, until you `release` it. It is {reason_of(found)}")
@@ -74,7 +83,10 @@ def tokens(found: Collection[Drop], record: SnapshotRecord, *, restore: bool = F
 
 
 def marks_before_deleting(
-    records: Sequence[SnapshotRecord], going: Collection[str], censuses: Mapping[str, Census], *, forget_deleted: bool
+    records: Sequence[SnapshotRecord],
+    going: Collection[str],
+    censuses: Mapping[str, Census],
+    disregards: Callable[[Drop], bool],
 ) -> list[tuple[SnapshotRecord, Mapping[str, str]]]:
     """Return the marks that preserve what only the deleted snapshots show.
 
@@ -87,11 +99,12 @@ def marks_before_deleting(
     hidden = (d for d in before if d.definite and (d.snapshot, d.object) not in visible)
     marks: list[tuple[SnapshotRecord, Mapping[str, str]]] = [
         (staying[id], {"kind": "hold", "reason": reason_of(found)})
-        for id, found in by_snapshot(d for d in hidden if not (forget_deleted and d.forgettable)).items()
+        for id, found in by_snapshot(d for d in hidden if not disregards(d)).items()
         if not staying[id].held
     ]
     place = {r.id: number for number, r in enumerate(in_order(records))}
-    released = {d.object: place[d.snapshot] for d in set(all_drops(records, censuses)) - set(before)}
+    ended = set(all_drops(records, censuses)) - set(before)
+    released = {d.object: place[d.snapshot] for d in sorted(ended, key=lambda drop: place[drop.snapshot])}
     known = {(d.snapshot, d.object) for d in before}
     inherited = (d for d in after if (d.snapshot, d.object) not in known)
     for id, found in by_snapshot(d for d in inherited if place[d.snapshot] < released.get(d.object, 0)).items():

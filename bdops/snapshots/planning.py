@@ -117,6 +117,7 @@ class _Rule:
     keep: Keep
     min_good: int
     forget_deleted: bool
+    ignore_losses: Sequence[str]
     gone: Mapping[str, bool]
     censuses: Mapping[str, Census]
     now: datetime
@@ -146,11 +147,22 @@ class _Rule:
         return either(fates, without, "without the snapshots that are dated in the future")
 
     def _before_losses(self, records: Sequence[SnapshotRecord]) -> dict[str, str]:
-        drops = (d for d in holds.open_drops(records, self.censuses) if not (self.forget_deleted and d.forgettable))
         return {
-            id: holds.reason_of(found) + (DELETED if all(d.forgettable and d.definite for d in found) else "")
-            for id, found in holds.by_snapshot(drops).items()
+            id: holds.reason_of(found) + (DELETED if all(map(self._is_deleted, found)) else "")
+            for id, found in holds.by_snapshot(self.drops(records)).items()
         }
+
+    def drops(self, records: Sequence[SnapshotRecord]) -> list[Drop]:
+        return [drop for drop in holds.open_drops(records, self.censuses) if not self.disregards(drop)]
+
+    def disregards(self, drop: Drop) -> bool:
+        """Return whether the operator has asked to keep no snapshot for this drop, or nobody could miss its object."""
+        is_unwanted = self.forget_deleted or not self.gone.get(drop.measure.thing or "", True)
+        is_ignored = any(fnmatchcase(drop.object, pattern) for pattern in self.ignore_losses)
+        return is_ignored or (is_unwanted and self._is_deleted(drop))
+
+    def _is_deleted(self, drop: Drop) -> bool:
+        return drop.forgettable or drop.measure.thing in self.gone
 
     @staticmethod
     def _stand_ins(records: Sequence[SnapshotRecord]) -> dict[str, str]:
@@ -173,11 +185,13 @@ def plan_prune(
     min_good: int,
     match: str | None,
     forget_deleted: bool,
+    ignore_losses: Sequence[str] = (),
     accept_unconfirmed: bool = False,
     now: datetime | None = None,
 ) -> Pruning:
     """Which snapshots go by a rule. `match`: only those with such names; `forget_deleted`: see record.for_retention.
 
+    No snapshot stays for a loss of an object that matches a pattern of `ignore_losses`.
     A kept snapshot that turns out to be gone does not count. Raises Refused if one is damaged or cannot be confirmed.
     """
     every = vault.records()
@@ -191,6 +205,7 @@ def plan_prune(
         keep=rule,
         min_good=min_good,
         forget_deleted=forget_deleted,
+        ignore_losses=ignore_losses,
         gone=vault.gone(chosen),
         censuses=censuses,
         now=now or datetime.now(UTC),
@@ -199,7 +214,7 @@ def plan_prune(
     while True:
         fates = _in_safe_order(vault, applied.fates(chosen), others)
         going = {fate.snapshot.id for fate in fates if not fate.stays}
-        drops = holds.open_drops(chosen, censuses)
+        drops = applied.drops(chosen)
         kept = _replacements(chosen, going, min_good, drops)
         relied_on = {id for ids in kept.values() for id in ids}
         problems |= {r.id: problem_of(vault, r) for r in chosen if r.id in relied_on and r.id not in problems}
@@ -208,7 +223,7 @@ def plan_prune(
             break
         chosen = [replace(r, failed_drill=gone[r.id], needed=gone[r.id]) if r.id in gone else r for r in chosen]
     require_confirmed(((id, problems[id]) for id in sorted(relied_on)), accepted=accept_unconfirmed)
-    marks = holds.marks_before_deleting(chosen, going, censuses, forget_deleted=forget_deleted) if going else []
+    marks = holds.marks_before_deleting(chosen, going, censuses, applied.disregards) if going else []
     return Pruning(
         fates=fates,
         lost=lost_with(fates, (*chosen, *others)),

@@ -127,3 +127,14 @@ def test_a_prune_finds_a_missing_data_file_and_restores_no_unchanged_index(lab: 
     assert not node.get("bdops-drill-*", {"expand_wildcards": "all"}, timeout_s=60)
     records = vault.EsVault(REPOSITORY, lambda: node).records()
     assert [record.id for record in records if record.trusted] == ["intact"]
+
+
+def test_the_snapshot_before_an_index_was_emptied_and_refilled_stays(lab: Lab, snapshots: Snapshots) -> None:
+    node = any_node(lab)
+    write(node, range(30))
+    snapshots.create("original", options=ONLY)
+    write(node, range(30), "delete")
+    write(node, range(30, 60))
+    snapshots.create("refilled", options=ONLY)
+    snapshots.prune()
+    assert names(node) == {"original", "refilled"}

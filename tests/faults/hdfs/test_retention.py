@@ -55,6 +55,16 @@ def test_a_wipe_and_renames_cost_no_last_copy(lab: Lab, snapshots: Snapshots) ->
     assert names(lab) == {"newest"}
 
 
+def test_the_snapshot_before_a_directory_was_emptied_and_refilled_stays(lab: Lab, snapshots: Snapshots) -> None:
+    snapshots.create("original")
+    for path in FILES:
+        hdfs_web.delete(lab, path)
+        hdfs_web.write(lab, path, path.upper().encode())
+    snapshots.create("refilled")
+    snapshots.prune()
+    assert names(lab) == {"original", "refilled"}
+
+
 @pytest.mark.thorough  # the NameNode reports corrupt blocks for a while after it
 def test_a_snapshot_that_fails_its_restore_test_replaces_no_other(lab: Lab, bdops: Bdops, snapshots: Snapshots) -> None:
     snapshots.create("intact")

@@ -48,3 +48,15 @@ def test_a_damaged_snapshot_a_wipe_and_a_restore_cost_no_last_copy(lab: Lab, sna
     snapshots.create("newest")
     snapshots.prune()
     assert {file.stem for file in folder.glob("*.zksnap")} == {"intact", before, "newest"}
+
+
+def test_the_snapshot_before_a_subtree_was_emptied_and_refilled_stays(lab: Lab, snapshots: Snapshots) -> None:
+    for name in ("original", "refilled"):
+        with session(lab.deployment("zk").instances, timeout_s=30) as client:
+            client.ensure_path(TREE)
+            for number in range(20):
+                client.delete(f"{TREE}/{number}", recursive=True)
+                client.create(f"{TREE}/{number}", name.encode())
+        snapshots.create(name)
+    snapshots.prune()
+    assert {file.stem for file in Path(snapshots.destination).glob("*.zksnap")} == {"original", "refilled"}

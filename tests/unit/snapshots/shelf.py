@@ -101,14 +101,12 @@ class Shelf:
     def hold(self, name: str, reason: str | None) -> None:
         self.run(holding(self.vault, name, reason).targets)
 
-    def plan(self, keep: str = "1y", min_good: int = 1, *, forget_deleted: bool = False) -> Pruning:
-        rule = parse_keep(keep)
-        return plan_prune(
-            self.vault, "prod", rule, min_good=min_good, match=None, forget_deleted=forget_deleted, now=self.now
-        )
+    def plan(self, keep: str = "1y", min_good: int = 1, **options: Any) -> Pruning:
+        options = {"match": None, "forget_deleted": False, **options}
+        return plan_prune(self.vault, "prod", parse_keep(keep), min_good=min_good, now=self.now, **options)
 
-    def prune(self, keep: str = "1y", *, forget_deleted: bool = False) -> set[str]:
-        self.run(self.plan(keep, forget_deleted=forget_deleted).proposal(str(self.path)).targets)
+    def prune(self, keep: str = "1y", **options: Any) -> set[str]:
+        self.run(self.plan(keep, **options).proposal(str(self.path)).targets)
         return self.names()
 
     def run(self, targets: Sequence[Target]) -> None:

@@ -47,7 +47,7 @@ def test_a_snapshot_from_before_a_restore_stays_until_released_though_it_has_no_
 
 
 @pytest.mark.parametrize("prunes_between", [False, True])
-@pytest.mark.parametrize("amounts", [(0, 0, 0), (80, 64, 51, 41), (90, 81), (0, 100, 200)])
+@pytest.mark.parametrize("amounts", [(0, 0, 0), (80, 64, 51, 41), (90, 81), (97, 94, 91, 88), (0, 100, 200)])
 def test_the_last_snapshot_before_a_loss_stays_until_released(
     shelf: Shelf, amounts: tuple[int, ...], prunes_between: bool
 ) -> None:
@@ -61,9 +61,18 @@ def test_the_last_snapshot_before_a_loss_stays_until_released(
     assert "full" not in shelf.prune()
 
 
-def test_growth_and_ordinary_churn_keep_nothing(shelf: Shelf) -> None:
+def test_ordinary_churn_keeps_the_peak_only_until_the_amount_is_back(shelf: Shelf) -> None:
     create(shelf, a=10, b=100, c=97, d=99, e=96)
-    assert shelf.prune() == {"e"}
+    assert shelf.prune() == {"b", "d", "e"}
+    create(shelf, f=100)
+    assert shelf.prune() == {"f"}
+
+
+def test_the_peak_from_before_a_wipe_hides_no_later_decline(shelf: Shelf) -> None:
+    for name, rows in {"full": 120, "empty": 0, "refilled": 100, "less": 97, "least": 94}.items():
+        create(shelf, **{name: rows})
+        shelf.prune()
+    assert shelf.names() == {"full", "refilled", "least"}
 
 
 def test_a_release_before_the_loss_does_not_cover_it(shelf: Shelf) -> None:
@@ -83,11 +92,12 @@ def test_an_older_snapshot_does_not_take_over_a_released_loss(shelf: Shelf) -> N
     assert shelf.prune() == {"empty"}
 
 
-@pytest.mark.parametrize(("forget_deleted", "left"), [(False, {"first", "third"}), (True, {"third"})])
-def test_a_recreated_table_keeps_its_last_snapshot(shelf: Shelf, forget_deleted: bool, left: set[str]) -> None:
+def test_a_recreated_table_keeps_its_last_snapshot_unless_its_losses_are_ignored(shelf: Shelf) -> None:
     for name, id in (("first", "1"), ("second", "2"), ("third", "2")):
         shelf.create(name, {"orders": (id, [1, 2])})
-    assert shelf.prune(forget_deleted=forget_deleted) == left
+    assert shelf.prune(forget_deleted=True) == {"first", "third"}
+    assert shelf.prune(ignore_losses=["table audit"]) == {"first", "third"}
+    assert shelf.prune(ignore_losses=["table ord*"]) == {"third"}
 
 
 @pytest.mark.parametrize("days", [365, -365])

@@ -58,6 +58,21 @@ def test_a_snapshot_from_just_before_a_recreation_does_not_replace_its_predecess
     assert {drop.snapshot for drop in drops(es_census.censuses(records, {}, live))} == kept
 
 
+@pytest.mark.parametrize(
+    ("then", "now", "refilled"), [(0, 60, True), (500, 540, False), (500, 560, True), (500, 40, False)]
+)
+def test_an_index_is_refilled_if_half_of_its_documents_were_deleted(then: int, now: int, refilled: bool) -> None:
+    old, new = (replace(ONE, id=id, what=("orders",)) for id in ("a", "b"))
+    answer: dict[str, Any] = {"snapshots": []}
+    for record, deletes in ((old, then), (new, now)):
+        marks = [*es_census.deletes_marks(record, [old], answer, {"orders": deletes})]
+        for mark in (*marks, *es_census.contents_marks(record, 1, {}, {"orders": 100})):
+            answer["snapshots"].append(
+                listed(parse.mark_name(record.id, mark["kind"], NOON), {"of": record.id, **mark})
+            )
+    assert [drop.kind for drop in drops(es_census.censuses([old, new], answer, {}))] == ["refilled"] * refilled
+
+
 def test_an_elasticsearch_snapshot_with_a_mark_of_a_later_format_is_unknown() -> None:
     mark = listed(parse.mark_name("one", "lock", NOON), {"version": 2})
     found = parse.records("backups", {"snapshots": [listed("one", {}), listed("two", {}), mark]})

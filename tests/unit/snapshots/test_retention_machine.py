@@ -41,7 +41,7 @@ class Machine:
         weights = {
             self.write: 5, self.create: 7, self.prune: 6, self.wipe: 1, self.drain: 1, self.drop: 1, self.restore: 1,
             self.hold: 1, self.release: 1, self.rename: 1, self.damage: 1, self.damage_record: 0.5,
-            self.remove_file: 1, self.damage_newest: 1, self.restore_test: 1, self.jump: 2,
+            self.remove_file: 1, self.damage_newest: 1, self.trickle: 1, self.restore_test: 1, self.jump: 2,
         }  # fmt: skip
         self.random.choices(list(weights), list(weights.values()))[0]()
 
@@ -74,6 +74,17 @@ class Machine:
                 del rows[len(rows) * 2 // 3 :]
                 self.create()
                 self.prune(disturbed=False)
+
+    def trickle(self) -> None:
+        """Lose 3 % of a table between prunes, until the loss is complete."""
+        _, rows = self.tables.setdefault("a", (str(next(self.numbers)), []))
+        rows += (next(self.numbers) for _ in range(100))
+        self.create()
+        for _ in range(2):
+            del rows[len(rows) * 97 // 100 :]
+            self.create()
+            self.prune(disturbed=False)
+        self.wipe()
 
     def drop(self) -> None:
         self.tables.pop(self.random.choice("abc"), None)

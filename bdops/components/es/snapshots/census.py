@@ -17,12 +17,14 @@ from typing import Any
 
 from bdops.components.es.snapshots import parse
 from bdops.components.es.snapshots.indices import LiveIndex
-from bdops.snapshots.census import Census, Measure
-from bdops.snapshots.record import SnapshotRecord
+from bdops.snapshots.census import Census, Measure, is_refilled, token_of
+from bdops.snapshots.record import SnapshotRecord, in_order
 
 CLOCK_LAG = timedelta(seconds=1)
 """Snapshots are dated by a cached clock (`thread_pool.estimated_time_interval`)."""
 PER_MARK = 120
+DELETES, DELETES_PER_MARK = "deletes", 24
+"""The kind of the marks with each index's counter of deletions, which is negative if the index was refilled."""
 _ENTRY = struct.Struct(">HH")
 """A checksum of the index's UUID, and the logarithm of its document count. 0 means unknown for both."""
 _STEPS = 1500
@@ -45,6 +47,31 @@ def contents_marks(
         }
 
 
+def deletes_marks(
+    record: SnapshotRecord, known: Sequence[SnapshotRecord], answer: Mapping[str, Any], deletes: Mapping[str, int]
+) -> Iterator[dict[str, Any]]:
+    """Yield the marks with the counters of the indices that have had deletions. `answer` has the earlier marks.
+
+    A counter starts at 0 again when its shard is opened on a node.
+    """
+    marks, left, counters = parse.marks_by_snapshot(answer), {name for name, n in deletes.items() if n}, {}
+    for earlier in (r for r in reversed(in_order(known)) if left and r.good and r.id != record.id):
+        counted, before = _unpacked(earlier, marks.get(earlier.id, {})), _counters(marks.get(earlier.id, {}))
+        for name in left.intersection(counted):
+            documents, then = counted[name][1], abs(before.get(token_of(name), 0))
+            since = deletes[name] - then if deletes[name] >= then else deletes[name]
+            counters[name] = -deletes[name] if is_refilled(documents, (documents or 0) - since) else deletes[name]
+        left -= counted.keys()
+    entries = sorted((token_of(name), counters.get(name, count)) for name, count in deletes.items() if count)
+    for number, first in enumerate(range(0, len(entries), DELETES_PER_MARK), 1):
+        yield {"kind": f"{DELETES}-{number}", "counters": dict(entries[first : first + DELETES_PER_MARK])}
+
+
+def _counters(marks: Mapping[str, Mapping[str, Any]]) -> dict[str, int]:
+    chunks = (mark["counters"] for kind, mark in marks.items() if kind.startswith(DELETES))
+    return {token: count for chunk in chunks for token, count in chunk.items()}
+
+
 def censuses(
     records: Sequence[SnapshotRecord], answer: Mapping[str, Any], live: Mapping[str, LiveIndex]
 ) -> dict[str, Census]:
@@ -58,10 +85,12 @@ def censuses(
     found = {}
     for record in records:
         counted, measures = _unpacked(record, marks.get(record.id, {})), []
+        counters = _counters(marks.get(record.id, {}))
         for name in parse.whole_ones(record, _indices(record)):
             identity, count = counted.get(name, (None, None))
             thing, internal = f"index {name}", parse.is_internal(name)
-            measures.append(Measure(thing, "documents", count, identity, part=internal, thing=name))
+            refilled = bool(counters) and counters.get(token_of(name), 0) < 0
+            measures.append(Measure(thing, "documents", count, identity, part=internal, thing=name, refilled=refilled))
             if count is None or name in uncounted:
                 size = details.get(record.id, {}).get(name, {}).get("size_in_bytes")
                 incarnation = _incarnation(record, live.get(name))
@@ -89,7 +118,8 @@ def _digest(names: Sequence[str]) -> str:
 
 
 def _packed(index: LiveIndex | None, documents: int | None) -> bytes:
-    identity = 1 + zlib.crc32(index.uuid.encode()) % 0xFFFF if index else 0
+    """A restore over an index keeps its UUID, and gives it a new history."""
+    identity = 1 + zlib.crc32(f"{index.uuid}{index.history or ''}".encode()) % 0xFFFF if index else 0
     return _ENTRY.pack(identity, 0 if documents is None else 1 + round(_STEPS * math.log2(1 + documents)))
 
 

@@ -65,7 +65,10 @@ from bdops.snapshots.targets import is_as_planned, require_as_planned
 
 BUSY_S = 1800.0
 """How long a snapshot that somebody else is making is waited for."""
-_DOCUMENTS = {"filter_path": "_shards.failed,indices.*.primaries.docs.count", "forbid_closed_indices": "false"}
+_DOCUMENTS = {
+    "filter_path": "_shards.failed,indices.*.primaries.docs.count,indices.*.primaries.indexing.delete_total",
+    "forbid_closed_indices": "false",
+}
 PAGE = 500
 SKIPPED = "skipped"
 """The key of a listing that says whether snapshots that cannot be read were left out."""
@@ -381,17 +384,22 @@ class EsVault:
     def _note_contents(self, record: SnapshotRecord, context: ActContext) -> None:
         """Count after the snapshot, which has flushed each shard. If that fails, prune goes by sizes."""
         live: Mapping[str, LiveIndex] = {}
-        documents: dict[str, int] = {}
+        counted: dict[str, Any] = {}
         try:
             live = self.live(parse.indices_of(record))
             for names in name_lists(live):
-                stats = self.entry().get(f"{names}/_stats/docs", _DOCUMENTS, timeout_s=request_timeout(CALL_S))
+                stats = self.entry().get(f"{names}/_stats/docs,indexing", _DOCUMENTS, timeout_s=request_timeout(CALL_S))
                 if not stats["_shards"]["failed"]:
-                    found = stats.get("indices", {}).items()
-                    documents |= {name: body["primaries"]["docs"]["count"] for name, body in found}
+                    counted |= {name: body["primaries"] for name, body in stats.get("indices", {}).items()}
         except BdopsError as e:
             context.say(f"the documents of {record.id} could not be counted: {e.message}")
-        for mark in census.contents_marks(record, next_sequence(self.records()), live, documents):
+        documents = {name: found["docs"]["count"] for name, found in counted.items()}
+        deletes = {name: found.get("indexing", {}).get("delete_total", 0) for name, found in counted.items()}
+        known = parse.records(self.destination, answer := self._read("_all"))
+        for mark in (
+            *census.deletes_marks(record, known, answer, deletes),
+            *census.contents_marks(record, next_sequence(known), live, documents),
+        ):
             self._replace_mark(record.id, mark["kind"], mark)
 
     def _watch(self, id: str, context: ActContext) -> None:

@@ -97,10 +97,11 @@ class FlinkVault:
         return dict.fromkeys(content_of(records) - there, True)
 
     def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
-        return {
-            r.id: Census((Measure(f"the state of {r.state.get(JOB)}", "bytes", r.size_bytes, part=True, rough=True),))
-            for r in records
-        }
+        def size_of(record: SnapshotRecord) -> Measure:
+            job = record.state.get(JOB)
+            return Measure(f"the state of {job}", "bytes", record.size_bytes, part=True, rough=True, thing=job)
+
+        return {record.id: Census((size_of(record),)) for record in records}
 
     def confirm(self, record: SnapshotRecord) -> None:
         require_present(record.state[PATH], self.cluster.deployment, self.neighbours)

@@ -21,6 +21,7 @@ from bdops.snapshots.record import SnapshotRecord, combined, covers_failure, lim
 
 OF, MADE, HOLD, PROVED, NEEDED = "bdops.of", "bdops.made", "bdops.hold", "bdops.proved", "bdops.needed"
 FAILED, RELEASED, CONTENTS = "bdops.failed", "bdops.released", "bdops.contents"
+REFILLED = "bdops.refilled"
 KINDS: Mapping[str, str] = {"hold": HOLD, "proved": PROVED, "needed": NEEDED, "failed": FAILED, "released": RELEASED}
 """The attribute of each kind of mark."""
 UNREADABLE = "unreadable"

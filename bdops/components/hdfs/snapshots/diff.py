@@ -6,7 +6,7 @@ to take sizes from.
 
 from __future__ import annotations
 
-from collections import OrderedDict
+from collections import Counter, OrderedDict
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Literal
@@ -163,6 +163,15 @@ def snapshot_changes(service: Nameservice, root: str, older: str, newer: str, *,
     namenode = service.namenodes[service.active()]
     found = changes(calls.diff_pages(namenode, root, older, newer))
     return map(sizes(namenode, root, older, newer).of, found) if sized else found
+
+
+def removed_files(namenode: NameNode, root: str, older: str, newer: str) -> Counter[str]:
+    """Count the files that were deleted between two snapshots, by the first component of their path."""
+    lookup, removed = sizes(namenode, root, older, newer), Counter[str]()
+    for change in changes(calls.diff_pages(namenode, root, older, newer)):
+        if change.kind == "removed":
+            removed[change.path.partition("/")[0]] += lookup.of(change).files or 0
+    return removed
 
 
 def _text(path: bytes) -> str:

@@ -8,14 +8,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from itertools import islice
-from typing import Any
 
 from bdops.arguments import arguments_of
 from bdops.components.hdfs.namenode import NameNode, Nameservice
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
-from bdops.components.hdfs.snapshots.catalogue import CONTENTS, MADE, Catalogue, records
+from bdops.components.hdfs.snapshots.catalogue import CONTENTS, MADE, REFILLED, Catalogue, Notes, records
 from bdops.components.hdfs.snapshots.deletion import why_oldest_alone
+from bdops.components.hdfs.snapshots.diff import removed_files
 from bdops.components.hdfs.snapshots.drill import UNHURRIED, Drill, FileDrill, Patience, Sample, look_at
 from bdops.components.hdfs.web_files import WebFiles
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
@@ -25,7 +25,7 @@ from bdops.core.units import plural
 from bdops.errors import BdopsError, OperationFailed
 from bdops.hadoop.rpc import RemoteError
 from bdops.snapshots.arguments import Creation, Dated, Deletion, Marking, OfSnapshot
-from bdops.snapshots.census import Census, Measure
+from bdops.snapshots.census import Census, Measure, is_refilled
 from bdops.snapshots.confirmation import deletable
 from bdops.snapshots.holds import hold_before_losses
 from bdops.snapshots.record import (
@@ -39,6 +39,7 @@ from bdops.snapshots.record import (
     SnapshotRecord,
     left_out_since,
     marked,
+    newest_good,
     snapshot_act,
 )
 from bdops.snapshots.restore_tests import testing
@@ -86,10 +87,11 @@ class HdfsVault:
         """Use the counts from a snapshot's creation, and count a snapshot that has none."""
         catalogue = self._catalogue(self.root())
         notes = self.service.on_active(catalogue.read)
-        return {r.id: self._census(r, notes.get(r.state["snapshot_id"], {}).get(CONTENTS, {})) for r in records}
+        return {r.id: self._census(r, notes.get(r.state["snapshot_id"], {})) for r in records}
 
-    def _census(self, record: SnapshotRecord, contents: Mapping[str, Any]) -> Census:
-        files, size, children = record.state.get("files"), record.size_bytes, contents.get("directories")
+    def _census(self, record: SnapshotRecord, notes: Notes) -> Census:
+        files, size, children = record.state.get("files"), record.size_bytes, notes.get(CONTENTS, {}).get("directories")
+        refilled = notes.get(REFILLED, {}).get("directories", ())
         if files is None:
             path = calls.snapshot_path(self.destination, record.id)
             try:
@@ -97,9 +99,24 @@ class HdfsVault:
                 files, size, children = summary.files, summary.size_bytes, self._directories(path)
             except BdopsError as e:
                 return Census(error=f"its files cannot be counted: {e.message}")
-        parts = (Measure(f"directory {name}", "files", count, part=True) for name, count in (children or {}).items())
-        measures = (Measure(self.destination, "files", files), Measure(self.destination, "bytes", size), *parts)
+        parts = (
+            Measure(f"directory {name}", "files", count, part=True, refilled=name in refilled)
+            for name, count in (children or {}).items()
+        )
+        whole = Measure(self.destination, "files", files, refilled="" in refilled)
+        measures = (whole, Measure(self.destination, "bytes", size), *parts)
         return Census(measures, lists_all=None if children is None else "directory ")
+
+    def _refilled(self, root: SnapshotRoot, name: str) -> list[str]:
+        """Return the subdirectories that have lost most files of the previous snapshot; "" is the whole directory."""
+        previous = newest_good(r for r in self._records(root) if r.id != name and "files" in r.state)
+        if previous is None:
+            return []
+        notes = self.service.on_active(self._catalogue(root).read).get(previous.state["snapshot_id"], {})
+        before = {"": previous.state["files"], **(notes.get(CONTENTS, {}).get("directories") or {})}
+        removed = self.service.on_active(lambda n: removed_files(n, root.path, previous.id, name))
+        removed[""] = removed.total()
+        return [path for path, files in before.items() if is_refilled(files, files - removed[path])]
 
     def _directories(self, path: str) -> dict[str, int] | None:
         """Count the files in each directory directly below a path; None if there are too many to note."""
@@ -231,6 +248,8 @@ class HdfsVault:
             note |= {"size_bytes": summary.size_bytes, "files": summary.files}
             contents = {"directories": self._directories(path)}
             self.service.on_active(lambda n: catalogue.write(n, made, CONTENTS, contents))
+            if refilled := self._refilled(root, name):
+                self.service.on_active(lambda n: catalogue.write(n, made, REFILLED, {"directories": refilled}))
         except BdopsError as e:
             context.say(f"what is in {path} could not be counted: {e.message}")
         self.service.on_active(lambda n: catalogue.write(n, made, MADE, note))

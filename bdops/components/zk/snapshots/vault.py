@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import re
 import time
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
@@ -31,10 +32,20 @@ from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
 from bdops.hosts.files import local_file
 from bdops.hosts.ssh import SshPool
 from bdops.snapshots.arguments import Creation, Dated, OfSnapshot, ServerDrill
-from bdops.snapshots.census import Census, Measure
+from bdops.snapshots.census import Census, Measure, is_refilled
 from bdops.snapshots.file_vault import FileVault
 from bdops.snapshots.folder import FILE, SHA256
-from bdops.snapshots.record import COMPARE, CREATE, DRILL, NAMES_DIGEST, RESTORE, UNNAMED, SnapshotRecord, snapshot_act
+from bdops.snapshots.record import (
+    COMPARE,
+    CREATE,
+    DRILL,
+    NAMES_DIGEST,
+    RESTORE,
+    UNNAMED,
+    SnapshotRecord,
+    newest_good,
+    snapshot_act,
+)
 from bdops.snapshots.resuming import next_name, save_again
 from bdops.snapshots.targets import is_as_planned, require_as_planned
 
@@ -48,6 +59,8 @@ OWN_ZNODES = "/bdops-"
 """The lease of a job is among them, and is a new znode in each snapshot."""
 SUBTREES = "subtrees"
 """The key of a record's `state` with the czxid of each znode below the root, and its number of descendants."""
+REFILLED = "refilled"
+"""The key of a record's `state` with the subtrees that have lost most znodes of the previous snapshot."""
 NUMBERED = re.compile(rb"\d{10}$")
 """How a sequential znode ends: those come and go, and nobody asks for one of them."""
 OUR_OWN = ("DESTINATION_FULL", "DESTINATION_UNWRITABLE", "DESTINATION_UNREADABLE", "NAME_TAKEN")
@@ -96,13 +109,14 @@ class ZkVault(FileVault):
 
     def census_of(self, record: SnapshotRecord) -> Census:
         state = record.state
-        lasting = state["znodes"] - state.get("ephemerals", 0) if "znodes" in state else None
+        refilled = state.get(REFILLED, ())
+        tree = Measure("the tree", "znodes", _lasting(state), refilled="/" in refilled)
         subtrees = (
-            Measure(f"znode {name}", "descendants", below, czxid, part=True)
+            Measure(f"znode {name}", "descendants", below, czxid, part=True, refilled=name in refilled)
             for name, (czxid, below) in state.get(SUBTREES, {}).items()
         )
         return Census(
-            (Measure("the tree", "znodes", lasting), Measure("the tree", "bytes", state.get("data_bytes")), *subtrees),
+            (tree, Measure("the tree", "bytes", state.get("data_bytes")), *subtrees),
             lists_all="znode " if SUBTREES in state else None,
         )
 
@@ -286,7 +300,8 @@ class ZkVault(FileVault):
     def _written(self, server: Server, asked: SnapshotRecord, stream: Sent, context: ActContext) -> SnapshotRecord:
         """The record of a snapshot that is written to its file as it comes. Raises OperationFailed when it is none."""
         began = time.monotonic()
-        top = Top()
+        previous = newest_good(self.records())
+        top = Top(previous=previous.state if previous else {})
         name = f"{asked.id}{SETTINGS.snapshot_files[0]}"
         reader = SnapshotReader(tee := Tee(stream))
         try:
@@ -313,6 +328,11 @@ class ZkVault(FileVault):
                 **top.state,
             },
         )
+
+
+def _lasting(state: Mapping[str, Any]) -> int | None:
+    """Return the number of znodes in a snapshot that are not ephemeral."""
+    return int(state["znodes"] - state.get("ephemerals", 0)) if "znodes" in state else None
 
 
 def _position(instance: Instance) -> int:
@@ -406,21 +426,33 @@ class Tee:
 
 @dataclass(slots=True)
 class Top:
-    """The znodes below the root, in little memory: the first names, and a digest of all, whatever their order."""
+    """The znodes below the root, in little memory: the first names, and a digest of all, whatever their order.
+
+    `previous` is the state of the snapshot before. `survivors` counts its znodes that still exist, in each subtree.
+    """
 
     names: list[str] = field(default_factory=list)
     digest: int = 0
     subtrees: dict[str, list[Any]] = field(default_factory=dict)
+    previous: Mapping[str, Any] = field(default_factory=dict)
+    survivors: Counter[str] = field(default_factory=Counter)
+    previous_zxid: int = field(init=False)
+
+    def __post_init__(self) -> None:
+        self.previous_zxid = int(self.previous.get("zxid", "0"), 16)
 
     def count(self, node: Node) -> None:
         """Take in a znode that is not ephemeral. A snapshot has each znode before its descendants."""
+        survives = node.czxid <= self.previous_zxid
+        self.survivors["/"] += survives
         if node.path.count(b"/") == 1:
             if not node.owner and not NUMBERED.search(node.path):
                 self.add(node.name)
                 if len(self.names) <= WHAT_MAX and not node.name.startswith(OWN_ZNODES):
                     self.subtrees[node.name] = [f"{node.czxid:#x}", 0]
-        elif subtree := self.subtrees.get(node.name[: node.name.find("/", 1)]):
+        elif subtree := self.subtrees.get(name := node.name[: node.name.find("/", 1)]):
             subtree[1] += 1
+            self.survivors[name] += survives
 
     def add(self, name: str) -> None:
         self.digest ^= int.from_bytes(hashlib.sha256(name.encode(errors="backslashreplace")).digest()[:8], "big")
@@ -434,7 +466,11 @@ class Top:
     @property
     def state(self) -> dict[str, Any]:
         """What a record keeps of the subtrees, or in place of too many names."""
-        return {SUBTREES: self.subtrees} if len(self.names) <= WHAT_MAX else {NAMES_DIGEST: f"{self.digest:016x}"}
+        before = {name: below for name, (_, below) in self.previous.get(SUBTREES, {}).items() if name in self.subtrees}
+        before["/"] = _lasting(self.previous)
+        refilled = [name for name, count in before.items() if is_refilled(count, self.survivors[name])]
+        named = {SUBTREES: self.subtrees} if len(self.names) <= WHAT_MAX else {NAMES_DIGEST: f"{self.digest:016x}"}
+        return {**named, **({REFILLED: refilled} if refilled else {})}
 
 
 def chunks(reader: SnapshotReader, tee: Tee, top: Top, tell: Callable[[int], None]) -> Iterator[bytes]:
