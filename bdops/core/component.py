@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Generic, Protocol, TypeVar
 
@@ -87,7 +87,8 @@ class Component(Generic[StateT]):
     `lists`: what `bdops watch` shows besides checks and servers. `traces`: what `bdops changes` learns from a state.
     `work`: the applications or jobs of a state that a word names, for `bdops why`.
     `kept_files`: the files of its servers that no job of another system may change. It never raises.
-    `has_file`: of a system that stores files, whether it has a path, within so many seconds. Raises BdopsError.
+    `file_sizes` and `read_file`: of a system that stores files, a directory's files within so many seconds, and the
+    content of a file. Both raise BdopsError.
     `missing_right`: for a command that changes something (its words after the component's name), what the inventory's
     login is not allowed, without changing anything. None: nothing is known to be missing. Raises BdopsError.
     """
@@ -112,7 +113,8 @@ class Component(Generic[StateT]):
     traces: Traces[StateT] = field(default_factory=Traces)
     missing_right: Callable[[Deployment, str, float], str | None] | None = None
     kept_files: Callable[[Deployment, float], Sequence[KeptFile]] | None = None
-    has_file: Callable[[Deployment, str, float], bool] | None = None
+    file_sizes: Callable[[Deployment, str, float], Mapping[str, int]] | None = None
+    read_file: Callable[[Deployment, str], Iterable[bytes]] | None = None
     work: Callable[[StateT, str], Sequence[Work]] = lambda state, word: ()
     in_force: Callable[[Any], Any] | None = None
 

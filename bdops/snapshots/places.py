@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 from bdops.core.model import Deployment
@@ -19,8 +20,15 @@ def default_folder(cluster: str, component: str) -> Path:
     return user_state_path("bdops") / "backups" / cluster / component
 
 
-def has_file(storage: Deployment, path: str, timeout_s: float) -> bool:
-    """Ask a system that stores files, such as HDFS, whether it has this one. Raises BdopsError."""
-    ask = component_of(storage.component).has_file
-    assert ask is not None, f"{storage.component} stores no files"
-    return ask(storage, path, timeout_s)
+def file_sizes(storage: Deployment, directory: str, timeout_s: float) -> Mapping[str, int]:
+    """List a directory of a system that stores files, such as HDFS. A missing one is empty. Raises BdopsError."""
+    query = component_of(storage.component).file_sizes
+    assert query is not None, f"{storage.component} stores no files"
+    return query(storage, directory, timeout_s)
+
+
+def read_file(storage: Deployment, path: str) -> Iterable[bytes]:
+    """Stream a file of such a system. Raises BdopsError."""
+    read = component_of(storage.component).read_file
+    assert read is not None, f"{storage.component} stores no files"
+    return read(storage, path)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
 from bdops.components.hdfs.balancing.uneven import RULES as BALANCE_RULES
@@ -69,11 +69,17 @@ def kept_files(deployment: Deployment, timeout_s: float) -> list[KeptFile]:
     return ask(deployment, timeout_s)
 
 
-def has_file(deployment: Deployment, path: str, timeout_s: float) -> bool:
+def file_sizes(deployment: Deployment, directory: str, timeout_s: float) -> dict[str, int]:
     from bdops.components.hdfs.source import nameservice
 
     with nameservice(deployment, timeout_s=timeout_s) as service:
-        return service.on_active(lambda namenode: namenode.exists(path))
+        return service.on_active(lambda namenode: {e.name: e.length_bytes for e in namenode.listing(directory)})
+
+
+def read_file(deployment: Deployment, path: str) -> Iterable[bytes]:
+    from bdops.components.hdfs.web_files import WebFiles
+
+    return WebFiles.of(deployment).read(path)
 
 
 COMPONENT = Component(
@@ -93,7 +99,8 @@ COMPONENT = Component(
     messages=MESSAGES,
     entrance=Entrance(ask=discover, port="http_port", role="namenode"),
     kept_files=kept_files,
-    has_file=has_file,
+    file_sizes=file_sizes,
+    read_file=read_file,
     doors=DOORS,
     lists=LISTS,
     traces=TRACES,

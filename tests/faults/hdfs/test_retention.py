@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import struct
 from collections.abc import Iterator
+from uuid import UUID
 
 import pytest
 
@@ -82,7 +84,11 @@ def test_a_snapshot_that_fails_its_restore_test_replaces_no_other(lab: Lab, bdop
 
 def test_a_savepoint_in_hdfs_is_confirmed_only_while_it_exists(lab: Lab, snapshots: Snapshots) -> None:
     flink = Deployment(cluster=lab.name, component="flink", instances=(), settings=None)
-    hdfs_web.write(lab, f"{ROOT}/savepoint-1/_metadata", b"state")
+    name = str(UUID(int=7))
+    hdfs_web.write(lab, f"{ROOT}/savepoint-1/_metadata", struct.pack(">bh36sq", 6, 36, name.encode(), 5))
+    with pytest.raises(OperationFailed, match="lacks its state file"):
+        require_present(f"hdfs://{ROOT}/savepoint-1", flink, [lab.deployment("hdfs")])
+    hdfs_web.write(lab, f"{ROOT}/savepoint-1/{name}", b"state")
     require_present(f"hdfs://{ROOT}/savepoint-1", flink, [lab.deployment("hdfs")])
     with pytest.raises(OperationFailed, match="is gone"):
         require_present(f"hdfs://{ROOT}/savepoint-2", flink, [lab.deployment("hdfs")])

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import json
+import struct
+from contextlib import nullcontext
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
+from uuid import UUID
 
 import pytest
 
@@ -22,7 +25,7 @@ from bdops.components.kafka.snapshots import vault as kafka_vault
 from bdops.components.kafka.snapshots.content import Metadata
 from bdops.components.kafka.snapshots.planning import drill as kafka_drill
 from bdops.core.model import Deployment
-from bdops.errors import StateUnknown
+from bdops.errors import OperationFailed, StateUnknown
 from bdops.snapshots.arguments import ServerDrill
 from bdops.snapshots.census import drops
 from bdops.snapshots.confirmation import reliances
@@ -109,6 +112,17 @@ def test_a_dropped_hive_database_shows_in_records_that_only_count_rows(tmp_path:
     vault = HiveVault.of(tmp_path, Deployment(cluster="prod", component="hive", instances=(), settings=None))
     records = [replace(ONE, id=f"with-{n}", state={"rows": {"DBS": n, "TBLS": 1000}}) for n in (50, 49)]
     assert [(drop.snapshot, drop.definite) for drop in drops(vault.census(records))] == [("with-50", True)]
+
+
+@pytest.mark.parametrize("size", [None, 10, 30_000])
+def test_a_savepoint_is_confirmed_only_with_all_its_state_files(tmp_path: Path, size: int | None) -> None:
+    flink, name = Deployment(cluster="prod", component="flink", instances=(), settings=None), str(UUID(int=7))
+    handle = struct.pack(">bh36sq", 6, 36, name.encode(), 30_000)
+    (tmp_path / "_metadata").write_bytes(bytes((1 << 20) - 20) + handle + bytes(9))
+    if size is not None:
+        (tmp_path / name).write_bytes(bytes(size))
+    with nullcontext() if size == 30_000 else pytest.raises(OperationFailed, match=f"lacks its state file {name}"):
+        require_present(f"file:{tmp_path}", flink, ())
 
 
 def test_a_savepoint_is_confirmed_only_where_bdops_can_look(tmp_path: Path) -> None:
