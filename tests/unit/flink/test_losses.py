@@ -108,3 +108,18 @@ def test_a_sink_that_commits_is_found_in_a_job_graph() -> None:
     chained = {"description": "Map<br/>+- to kafka: Writer<br/>   +- to kafka: Committer<br/>"}
     assert committers([{"description": "Source: numbers<br/>"}, chained]) == ["to kafka: Committer"]
     assert committers([{"description": "tally<br/>+- Sink: Writer<br/>"}]) == []
+
+
+@pytest.mark.parametrize(
+    ("description", "found"),
+    [
+        ("Map<br/>+- Sink: Unnamed<br/>", ["Sink: Unnamed"]),
+        ("Map<br/>+- Sink: orders Writer<br/>", ["Sink: orders Writer"]),
+        ("Map -&gt; (Sink: orders, Sink: Print to Std. Out)", ["Sink: orders"]),
+        ("[2]:Calc(select=[id])<br/>+- [3]:Sink(table=[orders])<br/>", ["[3]:Sink(table=[orders])"]),
+        ("IcebergFilesCommitter<br/>", ["IcebergFilesCommitter"]),
+        ("Map<br/>:- Sink: Print to Std. Out<br/>+- Sink: Discard<br/>", []),
+    ],
+)
+def test_a_legacy_sink_may_commit_unless_its_name_says_that_it_discards(description: str, found: list[str]) -> None:
+    assert committers([{"description": description}]) == found

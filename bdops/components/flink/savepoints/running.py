@@ -114,10 +114,19 @@ def _program(cluster: FlinkCluster, launch: Launch) -> dict[str, Any]:
     return {"entryClass": launch.entry_class, "programArgsList": list(args), "parallelism": launch.parallelism}
 
 
+_SINK = re.compile(r"(\[\d+]:)?Sink[:(]")
+_HARMLESS_SINK = re.compile(r": Writer\)*$|Print to Std|(?i:discard|blackhole)")
+
+
 def committers(nodes: Iterable[Json]) -> list[str]:
-    """Return the two-phase-commit sinks among the nodes of a job graph, by the name of their last operator."""
-    operators = (line for node in nodes for line in node.get("description", "").split("<br/>"))
-    return [name.lstrip(" :+-") for name in operators if re.search(r": (Global )?Committer\b", name)]
+    """Return the operators of a job graph that may commit transactions.
+
+    A SinkFunction such as FlinkKafkaProducer has no Committer, and the graph shows only its name. So each one counts,
+    unless that name says that it prints or discards.
+    """
+    chains = (re.split(r"<br/>| -&gt; \(?|, (?=Sink)", node.get("description", "")) for node in nodes)
+    names = (name.lstrip(" :+-") for chain in chains for name in chain)
+    return [name for name in names if "Committer" in name or (_SINK.match(name) and not _HARMLESS_SINK.search(name))]
 
 
 def _require_no_committer(rest: Rest, jar: str, program: Mapping[str, Any], launch: Launch) -> None:
@@ -126,7 +135,7 @@ def _require_no_committer(rest: Rest, jar: str, program: Mapping[str, Any], laun
         raise OperationFailed(
             f"the restore test was not started: {listed(sinks, 3)} could commit or abort the real job's transactions",
             where=launch.job,
-            hint="Let `drill_args` replace that sink by one that discards. "
+            hint="Let `drill_args` replace that sink by a DiscardingSink named `discard`. "
             f"If the sink has another `uid` and target, add --accept-risk {DRILL_COMMITS}",
             code="FLINK_DRILL_COMMITS",
         )
