@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from itertools import count
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from bdops.errors import BdopsError, OperationFailed
 
 if TYPE_CHECKING:
     from bdops.core.actor import ActContext
 
+Saved = TypeVar("Saved")
 NOT_SAVED = "RESTORE_NOT_SAVED"
 NOT_SAVED_RULE = {NOT_SAVED: "a resumed restore cannot save what it replaces, so the writes of the pause are lost"}
 
@@ -25,10 +26,10 @@ def next_name(id: str, find: Callable[[str], object]) -> str:
     return next(name for number in count(2) if find(name := f"{id}-{number}") is None)
 
 
-def save_again(save: Callable[[], None], context: ActContext) -> None:
+def save_again(save: Callable[[], Saved], context: ActContext) -> Saved | None:
     """Raises OperationFailed if `save` fails. That can be accepted: a half done restore must have a way to its end."""
     try:
-        save()
+        return save()
     except BdopsError as e:
         if not context.accepts(NOT_SAVED):
             raise OperationFailed(
@@ -39,3 +40,4 @@ def save_again(save: Callable[[], None], context: ActContext) -> None:
                 code="RESTORE_NOT_SAVED",
             ) from e
         context.say(f"not saved again, as accepted: {e.message}")
+        return None

@@ -5,19 +5,30 @@ from __future__ import annotations
 import json
 import shutil
 import threading
+import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from dataclasses import replace
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 import yaml
+from kazoo.security import make_acl
 
 from bdops.components.zk.client.session import session
 from bdops.components.zk.lab import servers as zk
+from bdops.components.zk.snapshots import planning
+from bdops.components.zk.snapshots.vault import ZkVault
+from bdops.core.plan import Step, Target
+from bdops.errors import OperationFailed
 from bdops.jobs.store import Job
 from bdops.lab.lab import Lab
+from bdops.snapshots.planning import Occasion
+from bdops.snapshots.record import CREATE
 from tests.conftest import Bdops
 from tests.contract.cli import Ran
 from tests.faults import jobs
@@ -486,3 +497,46 @@ def test_what_is_written_while_a_restore_is_paused_is_saved_too(
     resumed = bdops(*own, "jobs", "resume", timeout_s=240)
     assert (resumed.returncode, changes(snapshot, "base")) == (0, {}), resumed.stderr
     assert changes(snapshot, "base", f"{first}-2")[f"{TREE}/later"] == "added"
+
+
+def test_an_import_overwrites_only_what_its_safety_snapshot_has(lab: Lab, folder: Path, tmp_path: Path) -> None:
+    deployment, file = lab.deployment("zk"), tmp_path / "export.json"
+    vault, former = ZkVault.of(folder, deployment), dict[str, Step]()
+    context: Any = SimpleNamespace(
+        say=print, waiting=print, wait=time.sleep, accepts=lambda rule: False, former_step=former.get, attempt=1
+    )
+
+    def run(target: Target) -> Step:
+        step = Step(id="1", component="zk", name=target.name, acts=target.acts, args=target.args)
+        ZkVault.of(target.args["destination"], deployment).act(step, step.acts[0]).perform(step, context)
+        return step
+
+    put(lab, quiet="old", written="old", guarded="old")
+    planning.export(vault, None, TREE, file)
+    put(lab, quiet="new", written="new", guarded="new")
+    before = planning.snapshot_before_import(vault, file, Occasion("anna", None, datetime.now(UTC)))
+    save, overwrite = planning.importing(file, None, overwrite=True, before=before).targets
+    saved = run(save)
+    with session(deployment.instances, timeout_s=30) as client:
+        client.set(f"{TREE}/written", b"late")
+        client.set_acls(f"{TREE}/guarded", [make_acl("world", "anyone", read=True, write=True, admin=True)])
+        with pytest.raises(OperationFailed, match="written after the safety snapshot"):
+            run(overwrite)
+        assert [client.get(f"{TREE}/{name}")[0] for name in ("quiet", "written", "guarded")] == [
+            b"old",
+            b"late",
+            b"new",
+        ]
+        former[CREATE] = saved
+        run(overwrite)
+        assert client.get(f"{TREE}/written")[0] == b"old"
+    with vault.nodes(vault.files.existing(f"{before.id}-2")) as nodes:
+        assert [node.data for node in nodes if node.name == f"{TREE}/written"] == [b"late"]
+
+
+def test_the_live_tree_is_read_from_files_where_no_server_may_be_asked(lab: Lab, folder: Path) -> None:
+    deployment = lab.deployment("zk")
+    instances = (replace(i, settings=replace(i.settings, admin_port=None)) for i in deployment.instances)
+    put(lab, a="1")
+    with ZkVault.of(folder, replace(deployment, instances=tuple(instances))).nodes(None) as nodes:
+        assert [node.data for node in nodes if node.name == f"{TREE}/a"] == [b"1"]

@@ -171,8 +171,11 @@ def test_a_log_that_was_open_when_the_snapshot_began_counts() -> None:
 
 @pytest.mark.parametrize(
     ("version", "admin_port", "sends"),
-    [("3.9.5", 8080, True), ("3.10.0", 8080, True), ("3.8.4", 8080, False), ("3.9.5", None, False), (None, 8080, True)],
-)
+    [
+        ("3.9.4", 8080, True), ("3.10.0", 8080, True), ("3.9.10", 8080, True), (None, 8080, True),
+        ("3.8.4", 8080, False), ("3.9.5", None, False), ("3.9.0", 8080, False), ("3.9.3-c26634f", 8080, False),
+    ],
+)  # fmt: skip
 def test_who_can_be_asked_for_a_snapshot(version: str | None, admin_port: int | None, sends: bool) -> None:
     assert sends_snapshots(version, Settings(admin_port=admin_port)) is sends
 

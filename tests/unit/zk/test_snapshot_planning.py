@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from bdops.components.zk.losses import REPLAYS_LOG
 from bdops.components.zk.snapshots.logical import Exported, export_lines
 from bdops.components.zk.snapshots.planning import importing, replacing, require_way
 from bdops.core.plan import GATE, Target
@@ -63,7 +64,8 @@ def test_the_tree_is_kept_then_replaced_then_all_restart_then_it_is_compared() -
     [
         ("3.8.4", 8080, "none", False),
         ("3.9.2", None, "none", False),
-        ("3.9.2", 8080, "none", True),
+        ("3.9.2", 8080, "none", False),
+        ("3.9.4", 8080, "none", True),
         ("3.8.4", 8080, "{}", True),
     ],
 )
@@ -80,6 +82,8 @@ def test_without_a_way_to_a_snapshot_no_job_is_made(
     state = replace(state, servers=tuple(replace(s, version=version) for s in state.servers or ()))
     with nullcontext() if way else pytest.raises(ConfigError, match="no server sends snapshots"):
         require_way(state, cluster.deployments[0].instances)
+    if (version, admin_port) == ("3.9.2", 8080):
+        require_way(state, cluster.deployments[0].instances, accepted=[REPLAYS_LOG])
 
 
 def test_an_export_goes_where_it_was_or_where_it_is_told_to(tmp_path: Path) -> None:
@@ -88,7 +92,7 @@ def test_an_export_goes_where_it_was_or_where_it_is_told_to(tmp_path: Path) -> N
     (target,) = importing(file, None, overwrite=False).targets
     assert target.args == {
         "id": "config.json", "destination": str(tmp_path), "export": str(file), "under": "/config", "overwrite": False,
-        "sha256": sha256(file.read_bytes()).hexdigest(),
+        "sha256": sha256(file.read_bytes()).hexdigest(), "saved_in": None,
     }  # fmt: skip
     (target,) = importing(file, "/other", overwrite=True).targets
     assert target.note == "0 znodes at /other; those that differ are set"

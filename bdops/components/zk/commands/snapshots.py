@@ -38,6 +38,7 @@ def register(app: App) -> None:
         selector: SelectorArgument = None,
         name: Name = None,
         destination: Destination = None,
+        accept_risk: AcceptRisk = None,
     ) -> None:
         """Take a snapshot of the most advanced server into a file, read it to its end, and note its zxid and digests.
 
@@ -49,7 +50,12 @@ def register(app: App) -> None:
         snapshots = Snapshots(session_of(ctx), "zk", selector, destination)
         asked = snapshots.occasion()
         id = checked_name(name or asked.dated(snapshots.deployment.cluster))
-        snapshots.carry_out("create", lambda actor, state: creating(snapshots.vault_of(actor), state, id, asked))
+        accepted = accepted_risks(["zk"], accept_risk)
+        snapshots.carry_out(
+            "create",
+            lambda actor, state: creating(snapshots.vault_of(actor), state, id, asked, accepted),
+            accepted=accepted,
+        )
 
     @verbs.command()
     def drill(

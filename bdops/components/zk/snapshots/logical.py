@@ -212,15 +212,37 @@ def write_new(file: Path, parts: Iterable[bytes]) -> None:
         raise OperationFailed(f"it cannot be written: {e.strerror or e}", where=str(file)) from None
 
 
+@dataclass(frozen=True, slots=True)
+class SavedVersions:
+    """The versions of the znodes in a snapshot, which has every transaction up to `zxid`.
+
+    `others` has the mzxid and aversion of each znode that was written later, or whose ACL has ever been changed.
+    """
+
+    zxid: int
+    others: Mapping[str, tuple[int, int]]
+
+    @classmethod
+    def of(cls, nodes: Iterable[Node], zxid: int) -> SavedVersions:
+        return cls(zxid, {n.name: (n.mzxid, n.aversion) for n in nodes if n.mzxid > zxid or n.aversion})
+
+    def has(self, path: str, live: ZnodeStat) -> bool:
+        """Return whether the snapshot has the present data and ACL of a znode."""
+        if path in self.others:
+            return self.others[path] == (live.mzxid, live.aversion)
+        return live.mzxid <= self.zxid and not live.aversion
+
+
 @dataclass(slots=True)
 class Imported:
-    """What an import did, and what it left as it was."""
+    """What an import did, and what it left as it was. `unsaved` are the znodes that its safety snapshot lacks."""
 
     created: int = 0
     same: int = 0
     changed: int = 0
     left: int = 0
     left_paths: list[str] = field(default_factory=list)
+    unsaved: list[str] = field(default_factory=list)
 
     def __str__(self) -> str:
         text = f"{self.created:,} created, {self.same:,} the same already, {self.changed:,} set"
@@ -229,9 +251,12 @@ class Imported:
         return text
 
 
-def put_in(deployment: Deployment, file: Path, under: str, *, overwrite: bool, context: ActContext) -> Imported:
+def put_in(
+    deployment: Deployment, file: Path, under: str, *, overwrite: bool, saved: SavedVersions | None, context: ActContext
+) -> Imported:
     """Create what is missing; with `overwrite` set data and ACL of what differs. Nothing is deleted; safe to repeat.
 
+    With `saved`, only what that snapshot has is overwritten.
     Raises ConfigError, NotAuthorised, Unreachable, and OperationFailed with the path.
     """
     total = Imported()
@@ -244,7 +269,7 @@ def put_in(deployment: Deployment, file: Path, under: str, *, overwrite: bool, c
         lines.seek(0)
         entries = read_export(_bounded(lines), str(file))
         while batch := list(islice(entries, BATCH)):
-            _batch(client, [(_joined(base, e.path), e) for e in batch], overwrite, total)
+            _batch(client, [(_joined(base, e.path), e) for e in batch], overwrite, saved, total)
             context.waiting(f"znodes: {total}")
             context.wait(0)
     return total
@@ -313,7 +338,9 @@ def _joined(base: str, path: str) -> str:
     return "/" + "/".join(part.strip("/") for part in (base, path) if part.strip("/"))
 
 
-def _batch(client: KazooClient, batch: list[tuple[str, Entry]], overwrite: bool, total: Imported) -> None:
+def _batch(
+    client: KazooClient, batch: list[tuple[str, Entry]], overwrite: bool, saved: SavedVersions | None, total: Imported
+) -> None:
     """All creations at once: a session's requests are carried out in their order, so parents are there in time."""
     from kazoo.exceptions import NodeExistsError
 
@@ -326,7 +353,7 @@ def _batch(client: KazooClient, batch: list[tuple[str, Entry]], overwrite: bool,
                 continue
         except NodeExistsError:
             pass
-        _existing(client, path, entry, overwrite, total)
+        _existing(client, path, entry, overwrite, saved, total)
 
 
 def _create_async(client: KazooClient, path: str, entry: Entry) -> Any:
@@ -340,7 +367,9 @@ def _create_async(client: KazooClient, path: str, entry: Entry) -> Any:
     return client.create_async(path, entry.data, acl=acl)
 
 
-def _existing(client: KazooClient, path: str, entry: Entry, overwrite: bool, total: Imported) -> None:
+def _existing(
+    client: KazooClient, path: str, entry: Entry, overwrite: bool, saved: SavedVersions | None, total: Imported
+) -> None:
     data, stat = _result(client.get_async(path), path)
     live = _LiveZnode(data, stat, _result(client.get_acls_async(path), path)[0])
     same_data, same_acl = live.has_data(entry), live.has_acl(entry)
@@ -350,6 +379,8 @@ def _existing(client: KazooClient, path: str, entry: Entry, overwrite: bool, tot
         total.left += 1
         if len(total.left_paths) < SAID:
             total.left_paths.append(path)
+    elif saved and not saved.has(path, live.stat):
+        total.unsaved.append(path)
     else:
         # By version: what somebody else sets in between is not lost without a word.
         if not same_data:

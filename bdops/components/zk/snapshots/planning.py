@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+from bdops.components.zk.losses import REPLAYS_LOG
 from bdops.components.zk.snapshots.diff import Compared, compared
 from bdops.components.zk.snapshots.logical import Exported, check_export, export_lines, write_new
 from bdops.components.zk.snapshots.rebuild import rebuild_targets
 from bdops.components.zk.snapshots.restore import Before, Restored
-from bdops.components.zk.snapshots.server_files import sends_snapshots
+from bdops.components.zk.snapshots.server_files import replays_log, sends_snapshots
 from bdops.components.zk.snapshots.vault import Import, ZkVault, in_order
 from bdops.components.zk.state import ZkState
 from bdops.core.model import Instance
@@ -30,9 +31,9 @@ from bdops.snapshots.resuming import saved_for
 from bdops.snapshots.targets import create_target, drill_target, find_good, restore_target
 
 
-def creating(vault: ZkVault, state: ZkState, id: str, asked: Occasion) -> Proposal:
+def creating(vault: ZkVault, state: ZkState, id: str, asked: Occasion, accepted: Collection[str] = ()) -> Proposal:
     """Take a snapshot of the most advanced server. Raises ConfigError where there is no way to one."""
-    require_way(state, vault.deployment.instances)
+    require_way(state, vault.deployment.instances, accepted)
     return create(vault, id, asked, "the whole tree to")
 
 
@@ -43,13 +44,20 @@ def can_snapshot(state: ZkState, instances: Sequence[Instance]) -> bool:
     return not servers or any(not i.host.ssh.none or sends_snapshots(version, i.settings) for i, version in servers)
 
 
-def require_way(state: ZkState, instances: Sequence[Instance]) -> None:
+def require_way(state: ZkState, instances: Sequence[Instance], accepted: Collection[str] = ()) -> None:
     """Raise ConfigError where no server sends snapshots, and no host lets us copy its files. Pure."""
-    if not can_snapshot(state, instances):
+    if can_snapshot(state, instances):
+        return
+    if not any(replays_log(server.version, instances[0].settings) for server in in_order(state)):
         raise ConfigError(
             "no server sends snapshots, and their hosts take no logins (`ssh: none`), so that no files can be copied",
-            hint="ZooKeeper sends them from 3.9 on, at the `admin_port` of the inventory. `bdops zk snapshot export "
-            "FILE` writes the znodes as JSON",
+            hint="Upgrade to ZooKeeper 3.9.4 and set `admin_port` in the inventory, or allow SSH logins.",
+            code="ZK_NO_WAY_TO_SNAPSHOTS",
+        )
+    if REPLAYS_LOG not in accepted:
+        raise ConfigError(
+            "no server sends snapshots without risk to its tree (ZOOKEEPER-4872), and no host allows an SSH login",
+            hint=f"Upgrade to ZooKeeper 3.9.4, or stop all writes and add --accept-risk {REPLAYS_LOG}.",
             code="ZK_NO_WAY_TO_SNAPSHOTS",
         )
 
@@ -139,6 +147,7 @@ def importing(file: Path, under: str | None, *, overwrite: bool, before: Creatio
         under=where,
         overwrite=overwrite,
         sha256=local_file(file).sha256,
+        saved_in=before,
     )
     note = f"{count:,} znodes at {where}; those that differ are {'set' if overwrite else 'left'}"
     target = restore_target(args, note)

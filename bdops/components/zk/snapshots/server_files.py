@@ -69,9 +69,18 @@ class DataFile:
 
 
 def sends_snapshots(version: str | None, settings: Settings) -> bool:
-    """Whether a server can be asked for a snapshot; one that does not tell its version is."""
+    """Return whether a server can safely be asked for a snapshot. A server of an unknown version can."""
     found = re.match(r"(\d+)\.(\d+)", version or "")
-    return settings.admin_port is not None and (found is None or (int(found[1]), int(found[2])) >= SENDS_SINCE)
+    has_command = found is None or (int(found[1]), int(found[2])) >= SENDS_SINCE
+    return settings.admin_port is not None and has_command and not replays_log(version, settings)
+
+
+def replays_log(version: str | None, settings: Settings) -> bool:
+    """Return whether a server sends snapshots, but first applies its transaction log to its live tree.
+
+    That log has transactions which are not committed yet, and may never be (ZOOKEEPER-4872).
+    """
+    return settings.admin_port is not None and re.match(r"3\.9\.[0-3]\b", version or "") is not None
 
 
 def listed(answer: str) -> list[DataFile]:

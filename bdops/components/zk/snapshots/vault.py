@@ -11,23 +11,25 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any, Protocol
 
 from bdops.arguments import arguments_of
 from bdops.components.zk import ensemble
 from bdops.components.zk.advice import KEEP_TREES
 from bdops.components.zk.client.transfer import endpoint_of, patiently, snapshot_stream
+from bdops.components.zk.losses import IMPORT_NOT_SAVED, REPLAYS_LOG
 from bdops.components.zk.read import read_server, read_state
 from bdops.components.zk.settings import SETTINGS
 from bdops.components.zk.snapshots import drill, logical, restore
 from bdops.components.zk.snapshots.format import Damaged, Node, SnapshotReader, Stream, Summary, summarise
-from bdops.components.zk.snapshots.server_files import sends_snapshots, tree_of_files
+from bdops.components.zk.snapshots.server_files import replays_log, sends_snapshots, tree_of_files
 from bdops.components.zk.standing import LOST_PERCENT, znodes_missing
 from bdops.components.zk.state import Server, ZkState, Zxid
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
 from bdops.core.model import Instance
 from bdops.core.plan import Step
-from bdops.core.units import format_size
+from bdops.core.units import format_size, listed
 from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
 from bdops.hosts.files import local_file
 from bdops.hosts.ssh import SshPool
@@ -69,12 +71,16 @@ OUR_OWN = ("DESTINATION_FULL", "DESTINATION_UNWRITABLE", "DESTINATION_UNREADABLE
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Import(OfSnapshot):
-    """What a step is told that creates the znodes of an `export`, a file, below the znode `under`."""
+    """What a step is told that creates the znodes of an `export`, a file, below the znode `under`.
+
+    `saved_in` is the snapshot that the job takes first.
+    """
 
     export: str
     under: str
     overwrite: bool
     sha256: str | None = None
+    saved_in: Creation | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -130,9 +136,25 @@ class ZkVault(FileVault):
             with source:
                 yield self._told(SnapshotReader(source), file)
             return
-        instance = self._instance(self._servers()[0])
-        with snapshot_stream(endpoint_of(instance), timeout_s=ANSWER_S) as stream:
-            yield self._told(SnapshotReader(stream), Path(instance.name))
+        instance = self._instance(server := self._servers()[0])
+        if sends_snapshots(server.version, instance.settings):
+            with snapshot_stream(endpoint_of(instance), timeout_s=ANSWER_S) as stream:
+                yield self._told(SnapshotReader(stream), Path(instance.name))
+            return
+        with (
+            TemporaryDirectory(prefix="bdops-zk-") as copies,
+            self._copied(instance, Path(copies), lambda _: None) as tree,
+        ):
+            yield self._told(SnapshotReader(tree), Path(instance.name))
+
+    @contextmanager
+    def _copied(self, instance: Instance, copies: Path, show: Callable[[str], None]) -> Iterator[PartsStream]:
+        """A server's tree, from its files, which are copied over SSH into the empty directory `copies`."""
+        with (
+            SshPool([i.host for i in self.deployment.instances]) as hosts,
+            tree_of_files(hosts, instance, copies, partial(_position, instance), show) as (until, parts),
+        ):
+            yield PartsStream(parts, f"{until:#x}")
 
     def _told(self, reader: SnapshotReader, where: Path) -> Iterator[Node]:
         """What reading raises, as a BdopsError; what is done with the znodes raises its own."""
@@ -169,14 +191,15 @@ class ZkVault(FileVault):
         require_as_planned(record := self.files.existing(planned.id), planned)
         return self.files.file_of(record)
 
-    def _keep_again(self, before: Creation, context: ActContext) -> None:
+    def _keep_again(self, before: Creation, context: ActContext) -> SnapshotRecord:
         """Clients may have written during the pause. The leader is restored last, so it has the old tree longest."""
         again = replace(before, id=next_name(before.id, self.files.find))
         context.say(f"the job was paused: the tree is saved again, as {again.id}")
         leader = max(self._servers(), key=lambda server: server.mode == "leader")
-        self.files.create(again, lambda asked: self._of_server(leader, asked, context))
+        record = self.files.create(again, lambda asked: self._of_server(leader, asked, context))
         if context.attempt > 1:
             context.say(f"the restore had begun, so {again.id} may have the restored tree. {before.id} has the old one")
+        return record
 
     def _start_drill(self, args: ServerDrill, context: ActContext) -> None:
         record = self.files.existing(args.id)
@@ -224,12 +247,34 @@ class ZkVault(FileVault):
                 hint="put the old file back and resume. Or end this job with `bdops jobs abort`, and import again",
                 code="EXPORT_CHANGED",
             )
-        if before := context.former_step(CREATE):
-            save_again(lambda: self._keep_again(arguments_of(before, Creation), context), context)
+        former = context.former_step(CREATE)
+        before = arguments_of(former, Creation) if former else args.saved_in
+        saved = None
+        if before and not context.accepts(IMPORT_NOT_SAVED):
+            # The destination of this step is the directory of the export.
+            saved = ZkVault.of(before.destination, self.deployment)._saved_versions(before, context)
         total = logical.put_in(
-            self.deployment, Path(args.export), args.under, overwrite=args.overwrite, context=context
+            self.deployment, Path(args.export), args.under, overwrite=args.overwrite, saved=saved, context=context
         )
         context.say(str(total))
+        if total.unsaved:
+            raise OperationFailed(
+                f"written after the safety snapshot, and so not overwritten: {listed(total.unsaved, 4)}",
+                where=self.deployment.name,
+                hint="Stop the clients that write there. Then run `bdops jobs resume`, which takes another snapshot.",
+                code="ZK_IMPORT_FAILED",
+            )
+
+    def _saved_versions(self, before: Creation, context: ActContext) -> logical.SavedVersions | None:
+        """Read the safety snapshot of an import, after a pause a new one. None if its failure was accepted."""
+        if context.former_step(CREATE):
+            record = save_again(lambda: self._keep_again(before, context), context)
+        else:
+            record = self.files.existing(before.id)
+        if record is None:
+            return None
+        with self.nodes(record) as nodes:
+            return logical.SavedVersions.of(nodes, int(record.state.get("started_zxid") or "0", 16))
 
     def _create(self, step: Step, context: ActContext) -> None:
         record = self.files.create(arguments_of(step, Creation), lambda asked: self._of_any_server(asked, context))
@@ -276,7 +321,8 @@ class ZkVault(FileVault):
 
     def _of_server(self, server: Server, asked: SnapshotRecord, context: ActContext) -> SnapshotRecord:
         instance = self._instance(server)
-        if sends_snapshots(server.version, instance.settings):
+        is_risk_accepted = replays_log(server.version, instance.settings) and context.accepts(REPLAYS_LOG)
+        if sends_snapshots(server.version, instance.settings) or is_risk_accepted:
             endpoint = endpoint_of(instance)
 
             def copied() -> SnapshotRecord:
@@ -290,12 +336,8 @@ class ZkVault(FileVault):
                 if instance.settings.sasl is None:
                     raise
                 context.say(f"{ensemble.short(server.name)}: {e.message}; its files are copied by SSH instead")
-        with (
-            self.files.copies(asked.id) as copies,
-            SshPool([i.host for i in self.deployment.instances]) as hosts,
-            tree_of_files(hosts, instance, copies, partial(_position, instance), context.waiting) as (until, parts),
-        ):
-            return self._written(server, asked, PartsStream(parts, f"{until:#x}"), context)
+        with self.files.copies(asked.id) as copies, self._copied(instance, copies, context.waiting) as tree:
+            return self._written(server, asked, tree, context)
 
     def _written(self, server: Server, asked: SnapshotRecord, stream: Sent, context: ActContext) -> SnapshotRecord:
         """The record of a snapshot that is written to its file as it comes. Raises OperationFailed when it is none."""
