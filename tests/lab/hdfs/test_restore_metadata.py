@@ -14,6 +14,7 @@ from bdops.components.hdfs.decommission.replication import set_copies
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab import web as hdfs_web
 from bdops.components.hdfs.lab.faults import active as on_active
+from bdops.components.hdfs.lab.load import EC_POLICY
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.web_files import WebFiles
 from bdops.errors import OperationFailed
@@ -93,6 +94,32 @@ def test_paths_and_their_missing_parents_get_the_metadata_of_the_snapshot(lab: L
     assert compared.returncode == 1
     assert "user:mallory:---" in compared.stderr
     assert "empty: directory not restored" in compared.stderr
+
+
+def test_quotas_storage_policies_and_erasure_coding_are_restored(lab: Lab, bdops: Bdops) -> None:
+    quarter, coded = f"{YEAR}/q1", f"{EMPTY}/coded"
+    on_active(lab, lambda n: n.set_ec_policy(EMPTY, EC_POLICY))
+    hdfs_web.write(lab, coded, b"striped")
+    webhdfs(lab, "PUT", TEAM, "SETQUOTA", namespacequota="500")
+    webhdfs(lab, "PUT", quarter, "SETQUOTA", storagespacequota=str(1 << 40))
+    webhdfs(lab, "PUT", quarter, "SETQUOTABYSTORAGETYPE", storagetype="SSD", storagespacequota="4096")
+    webhdfs(lab, "PUT", EMPTY, "SETSTORAGEPOLICY", storagepolicy="HOT")
+    webhdfs(lab, "PUT", PLAIN, "SETSTORAGEPOLICY", storagepolicy="WARM")
+
+    def policies(path: str) -> tuple[object, ...]:
+        status = webhdfs(lab, "GET", path, "GETFILESTATUS")["FileStatus"]
+        usage = webhdfs(lab, "GET", path, "GETQUOTAUSAGE")["QuotaUsage"]
+        by_type = {name: found["quota"] for name, found in usage["typeQuota"].items()}
+        return status["storagePolicy"], status.get("ecPolicy"), usage["quota"], usage["spaceQuota"], by_type
+
+    before = {path: policies(path) for path in (*PATHS, coded)}
+    assert before[coded][1] == EC_POLICY
+    take_snapshot(lab, ROOT, "two")
+    hdfs_web.delete(lab, TEAM)
+    done = bdops("hdfs", "snapshot", "restore", "two", *RESTORE[4:], *QUARTER, "--yes", timeout_s=240)
+    assert done.returncode == 0, done.stderr
+    assert {path: policies(path) for path in before} == before
+    assert read(lab, coded) == b"striped"
 
 
 def test_a_replaced_file_is_saved_in_a_held_snapshot(lab: Lab, bdops: Bdops) -> None:

@@ -19,8 +19,19 @@ from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import PRIVATE
 from bdops.components.hdfs.snapshots.hadoop_command import CALL_S, copy_argv, for_quota, for_ticket
 from bdops.components.hdfs.snapshots.metadata import supports_acls
-from bdops.components.hdfs.snapshots.parents import create_parent, missing_parents, remove_temporary_parents
-from bdops.components.hdfs.snapshots.restore import COMPARED, compare_paths, require_closed, restore_metadata
+from bdops.components.hdfs.snapshots.parents import (
+    copy_parent_quotas,
+    create_parent,
+    missing_parents,
+    remove_temporary_parents,
+)
+from bdops.components.hdfs.snapshots.restore import (
+    COMPARED,
+    compare_paths,
+    prepare_erasure_coding,
+    require_closed,
+    restore_metadata,
+)
 from bdops.components.hdfs.web_files import WebFiles
 from bdops.core.actor import DONE, Act, ActContext, Progress, pending
 from bdops.core.model import Deployment, Host
@@ -205,7 +216,7 @@ class Copying:
         if not state.started and state.state != "running":
             self.require_planned(self.args)
             forget_act(self.pool, host, act, timeout_s=CALL_S)
-            self.service.on_active(self._make_stage)
+            self.service.on_active(lambda n: self._make_stage(n, context))
             start_act(self.pool, host, act, self._argv(), timeout_s=CALL_S)
         while (state := self._followed(host, act, context)).state == "running":
             context.waiting(f"the copy on {host.name}: {self._how_far()}")
@@ -236,13 +247,15 @@ class Copying:
                 context.waiting(f"{host.name}: {e.message}")
                 context.wait(LOOK_EVERY_S)
 
-    def _make_stage(self, namenode: NameNode) -> None:
+    def _make_stage(self, namenode: NameNode, context: ActContext) -> None:
         args = self.args
         root = calls.snapshot_path(args.destination, args.id)
         for path, counterpart in missing_parents(namenode, args.folder, args.items[0].source, root):
-            create_parent(namenode, path, counterpart, basename(args.stage))
+            if problem := create_parent(namenode, path, counterpart, basename(args.stage)):
+                context.say(problem)
         calls.delete_path(namenode, self.args.stage)
         calls.make_directory(namenode, self.args.stage, mode=PRIVATE)
+        prepare_erasure_coding(namenode, [item.source for item in args.items], args.stage, context)
 
     def _argv(self) -> tuple[str, ...]:
         settings = self.deployment.settings
@@ -324,10 +337,18 @@ class Copying:
                     hint="it was made meanwhile: bdops jobs abort, then restore what is still missing",
                     code="HDFS_PATH_EXISTS",
                 ) from None
-        self.service.on_active(lambda n: calls.delete_path(n, self.args.stage))
+        self.service.on_active(self._finish)
         first = self.args.target(self.args.items[0])
         more = f" and {len(self.args.items) - 1} more" if len(self.args.items) > 1 else ""
         context.say(f"restored: {first}{more}")
+
+    def _finish(self, namenode: NameNode) -> None:
+        """The parents of a copy beside the live data stand for no directory of the snapshot, and get no quota."""
+        args, item = self.args, self.args.items[0]
+        in_place = item.source == f"{calls.snapshot_path(args.destination, args.id)}/{args.relative(args.target(item))}"
+        if args.made and in_place and args.made.startswith(f"{args.destination.rstrip('/')}/"):
+            copy_parent_quotas(namenode, args.folder, args.made, item.source)
+        calls.delete_path(namenode, args.stage)
 
     def _require_as_planned(self, item: Item, target: str) -> None:
         """A copy can take hours. A file that a rename replaces goes to no trash."""

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from bdops.components.hdfs.namenode import CLIENT, NameNode
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.snapshots.calls import CREATE_OR_REPLACE
+from bdops.components.hdfs.snapshots.policies import set_storage_policy, storage_policy_of
 from bdops.errors import OperationFailed
 from bdops.hadoop.rpc import RemoteError
 
@@ -36,7 +37,7 @@ class Metadata:
     """What a restore keeps of a path besides its content.
 
     `acl` has the entries that the mode does not express. `xattrs` are keyed by namespace and name.
-    `replication` is None for a directory and for an erasure-coded file.
+    `replication` is None for a directory and for an erasure-coded file. `storage_policy` is an ID, or 0.
     """
 
     owner: str
@@ -45,6 +46,7 @@ class Metadata:
     acl: tuple[AclEntry, ...]
     xattrs: Mapping[tuple[int, str], bytes]
     replication: int | None = None
+    storage_policy: int = 0
 
     @property
     def full_acl(self) -> tuple[AclEntry, ...]:
@@ -93,6 +95,7 @@ def read_metadata(namenode: NameNode, path: str) -> Metadata:
         acl=_read_acl(namenode, path) if has_acl else (),
         xattrs={(x.namespace, x.name): x.value for x in xattrs},
         replication=None if status.HasField("ecPolicy") else status.block_replication or None,
+        storage_policy=storage_policy_of(status),
     )
 
 
@@ -110,6 +113,8 @@ def copy_metadata(namenode: NameNode, source: str, target: str) -> None:
         call(CLIENT, "setXAttr", pb.SetXAttrRequestProto(src=target, xAttr=attribute, flag=CREATE_OR_REPLACE), done)
     if wanted.replication and present.replication not in (None, wanted.replication):
         call(CLIENT, "setReplication", pb.SetReplicationRequestProto(src=target, replication=wanted.replication), done)
+    if wanted.storage_policy not in (0, present.storage_policy):
+        set_storage_policy(namenode, target, wanted.storage_policy)
     if (wanted.owner, wanted.group) != (present.owner, present.group):
         owner = pb.SetOwnerRequestProto(src=target, username=wanted.owner, groupname=wanted.group)
         call(CLIENT, "setOwner", owner, done)

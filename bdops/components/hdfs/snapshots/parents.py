@@ -8,6 +8,7 @@ from bdops.components.hdfs.namenode import NameNode
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import PRIVATE
 from bdops.components.hdfs.snapshots.metadata import copy_metadata
+from bdops.components.hdfs.snapshots.policies import copy_ec_policy, copy_quotas
 
 
 def missing_parents(namenode: NameNode, folder: str, source: str, snapshot_root: str) -> list[tuple[str, str]]:
@@ -23,12 +24,24 @@ def missing_parents(namenode: NameNode, folder: str, source: str, snapshot_root:
     return parents[::-1]
 
 
-def create_parent(namenode: NameNode, path: str, counterpart: str, temporary_name: str) -> None:
-    """Create the directory under a temporary name, so that an interrupted job leaves none with the wrong owner."""
+def create_parent(namenode: NameNode, path: str, counterpart: str, temporary_name: str) -> str | None:
+    """Create the directory under a temporary name, so that an interrupted job leaves none with the wrong owner.
+
+    Return why it lacks its erasure coding policy, if it does.
+    """
     temporary = join(dirname(path), temporary_name)
     calls.make_directory(namenode, temporary, mode=PRIVATE)
     copy_metadata(namenode, counterpart, temporary)
+    problem = copy_ec_policy(namenode, counterpart, temporary)
     calls.rename_path(namenode, temporary, path)
+    return problem
+
+
+def copy_parent_quotas(namenode: NameNode, folder: str, topmost: str, source: str) -> None:
+    """Give the created parents from `folder` up to `topmost` their quotas, once the copy of `source` is in place."""
+    while len(folder) >= len(topmost):
+        copy_quotas(namenode, source := dirname(source), folder)
+        folder = dirname(folder)
 
 
 def remove_temporary_parents(namenode: NameNode, folder: str, temporary_name: str) -> None:

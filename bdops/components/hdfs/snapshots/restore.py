@@ -3,16 +3,20 @@ little memory."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
+from posixpath import basename, dirname
 from typing import Literal
 
 from bdops.components.hdfs.blocks import walk
 from bdops.components.hdfs.namenode import FileEntry, NameNode, Nameservice
-from bdops.components.hdfs.snapshots.calls import entry_of
+from bdops.components.hdfs.snapshots.calls import entry_of, make_directory
+from bdops.components.hdfs.snapshots.catalogue import PRIVATE
 from bdops.components.hdfs.snapshots.drill import Patience, Sample
 from bdops.components.hdfs.snapshots.metadata import copy_metadata, differences, read_metadata
+from bdops.components.hdfs.snapshots.policies import copy_ec_policy, copy_quotas, ec_policy_of
 from bdops.components.hdfs.web_files import Checksum, WebFiles
+from bdops.core.actor import ActContext
 from bdops.core.shell import command
 from bdops.core.units import format_size, plural
 from bdops.errors import Refused
@@ -142,9 +146,36 @@ def restore_metadata(service: Nameservice, source: str, target: str, patience: P
     Hadoop's programs leave inherited ACL entries on a copy, and give it the client's replication factor.
     """
     namenode = service.namenodes[service.active()]
-    for path, _, copied in _counterparts(namenode, source, target, patience):
+    for path, kind, copied in _counterparts(namenode, source, target, patience):
         if copied:
             copy_metadata(namenode, source + path, target + path)
+        if copied and kind == "dir":
+            copy_quotas(namenode, source + path, target + path)
+
+
+def prepare_erasure_coding(namenode: NameNode, sources: Sequence[str], stage: str, context: ActContext) -> None:
+    """Create the directories of a copy that need another policy than their parent: a file's policy never changes.
+
+    Single files get their policy from `stage`, if all `sources` are files with the same policy.
+    """
+
+    def prepare(source: str, directory: str) -> None:
+        make_directory(namenode, directory, mode=PRIVATE)
+        if problem := copy_ec_policy(namenode, source, directory):
+            context.say(problem)
+
+    directories = [path for path in sources if (entry := entry_of(namenode, path)) and entry.kind == "dir"]
+    if not directories and len({ec_policy_of(namenode, path) for path in sources}) == 1:
+        prepare(sources[0], stage)
+    for source in directories:
+        found = {source: ec_policy_of(namenode, source)}
+        if found[source] != ec_policy_of(namenode, stage):
+            prepare(source, f"{stage}/{basename(source)}")
+        for path in (source + path for path, entry in _entries(namenode, source) if path and entry.kind == "dir"):
+            context.wait(0)
+            found[path] = ec_policy_of(namenode, path)
+            if found[path] != found[dirname(path)]:
+                prepare(path, stage + path.removeprefix(dirname(source)))
 
 
 def _counterparts(namenode: NameNode, source: str, target: str, patience: Patience) -> Iterator[tuple[str, str, bool]]:
