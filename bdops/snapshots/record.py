@@ -29,6 +29,9 @@ SNAPSHOT_ACTS = frozenset({CREATE, DELETE, MARK, RESTORE, DRILL, COMPARE, CLEAN_
 IN_PART = "in_part"
 """The key of a record's `state`: what of it is not whole, where a partial one was allowed."""
 SOME_OF = " (in part)"
+GLOBAL_STATE = "global_state"
+"""The key of a record's `state` that says whether it has the cluster's settings, which `what` does not list."""
+SETTINGS = "the global state"
 UNNAMED = "more than "
 """How an entry of a record's `what` begins that stands for too many things to name."""
 NAMES_DIGEST = "names_digest"
@@ -116,7 +119,8 @@ class SnapshotRecord:
         in_part = self.state.get(IN_PART, ())
         which = self.state.get(NAMES_DIGEST, self.id)
         names = (f"{what} ({which})" if what.startswith(UNNAMED) else _COUNT.sub("", what) for what in self.what)
-        return frozenset(f"{name}{SOME_OF}" if name in in_part else name for name in names)
+        things = frozenset(f"{name}{SOME_OF}" if name in in_part else name for name in names)
+        return things | {SETTINGS} if self.state.get(GLOBAL_STATE) else things
 
     def made_by_bdops(self, cluster: str) -> bool:
         """By what it notes of each one that it makes; where that is lost, by the name that it gives."""

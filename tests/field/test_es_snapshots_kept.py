@@ -115,3 +115,12 @@ def test_a_restore_of_an_index_takes_the_newest_snapshot_that_has_it() -> None:
     assert parse.left_behind(CURATOR[3], CURATOR, ["*", "-logs-*"]) == ["orders"]
     with pytest.raises(UsageError, match="no good snapshot has an index like invoices"):
         parse.newest_of(CURATOR, None, ["invoices"])
+
+
+@pytest.mark.parametrize("forget_deleted", [False, True])
+def test_the_last_snapshot_with_the_global_state_stays(forget_deleted: bool) -> None:
+    known = recorded(
+        *(snapshot(f"full-{days}", days, "orders", include_global_state=True) for days in (8, 9)),
+        snapshot("daily", 1, "orders", include_global_state=False),
+    )
+    assert going(pruned(known, {"orders"}, forget_deleted=forget_deleted)) == ["full-9"]

@@ -16,7 +16,9 @@ from typing import Any
 
 from bdops.components.es.snapshots.global_state import GlobalState, Noted, decode, encode
 from bdops.snapshots.record import (
+    GLOBAL_STATE,
     IN_PART,
+    SETTINGS,
     SnapshotRecord,
     Status,
     content_of,
@@ -248,7 +250,7 @@ def gone(records: Iterable[SnapshotRecord], live: Collection[str]) -> dict[str, 
 
     Whether a feature is in use is not asked: it counts as alive.
     """
-    missing = not_among(content_of(records), live)
+    missing = not_among(content_of(records) - {SETTINGS}, live)
     return {thing: not is_internal(thing) for thing in missing if not thing.startswith("feature ")}
 
 
@@ -322,7 +324,7 @@ def _record(repository: str, body: Mapping[str, Any], marks: Mapping[str, Mappin
         state={
             "uuid": body.get("uuid"),
             "version": body.get("version"),
-            "global_state": body.get("include_global_state"),
+            GLOBAL_STATE: body.get("include_global_state"),
             **({IN_PART: in_part} if in_part else {}),
         },
         by=ours.get("by"),
