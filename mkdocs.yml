@@ -28,7 +28,7 @@ nav:
       - playbooks.md
       - troubleshooting.md
   - Changes: [safety.md, jobs.md, reports.md]
-  - Snapshots: [snapshots.md, snapshots-kafka.md, snapshots-hdfs.md, snapshots-es.md, snapshots-zk.md]
+  - Snapshots: [snapshots.md, snapshots-reference.md]
   - Systems: [kafka.md, hdfs.md, es.md, zk.md, yarn.md, hive.md, flink.md, trino.md, doris.md]
   - Reference:
       - commands.md
