@@ -8,7 +8,8 @@ help: |
 parameters:
   keep: {help: What prune keeps of snapshots., default: 7d 4w 12m}
   min_good: {type: int, help: Always keep at least this many good snapshots., default: 3}
-  forget_deleted: {type: bool, help: Also delete the last copies of what the cluster has no more., default: false}
+  forget_deleted: {type: bool, help: Also delete the last copies of objects that no longer exist., default: false}
+  ignore_losses: {help: "Keep no snapshot because a matching object shrank or was recreated, such as directory tmp*.", default: ""}
   drill: {type: bool, help: Prove the newest snapshots by restoring them beside what lives., default: true}
   zk_destination: {help: "Where snapshots of ZooKeeper go; the inventory's, if absent.", default: ""}
   kafka_destination: {help: "Where snapshots of Kafka's metadata go; the inventory's, if absent.", default: ""}
@@ -63,22 +64,22 @@ steps:
   - name: prune ZooKeeper's
     when: "'zk' in cluster.components and results.checks.exit_code < 2"
     do: zk snapshot prune
-    with: {keep: "{{ keep }}", min_good: "{{ min_good }}", forget_deleted: "{{ forget_deleted }}", destination: "{{ zk_destination }}"}
+    with: {keep: "{{ keep }}", min_good: "{{ min_good }}", forget_deleted: "{{ forget_deleted }}", ignore_losses: "{{ ignore_losses }}", destination: "{{ zk_destination }}"}
     plan_late: what goes depends on what was made and proved
   - name: prune Kafka's
     when: "'kafka' in cluster.components and results.checks.exit_code < 2"
     do: kafka snapshot prune
-    with: {keep: "{{ keep }}", min_good: "{{ min_good }}", forget_deleted: "{{ forget_deleted }}", destination: "{{ kafka_destination }}"}
+    with: {keep: "{{ keep }}", min_good: "{{ min_good }}", forget_deleted: "{{ forget_deleted }}", ignore_losses: "{{ ignore_losses }}", destination: "{{ kafka_destination }}"}
     plan_late: what goes depends on what was made and proved
   - name: prune Elasticsearch's
     when: "'es' in cluster.components and results.checks.exit_code < 2"
     do: es snapshot prune
-    with: {keep: "{{ keep }}", min_good: "{{ min_good }}", forget_deleted: "{{ forget_deleted }}", destination: "{{ es_destination }}"}
+    with: {keep: "{{ keep }}", min_good: "{{ min_good }}", forget_deleted: "{{ forget_deleted }}", ignore_losses: "{{ ignore_losses }}", destination: "{{ es_destination }}"}
     plan_late: what goes depends on what was made and proved
   - name: prune HDFS'
     when: "'hdfs' in cluster.components and hdfs_destination != '' and results.checks.exit_code < 2"
     do: hdfs snapshot prune
-    with: {keep: "{{ keep }}", min_good: "{{ min_good }}", forget_deleted: "{{ forget_deleted }}", destination: "{{ hdfs_destination }}"}
+    with: {keep: "{{ keep }}", min_good: "{{ min_good }}", forget_deleted: "{{ forget_deleted }}", ignore_losses: "{{ ignore_losses }}", destination: "{{ hdfs_destination }}"}
     plan_late: what goes depends on what was made and proved
 
 # One that fails ends the steps above: those that were not tried yet are made all the same.

@@ -153,7 +153,7 @@ def test_an_elasticsearch_prune_restores_only_changed_indices_and_in_batches() -
 @pytest.mark.parametrize(("topic", "cleared"), [("orders", False), ("*", True), (None, True)])
 def test_a_kafka_restore_test_of_some_topics_clears_no_failure(tmp_path: Path, topic: str, cleared: bool) -> None:
     vault = kafka_vault.KafkaVault.of(tmp_path, Deployment(cluster="c", component="kafka", instances=(), settings=None))
-    topics = {name: {"id": name, "configs": {}, "internal": False, "partitions": []} for name in ("orders", "audit")}
+    topics = {name: {"id": name, "configs": {}, "internal": False, "partitions": ()} for name in ("orders", "audit")}
     metadata = Metadata(cluster="c", cluster_id="1", taken_at=NOON, parts={"topics": topics})
     vault.files.write(replace(vault._written(ONE, metadata, 0), failed_drill="audit differs"))
     server = ServerDrill(id="one", destination=vault.destination, java="", class_path="", folder="")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import random
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
@@ -38,7 +39,7 @@ class Machine:
         self.create()
 
     def step(self) -> None:
-        weights = {
+        weights: dict[Callable[[], object], float] = {
             self.write: 5, self.create: 7, self.prune: 6, self.wipe: 1, self.drain: 1, self.drop: 1, self.restore: 1,
             self.hold: 1, self.release: 1, self.rename: 1, self.damage: 1, self.damage_record: 0.5,
             self.remove_file: 1, self.damage_newest: 1, self.trickle: 1, self.restore_test: 1, self.jump: 2,

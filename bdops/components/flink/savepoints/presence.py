@@ -52,7 +52,8 @@ def _problem(size_of: Callable[[str], int | None], read_metadata: Callable[[], I
 
 
 def _state_files(metadata: Iterable[bytes]) -> dict[str, int]:
-    found, data = {}, b""
+    found: dict[str, int] = {}
+    data = b""
     for chunk in metadata:
         data = data[-_HANDLE_BYTES:] + chunk
         found |= {name.decode(): int.from_bytes(size) for name, size in _STATE_FILE.findall(data)}
