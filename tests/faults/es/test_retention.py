@@ -129,6 +129,7 @@ def test_a_prune_finds_a_missing_data_file_and_restores_no_unchanged_index(lab: 
     assert [record.id for record in records if record.trusted] == ["intact"]
 
 
+@pytest.mark.thorough  # tests/unit/snapshots has the counters
 def test_the_snapshot_before_an_index_was_emptied_and_refilled_stays(lab: Lab, snapshots: Snapshots) -> None:
     node = any_node(lab)
     write(node, range(30))

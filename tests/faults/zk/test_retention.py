@@ -50,6 +50,7 @@ def test_a_damaged_snapshot_a_wipe_and_a_restore_cost_no_last_copy(lab: Lab, sna
     assert {file.stem for file in folder.glob("*.zksnap")} == {"intact", before, "newest"}
 
 
+@pytest.mark.thorough
 def test_the_snapshot_before_a_subtree_was_emptied_and_refilled_stays(lab: Lab, snapshots: Snapshots) -> None:
     for name in ("original", "refilled"):
         with session(lab.deployment("zk").instances, timeout_s=30) as client:
