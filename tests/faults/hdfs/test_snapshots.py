@@ -123,12 +123,14 @@ def test_made_under_writes_proved_held_and_pruned(lab: Lab, bdops: Bdops) -> Non
     assert rows["one"]["size_bytes"] >= sum(map(len, FILES.values())) - 12 * 1_300_000
     ok(bdops, "rename", "two", "before-migration")
     ok(bdops, "create", "--name", "four")
-    ok(bdops, "prune", "--keep", "1h", "--min-good", "1")
+    # Whether the writer has replaced most files of day-0 between two snapshots depends on its pace.
+    prune = ("prune", "--keep", "1h", "--min-good", "1", "--ignore-losses", "*")
+    ok(bdops, *prune)
     # The newest, the proved and the held one, and the one that bdops has not made.
     assert names(lab) == {"four", "one", "before-migration", "three"}
     assert noted(lab) == {"four", "one", "before-migration"}
     ok(bdops, "release", "before-migration")
-    ok(bdops, "prune", "--keep", "1h", "--min-good", "1", "--match", "*")
+    ok(bdops, *prune, "--match", "*")
     assert names(lab) == noted(lab) == {"four", "one"}
 
 
