@@ -82,7 +82,7 @@ NOT_STARTING = [
     (("java.io.IOException: The accepted epoch, 3 is less than the current epoch, 4",), "copies all from"),
     (("java.lang.IllegalArgumentException: /data/zookeeper/myid file is missing",), "disk of dataDir mounted"),
     # https://github.com/apecloud/kubeblocks/issues/6451
-    (("java.lang.RuntimeException: My id 2 not in the peer list",), "reconfig -add"),
+    (("java.lang.RuntimeException: My id 2 not in the peer list",), "members add"),
     # https://github.com/bitnami/charts/issues/21328
     (("ERROR [main:ZooKeeperServerMain@86] - Unable to start AdminServer, exiting abnormally",), "admin.serverPort"),
     # https://github.com/bitnami/bitnami-docker-kafka/issues/221

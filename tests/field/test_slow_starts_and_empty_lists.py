@@ -132,7 +132,7 @@ def test_safe_mode_waits_for_datanodes_that_are_down() -> None:
     ("line", "step"),
     [
         # https://github.com/pravega/zookeeper-operator/issues/259
-        ("java.lang.RuntimeException: My id 2 not in the peer list", "reconfig -add"),
+        ("java.lang.RuntimeException: My id 2 not in the peer list", "members add"),
         # https://github.com/apache/zookeeper/pull/1109
         ("java.io.IOException: The current epoch, 7, is older than the last zxid, 34359738370", "copies all"),
     ],

@@ -122,9 +122,9 @@ ends:
 - means: there is no `server.N` line for its own id
   marks: not in the peer list
   advice: >-
-    Compare `myid` in its dataDir with the `server.N` lines that it starts with. Add its line, by `zkCli.sh reconfig
-    -add` where the members are in a dynamic file, or correct the id. Take members that are gone for good out first.
-    Delete no data
+    Compare `myid` in its dataDir with the `server.N` lines that it starts with, and correct the id or add its line. A
+    server that was removed has lost that line. To add it again, write all `server.N` lines to a new file, set
+    `dynamicConfigFile` to that file, start the server, and run `bdops zk members add`. Delete no data
 - means: it has a `secureClientPort`, and does not use Netty, which TLS needs
   marks: SSL isn't supported in NIO
   advice: Add `serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory` to its zoo.cfg, and start it

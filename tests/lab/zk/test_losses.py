@@ -124,6 +124,11 @@ def test_the_checks_do_not_warn_about_a_member_that_was_just_removed(lab: Lab, r
         results = severities(run)
         assert (results["ZK_CONFIG"], results["ZK_SERVER_DOWN"], results["ZK_SYNCED_FOLLOWERS"]) == ("ok", "ok", "ok")
     finally:
+        # The server has saved a membership without its own line, and ZooKeeper refuses to start with that.
+        seed = zk.config_file(lab, member).with_name("zoo.cfg.dynamic")
+        seed.write_text(zk.dynamic_config(lab))
+        config = zk.config_file(lab, member)
+        config.write_text(config.read_text().replace(str(zk.dynamic_file(lab, member)), str(seed)))
         lab.start(zk.PROGRAM, member)
         zk.await_serving(lab)
         data_of(run, "jobs", "undo", removed["job"], "--yes")
