@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -9,8 +10,8 @@ import pytest
 
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import load as kafka_load
-from bdops.components.kafka.lab.faults import settle_and_delete
-from bdops.components.kafka.lab.servers import PROGRAM
+from bdops.components.kafka.lab.faults import break_quorum, settle_and_delete
+from bdops.components.kafka.lab.servers import PROGRAM, data_dirs, metadata_dir
 from bdops.components.kafka.state import Partition
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
@@ -104,3 +105,43 @@ def test_a_saved_election_is_not_for_a_later_loss(lab: Lab, bdops: Bdops, tmp_pa
         assert (refused.returncode, "KAFKA_ELECTION_EPOCH" in refused.stderr) == (5, True), refused.stderr
     finally:
         settle_and_delete(GONE)(lab, None)
+
+
+@pytest.mark.thorough  # two brokers are stopped and started
+@pytest.mark.timeout(900)
+def test_the_last_in_sync_broker_is_not_started_without_its_log(
+    lab: Lab, bdops: Bdops, tmp_path: Path, eventually
+) -> None:
+    try:
+        kafka_client.create_topic(lab, STALE, [[4, 3]], {"min.insync.replicas": "1"})
+        kafka_load.fill(lab, STALE, [0], 10)
+        lab.stop(PROGRAM, "node3")
+        eventually(lambda: partition(lab, STALE).isr == (4,), 60)
+        lab.kill(PROGRAM, "node4")
+        eventually(lambda: not partition(lab, STALE).is_led, 180)
+        (log,) = (path for folder in data_dirs(lab, "node4") for path in folder.glob(f"{STALE}-0"))
+        aside = shutil.move(log, tmp_path)
+        refused = bdops("kafka", "start", "node4", "--yes")
+        assert (refused.returncode, "KAFKA_EMPTY_DISK" in refused.stderr) == (5, True), refused.stderr
+        assert lab.pid(PROGRAM, "node4") is None
+        shutil.move(aside, log)
+        done = bdops("kafka", "start", "node4", "--yes", timeout_s=240)
+        assert done.returncode == 0, done.stderr
+        eventually(lambda: kafka_client.log_ends(lab, STALE) == {0: 10}, 60)
+    finally:
+        settle_and_delete(STALE)(lab, None)
+
+
+@pytest.mark.thorough  # two controllers die
+@pytest.mark.timeout(900)
+def test_a_controller_of_a_lost_quorum_is_started_only_with_its_log(lab: Lab, bdops: Bdops, tmp_path: Path) -> None:
+    empty = tmp_path / "inventory.yaml"
+    empty.write_text(lab.inventory.read_text().replace(str(metadata_dir(lab, "node2")), str(tmp_path)))
+    try:
+        break_quorum(lab, None)
+        refused = bdops("kafka", "start", "node2", "--yes", "-i", str(empty), timeout_s=120)
+        assert (refused.returncode, "the metadata log" in refused.stderr) == (5, True), refused.stderr
+        planned = bdops("kafka", "start", "node2", "--dry-run", timeout_s=120)
+        assert planned.returncode == 0, planned.stderr
+    finally:
+        settle_and_delete()(lab, None)

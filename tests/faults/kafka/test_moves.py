@@ -302,6 +302,7 @@ def test_a_broker_is_taken_out_for_good(lab: Lab, bdops: Bdops) -> None:
     assert done.returncode == 0, done.stderr
     assert {b.id for b in kafka_client.state_of(lab, "brokers").brokers or ()} == {1, 2, 3}
     assert jobs.pids(lab, "kafka")[f"{lab.name}/kafka/node4"] is None
+    assert bdops("kafka", "status", "-o", "json").json["data"]["servers"][3]["state"] == "decommissioned"
     assert not throttled(lab)
     lab.start(kafka.PROGRAM, "node4")
     kafka_client.wait_state(lab, "broker 4", ["brokers"], lambda s: 4 in live_brokers(s), 120)
