@@ -160,6 +160,8 @@ class Request:
     group_spread: bool = False
     survive_loss: bool = False
     repair_zones: bool = True
+    avoid_crowded_zones: bool = False
+    """Without `repair_zones`, exchanges move no copy into, or within, a zone that holds too many copies of its row."""
     most_held: NDArray[np.integer] | None = None
     keep_spread: bool = False
     most_bytes: NDArray[np.int64] | None = None

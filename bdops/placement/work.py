@@ -217,6 +217,7 @@ class Work:
         """Return whether each slot's copy may go to its node, by the same rules. `node` is broadcast to the slots."""
         rows, here = slots // self.width, self.flat[slots].astype(np.intp)
         copies, origin = by_column(self.copies, rows), by_column(self.origin, rows)
+        is_home = (origin == node).any(axis=0)
         fits = ~(copies == node).any(axis=0) & self.where.receivers[node]
         if self.crowding:
             fits &= self.crowding.allows(rows, here, node)
@@ -230,9 +231,12 @@ class Work:
             most = even[rows]
             if not self.where.repair:
                 staying = np.append(np.where(self.where.leaving, _NO_DOMAIN, domain), _NO_DOMAIN)
-                most = np.minimum(np.maximum((staying[origin] == target).sum(axis=0), most), caps[rows])
+                before = (staying[origin] == target).sum(axis=0)
+                if self.request.avoid_crowded_zones:
+                    fits &= (before <= most) | is_home
+                most = np.minimum(np.maximum(before, most), caps[rows])
             fits &= others < most
-        return fits & ((self.size[rows] <= self.room[node]) | (origin == node).any(axis=0))
+        return fits & ((self.size[rows] <= self.room[node]) | is_home)
 
     def _below(
         self,

@@ -82,7 +82,9 @@ def test_a_peer_is_replaced_once_the_new_one_is_in_step() -> None:
     assert "JOINER" in upkeep.rules(*upkeep.with_outsider(*three, "behind"), leaves="3")  # type: ignore[arg-type]
 
 
-@pytest.mark.parametrize("form", ["{}-reindexed", "reindexed-v7-{}", "restored-{}", "shrink-x1_z-{}", "{}-000001"])
+@pytest.mark.parametrize(
+    "form", ["{}-reindexed", "reindexed-v7-{}", "restored-{}", "shrink-x1_z-{}", "dlm-frozen-{}", "{}-000001"]
+)
 def test_old_logs_go_first_also_when_they_were_reindexed(form: str) -> None:
     """The copy stayed for ever as the newest of a series of its own, while newer logs went.
 

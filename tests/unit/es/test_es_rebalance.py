@@ -13,7 +13,7 @@ from bdops.components.es.allocation import Allocation
 from bdops.components.es.copies import by_shard
 from bdops.components.es.rebalance.aims import Asked
 from bdops.components.es.rebalance.moves import ShardMove
-from bdops.components.es.rebalance.plan import FULL, planned, planned_around
+from bdops.components.es.rebalance.plan import FULL, planned, planned_around, refused_by_rules
 from bdops.components.es.rebalance.report import plan_report
 from bdops.components.es.state import EsState, Index, Shard
 from bdops.errors import Refused
@@ -62,6 +62,16 @@ def test_disks_are_evened_out_and_nothing_is_left_for_a_second_plan(name: str) -
     assert max(counts(done).values()) - min(counts(done).values()) <= 3
     assert not misplaced(done)
     assert planned(done, Asked()).moves == ()
+
+
+def test_the_first_plan_moves_no_copy_within_a_zone_that_has_too_many() -> None:
+    """The cluster refuses such moves, and each refusal costs a whole new plan."""
+    state = small(zones=(9,))
+    zoned = tuple(replace(m, attributes={"zone": f"z{n % 3}"}) for n, m in enumerate(state.members or ()))
+    state = replace(state, members=zoned)
+    moves = planned(state, Asked()).moves
+    assert moves
+    assert not refused_by_rules(state, moves)
 
 
 RACKS = {"node1": "r1", "node2": "r1", "node3": "r2"}

@@ -20,7 +20,7 @@ NEARLY = 0.98
 def instances(state: EsState, names: Iterable[str | None]) -> tuple[str, ...]:
     """The inventory's instances behind node names; unknown names and None are left out."""
     known = instances_by_node(state)
-    return tuple(dict.fromkeys(known[name] for name in names if name in known))
+    return tuple(dict.fromkeys(known[name] for name in names if name and name in known))
 
 
 @per_state

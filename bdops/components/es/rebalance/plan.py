@@ -258,6 +258,7 @@ def _request(pool: Pool, asked: Asked, pinned: NDArray[np.bool_], differ: int) -
         pinned=pinned,
         watermark=1.0,
         repair_zones=False,
+        avoid_crowded_zones=True,
         most_held=pool.most_held,
         keep_spread="count" in asked.balance,
         most_bytes=None if asked.until is None else bytes_until(pool.layout, asked.until),

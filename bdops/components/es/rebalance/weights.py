@@ -93,7 +93,7 @@ def left_alone_from(pool: Pool, copies: NDArray[np.int16], by: Factors) -> float
     heaviest = np.where(copies >= 0, by.index * held[group[:, None], copies] + weight[copies], -np.inf).max(axis=1)
     by_weight = np.argsort(weight)
     lightest = weight[by_weight[may.take(by_weight, axis=1).argmax(axis=1)]] + by.index * held.min(axis=1)
-    at_most = np.where(may.any(axis=1)[group], (heaviest - lightest[group] - by.slack) / own, -np.inf)
+    at_most = np.where(np.count_nonzero(may, axis=1)[group] > 0, (heaviest - lightest[group] - by.slack) / own, -np.inf)
     order = np.argsort(-at_most)
     for rows in np.split(order, range(_ROWS, len(order), _ROWS)):
         if at_most[rows[0]] <= need:
