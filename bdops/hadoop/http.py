@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
+import time
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from email.utils import parsedate_to_datetime
 from typing import Any
 from urllib.parse import urlencode
 
 from bdops.core.model import Tls
+from bdops.core.units import format_duration, format_size
 from bdops.errors import StateUnknown, Unreachable
 from bdops.net.failures import NoConnection
 from bdops.net.http import Http, Negotiate, Response
 
 OLDER_PORTS = {9870: 50070, 9871: 50470, 9864: 50075, 9865: 50475}
 """What the web ports of NameNodes and DataNodes were before Hadoop 3 (HDFS-9427); HDP 3 has kept them."""
+MINIMUM_BYTES_PER_S = 16 << 10
 
 
 class HttpServer(Http):
@@ -65,6 +68,25 @@ class HttpServer(Http):
             raise StateUnknown(
                 f"the answer of /conf is not what Hadoop's servers say: {e!r}", where=self.where
             ) from None
+
+
+def at_minimum_rate(
+    parts: Iterable[bytes], *, grace_s: float, where: str, clock: Callable[[], float] = time.monotonic
+) -> Iterator[bytes]:
+    """Pass on a transfer of any length. Raises Unreachable when it is `grace_s` behind the minimum rate.
+
+    Only the time spent waiting for the server counts. A fast start does not buy time for later.
+    """
+    behind_s, asked = 0.0, clock()
+    for part in parts:
+        behind_s = max(0.0, behind_s + clock() - asked - len(part) / MINIMUM_BYTES_PER_S)
+        if behind_s > grace_s:
+            rate = format_size(MINIMUM_BYTES_PER_S)
+            raise Unreachable(
+                f"the server sent less than {rate} per second for {format_duration(grace_s)}", where=where
+            )
+        yield part
+        asked = clock()
 
 
 def _date(headers: Sequence[str]) -> datetime | None:

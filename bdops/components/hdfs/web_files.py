@@ -12,9 +12,10 @@ from urllib.parse import quote, urlencode
 
 from bdops.components.hdfs import beans
 from bdops.core.model import Deployment, Instance
+from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, OperationFailed, StateUnknown
 from bdops.hadoop import doors
-from bdops.hadoop.http import HttpServer
+from bdops.hadoop.http import HttpServer, at_minimum_rate
 from bdops.net.failover import Failover
 from bdops.net.failures import HttpFailed, start_of
 from bdops.net.http import Http, Response
@@ -83,7 +84,7 @@ class WebFiles:
         """A file's content as it comes; the DataNode checks its checksums. Raises OperationFailed, Unreachable."""
         with self._by_datanode("GET", path, {"op": "OPEN"}) as answer:
             try:
-                yield from answer.parts()
+                yield from at_minimum_rate(answer.pieces(), grace_s=2 * request_timeout(TIMEOUT_S), where=path)
             except HttpFailed as e:
                 raise OperationFailed(f"{path} cannot be read: {e.message}", code="HDFS_READ_FAILED") from None
 

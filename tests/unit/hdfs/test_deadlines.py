@@ -6,16 +6,18 @@ import threading
 import time
 from dataclasses import replace
 from functools import partial
+from itertools import count
 from socket import socket
 
 import pytest
 
+from bdops.components.hdfs import web_files
 from bdops.components.hdfs.fsck import fsck
 from bdops.components.hdfs.web_files import WebFiles
 from bdops.core.timeouts import using_timeout
 from bdops.errors import Unreachable
 from bdops.hadoop import doors
-from bdops.hadoop.http import HttpServer, parse_beans
+from bdops.hadoop.http import HttpServer, at_minimum_rate, parse_beans
 from tests.answers import deployment_of
 from tests.servers import answers, serving
 
@@ -40,6 +42,19 @@ def test_a_dripping_checksum_ends_at_the_deadline() -> None:
         with serving(answers(redirect)) as namenode, pytest.raises(Unreachable) as late:
             WebFiles((partial(HttpServer, "127.0.0.1", namenode, user="hdfs", timeout_s=2),), "hdfs").checksum("/f")
     assert str(datanode) in str(late.value.where)
+
+
+def test_a_dripping_file_ends(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(web_files, "TIMEOUT_S", 0.1)
+    with serving(drips_a_body) as datanode:
+        redirect = f"HTTP/1.1 307 Moved\r\nLocation: http://127.0.0.1:{datanode}/f\r\nContent-Length: 0\r\n\r\n"
+        with serving(answers(redirect)) as namenode, pytest.raises(Unreachable, match="per second"):
+            list(WebFiles((partial(HttpServer, "127.0.0.1", namenode, user="hdfs", timeout_s=30),), "hdfs").read("/f"))
+
+
+def test_a_long_transfer_above_the_minimum_rate_completes() -> None:
+    parts = [b"z" * 20_000] * 500
+    assert list(at_minimum_rate(parts, grace_s=60, where="dn", clock=count().__next__)) == parts
 
 
 def test_a_deeply_nested_answer_is_no_crash() -> None:
