@@ -11,6 +11,13 @@ from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdi
 from bdops.core.shell import command
 from bdops.core.units import listed, plural
 
+MOST_BLAMED = 50
+
+
+def blamed_per_file(datanodes: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the DataNodes that each file's finding repeats. Many are reported once, by their own checks."""
+    return datanodes if len(datanodes) <= MOST_BLAMED else ()
+
 
 def where_counted(judge: Callable[[HdfsState, Limits], Verdict]) -> Callable[[HdfsState, Limits], Verdict]:
     """A judge of the NameNode's counts: no trouble is UNKNOWN while the NameNode does not count."""
@@ -92,7 +99,7 @@ def _named(
         if worst.leaving:
             detail += f" and {worst.leaving} on DataNodes that leave"
         holders = dict.fromkeys(datanode_at(state, address) or address for b in mine for address in b.corrupt_on)
-        findings.append(Finding(file, severity, detail, tuple(holders) or blames))
+        findings.append(Finding(file, severity, detail, tuple(holders) or blamed_per_file(blames)))
     return tuple(findings)
 
 

@@ -84,7 +84,7 @@ def _dead(state: HdfsState, limits: Limits) -> Verdict:
     counted = [d for d in _all(state) if d.live or d.admin_state in ("normal", "decommissioning")]
     gone = [d for d in counted if not d.live]
     dead = [d for d in gone if name_of(state, d) not in alive]
-    counted = [d for d in counted if d.live or d in dead]
+    counted = [d for d in counted if d.live or name_of(state, d) not in alive]
     share = 100 * len(dead) / len(counted) if counted else 0.0
     severity = max(limits["dead"].severity(len(dead)), limits["dead_share"].severity(share), key=lambda s: s.rank)
     taken_out = _taken_out(state, dead)
@@ -242,12 +242,12 @@ def _leaving(state: HdfsState, limits: Limits) -> Verdict:
     away = [d for d in _all(state) if not d.live and d.admin_state.endswith("maintenance")]  # stopped, to come back
     running, conflicting = _expected_to_run(state), conflicts(state)
     disputed = [d for d in running if address(d) in conflicting]
-    leaving = [d for d in running if d.admin_state != "normal" and d not in disputed] + away
+    leaving = [d for d in running if d.admin_state != "normal" and address(d) not in conflicting] + away
     leaving += [d for d in _all(state) if not d.live and d.admin_state == "decommissioning"]
     left = limits["maintenance_left"]
-    late = [
+    late = {
         d for d in away if d.maintenance_left_s is not None and left.severity(d.maintenance_left_s) is not Severity.OK
-    ]
+    }
     findings = tuple(
         finding_of(state, d, Severity.CRITICAL if d in late else Severity.WARNING, _how_far(state, d) + _its_end(d))
         for d in leaving

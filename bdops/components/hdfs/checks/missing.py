@@ -2,7 +2,14 @@
 
 from __future__ import annotations
 
-from bdops.components.hdfs.checks.blocks import absent, degraded, lost_datanodes, of_failed_volumes, where_counted
+from bdops.components.hdfs.checks.blocks import (
+    absent,
+    blamed_per_file,
+    degraded,
+    lost_datanodes,
+    of_failed_volumes,
+    where_counted,
+)
 from bdops.components.hdfs.places import emptied, half_reported
 from bdops.components.hdfs.state import BlockState, HdfsState, datanode_at, name_of, unreported
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
@@ -13,7 +20,8 @@ def _missing(state: HdfsState, limits: Limits) -> Verdict:
     assert state.replicated_blocks is not None
     count = state.replicated_blocks.missing
     half = half_reported(state) if count else ()
-    blames = tuple(n for n in lost_datanodes(state) if n not in _whole(state)) or half
+    whole = _whole(state)
+    blames = tuple(n for n in lost_datanodes(state) if n not in whole) or half
     rest = {b.file: b for b in degraded(state, striped=False) if b.missing}
     if rest and not count and (resting := _resting(state)):
         return _read_by_nobody([b for b in degraded(state, striped=False) if b.missing], resting, limits)
@@ -28,7 +36,7 @@ def _missing(state: HdfsState, limits: Limits) -> Verdict:
                 else "a block has no good copy"
             )
             holders = tuple(datanode_at(state, address) or address for address in block.corrupt_on) if block else ()
-            findings.append(Finding(path, Severity.CRITICAL, detail, holders or blames))
+            findings.append(Finding(path, Severity.CRITICAL, detail, holders or blamed_per_file(blames)))
     metrics = (limits["missing"].metric(count), Metric("missing_rf1", state.replicated_blocks.missing_rf1))
     severity = limits["missing"].severity(count)
     summary = f"{plural(count, 'block')} with no good copy"
@@ -80,7 +88,7 @@ def _read_by_nobody(blocks: list[BlockState], resting: tuple[str, ...], limits: 
     detail = "its copies are on DataNodes in maintenance alone, where nobody can read them"
     return Verdict(
         f"{plural(len(blocks), 'block')} with copies on DataNodes in maintenance alone",
-        tuple(Finding(b.file, severity, f"{b.block}: {detail}", resting) for b in blocks),
+        tuple(Finding(b.file, severity, f"{b.block}: {detail}", blamed_per_file(resting)) for b in blocks),
         (limits["missing"].metric(len(blocks)),),
         hint=f"take {listed(resting)} out of maintenance: `bdops hdfs recommission`; start those that are down. Delete "
         "no files, and nothing on their disks",

@@ -10,7 +10,7 @@ from bdops.snapshots.standing import SnapshotStanding, age_of, failed_of, proved
 
 
 def _wanted(state: HdfsState) -> list[DirectorySnapshots]:
-    asked = (state.backup_policy or SnapshotsWanted()).directories
+    asked = frozenset((state.backup_policy or SnapshotsWanted()).directories)
     return [b for b in state.backups or () if b.path in asked]
 
 

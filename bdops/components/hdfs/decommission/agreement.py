@@ -15,7 +15,7 @@ from bdops.core.units import listed
 def conflicts(state: HdfsState) -> dict[str, str]:
     """Describe, by `host:port`, each DataNode that is out of service for some NameNodes or hosts files only."""
     namenodes = state.namenodes or ()
-    views = {n.instance: n.out_of_service for n in namenodes if n.out_of_service is not None}
+    views = {n.instance: set(n.out_of_service) for n in namenodes if n.out_of_service is not None}
     live = {f"{d.address}:{d.port}" for d in state.datanodes or () if d.live}
     found = {a: f"is missing from the hosts file of {n.instance}" for n in namenodes for a in _unlisted(state, n)}
     for address in {address for view in views.values() for address in view}:

@@ -183,7 +183,7 @@ def _too_few(state: HdfsState, those: Collection[DataNodeState], *, sure: bool =
 
 
 def _full(state: HdfsState, those: Collection[DataNodeState]) -> Iterator[str]:
-    if leaving := [address(d) for d in those if d.admin_state == "decommissioning"]:
+    if leaving := dict.fromkeys(address(d) for d in those if d.admin_state == "decommissioning"):
         yield from (reason.harm for reason in no_room(state, leaving, COPIES))
 
 
