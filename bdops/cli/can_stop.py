@@ -39,7 +39,10 @@ def answer_can_stop(
         raise UsageError(f"{component} has no gate", hint="give its COMPONENT a `gate`: docs/adding-a-component.md")
     selector = ",".join(words) or None
     whole = None if file else session.deployment(component, selector).name
-    state = session.state(component, whole, file, known.gate_readings)
+    readings = known.gate_readings
+    if known.candidate_readings and not file:
+        readings |= known.candidate_readings(_selected(session, component, selector) if words or largest else ())
+    state = session.state(component, whole, file, readings)
     facts: GateFacts = known.gate(state)
     if file and not facts.names:
         raise UsageError(

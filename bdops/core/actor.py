@@ -244,6 +244,13 @@ class Actor(Protocol[S]):
         """
         ...
 
+    def focus(self, instances: Collection[str]) -> None:
+        """Announce that the next `read` serves a gate about stopping these instances.
+
+        An actor for which that is expensive may read only what concerns them. Its gate must then not pass the others.
+        """
+        ...
+
     def identity(self, state: S) -> str | None:
         """The cluster's own id (cluster id, UUID, nameservice and cluster id); None when it is not known."""
         ...
@@ -365,6 +372,9 @@ class BaseActor:
     neighbours: Sequence[Deployment] = ()
 
     def read_for(self, acts: Collection[str]) -> None:
+        return None
+
+    def focus(self, instances: Collection[str]) -> None:
         return None
 
     def meet(self, kept_files: Callable[[float], Sequence[KeptFile]]) -> None:

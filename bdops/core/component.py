@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Generic, Protocol, TypeVar
 
@@ -81,6 +81,7 @@ class Component(Generic[StateT]):
     `gate` gives what may go down in a state, `gate_rules` are the rules that it can name, each with its meaning,
     `gate_readings` the readings that it needs. `actor` makes the deployment's side of a job, of
     it and of the connections to its hosts (hosts.ssh.SshPool); hosts have none of these.
+    `candidate_readings`: further readings for a gate about these instances, where reading all would cost too much.
     `messages` are those of its logs that bdops can explain. `entrance`: how `bdops inventory init` finds a cluster.
     `in_force`: its settings as they are shown, with what the files say that they name; no secret, and no error.
     `doors`: the ports that `bdops doctor connect` goes to; without them it only sees whether something listens.
@@ -105,6 +106,7 @@ class Component(Generic[StateT]):
     gate: Callable[[StateT], GateFacts] | None = None
     gate_rules: Mapping[str, str] = field(default_factory=dict)
     gate_readings: frozenset[str] = frozenset()
+    candidate_readings: Callable[[Collection[str]], frozenset[str]] | None = None
     actor: Callable[[Deployment, Any], Actor[Any]] | None = None
     messages: LogMessages | None = None
     entrance: Entrance | None = None

@@ -23,7 +23,7 @@ from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, NotAuthorised, Unreachable
 from bdops.hadoop.proto import ipc_pb2 as ipc
-from bdops.hadoop.wire import foreign_protocol, frame, length_of, take
+from bdops.hadoop.wire import LARGEST_RESPONSE_BYTES, foreign_protocol, frame, length_of, take
 from bdops.net.failures import unresolved
 
 M = TypeVar("M", bound=Message)
@@ -139,6 +139,7 @@ class Connection:
         *,
         timeout_s: float | None = None,
         about: Protocol | None = None,
+        max_bytes: int = LARGEST_RESPONSE_BYTES,
     ) -> M:
         """Call one method and return its answer. `about`: the protocol that is asked about, where it is another.
 
@@ -159,7 +160,7 @@ class Connection:
                     # A server that refuses us says why and closes, perhaps before all was sent: read that first.
                     if self._socket is None:
                         raise
-                return self._receive(self._calls - 1, answer, deadline)
+                return self._receive(self._calls - 1, answer, deadline, max_bytes)
             except TimeoutError:
                 self.close()
                 raise Unreachable(
@@ -228,8 +229,8 @@ class Connection:
         )
         self._socket.sendall(frame(self._header(call_id), what, request))
 
-    def _receive(self, call_id: int, answer: type[M], deadline: float) -> M:
-        data = self._read(length_of(self._read(4, deadline), self.where), deadline)
+    def _receive(self, call_id: int, answer: type[M], deadline: float, max_bytes: int) -> M:
+        data = self._read(length_of(self._read(4, deadline), self.where, max_bytes), deadline)
         self._used_at = time.monotonic()
         stream = BytesIO(data)
         try:

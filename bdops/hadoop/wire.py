@@ -15,6 +15,8 @@ M = TypeVar("M", bound=Message)
 
 LARGEST_RESPONSE_BYTES = 128 * 1024 * 1024
 """Hadoop's `ipc.maximum.response.length`."""
+CHECKED_BYTES = 4096
+"""Foreign bytes can pass for a short message, so its required fields are checked. That doubles the parsing time."""
 
 
 def frame(*messages: Message) -> bytes:
@@ -27,13 +29,14 @@ def frame(*messages: Message) -> bytes:
 
 def take(stream: BytesIO, kind: type[M]) -> M:
     """The next message of a frame. Raises DecodeError when there is none of that kind."""
+    start = stream.tell()
     try:
         message = proto.parse_length_prefixed(kind, stream)
     except ValueError as e:  # a truncated message
         raise DecodeError(str(e)) from None
     if message is None:
         raise DecodeError(f"no {kind.DESCRIPTOR.name} in the frame")
-    if not message.IsInitialized():
+    if stream.tell() - start <= CHECKED_BYTES and not message.IsInitialized():
         raise DecodeError(f"{kind.DESCRIPTOR.name} lacks {', '.join(message.FindInitializationErrors())}")
     return message
 
@@ -49,7 +52,7 @@ def foreign_protocol(start: bytes) -> str | None:
     return None
 
 
-def length_of(start: bytes, where: str) -> int:
+def length_of(start: bytes, where: str, largest: int = LARGEST_RESPONSE_BYTES) -> int:
     """The length of the frame that begins so. Raises Unreachable when it is none of Hadoop RPC."""
     if problem := foreign_protocol(start):
         raise Unreachable(
@@ -59,6 +62,6 @@ def length_of(start: bytes, where: str) -> int:
             "ResourceManager admin 8033",
         )
     (length,) = struct.unpack(">I", start)
-    if length > LARGEST_RESPONSE_BYTES:
+    if length > largest:
         raise Unreachable(f"garbage instead of Hadoop RPC: a frame of {length} bytes", where=where)
     return int(length)

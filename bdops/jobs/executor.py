@@ -291,6 +291,7 @@ def _narrow(run: Run, wave: Sequence[Step]) -> tuple[list[Step], list[Step]]:
     if begun or len(fresh) < 2:
         return (begun, fresh) if begun else (fresh, [])
     component = fresh[0].component
+    run.actors[component].focus([s.instance for s in fresh if s.instance and s.last_gated >= 0])
     state = run.feeds[component].read()
     facts = run.actors[component].gate(state, run.baseline(component))
     names = {s.instance or s.name: s for s in fresh}

@@ -102,7 +102,7 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
     together = {part.component: part.names for part in parts if part.together}
     for part in parts:
         if part.component not in readings:
-            readings[part.component] = _settled_reading(part, options.accepted)
+            readings[part.component] = _settled_reading(part, _stopping(parts, part.component), options.accepted)
         reading = readings[part.component]
         targets = part.targets(part.actor, reading.state, part.names)
         verb, names = part.verb, part.names
@@ -196,19 +196,24 @@ class _Reading:
     down: Mapping[str, str]
 
 
-def _settled_reading(part: Part, accepted: Collection[str]) -> _Reading:
+def _stopping(parts: Sequence[Part], component: str) -> set[str]:
+    return {n for part in parts if part.component == component and part.verb in ("restart", "stop") for n in part.names}
+
+
+def _settled_reading(part: Part, stopping: Collection[str], accepted: Collection[str]) -> _Reading:
     """Read again while the gate cannot tell: a server may miss one reading in a pause of its JVM."""
     deadline = Deadline(MORE_READINGS_WITHIN_S)
-    reading = _read(part)
+    reading = _read(part, stopping)
     for _ in range(MORE_READINGS if part.verb in ("restart", "stop") else 0):
         unknown = {o.rule for o in reading.facts.obstacles if o.verdict is Permission.UNKNOWN}
         if unknown.issubset(accepted) or deadline.is_over:
             break
-        reading = _read(part)
+        reading = _read(part, stopping)
     return reading
 
 
-def _read(part: Part) -> _Reading:
+def _read(part: Part, stopping: Collection[str]) -> _Reading:
+    part.actor.focus(stopping)
     state = part.actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
     identity = None if part.nameless else part.actor.identity(state)
     if identity is None and not part.nameless:

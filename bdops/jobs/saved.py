@@ -171,6 +171,7 @@ def still_holding(plan: Plan, site: Site, *, unchecked: bool = False) -> Plan:
     for component in plan.components:
         actor, steps = site.actors[component], [s for s in plan.steps if s.component == component]
         actor.read_for({act for step in steps for act in step.acts})
+        actor.focus([s.instance for s in steps if s.instance and s.last_gated >= 0])
         state = actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
         down = actor.down(state)
         changes += [f"{name} is down now: {why}" for name, why in down.items() if name not in plan.down]

@@ -175,6 +175,7 @@ def pass_gate(run: Run, step: Step, act: str, rules: RestartRules) -> Any:
     deadline = Deadline(rules.gate_timeout_s)
     unknown: Deadline | None = None
     while True:
+        run.actors[step.component].focus((step.instance,) if step.instance else step.together)
         state = run.feeds[step.component].read()
         look_for_disturbance(run, step.component, state)
         answer = answer_for(run, step, state)

@@ -11,8 +11,10 @@ from typing import Any
 
 from bdops.components.hdfs import beans
 from bdops.components.hdfs.blocks import Scanned, block_being_written
+from bdops.components.hdfs.degraded import most_urgent
 from bdops.components.hdfs.fsck import corrupt_copies, fsck
-from bdops.components.hdfs.namenode import BlockStats, DataNodeReport, NameNode
+from bdops.components.hdfs.namenode import ActiveNameNode, BlockStats, DataNodeReport, NameNode
+from bdops.components.hdfs.node_survey import is_small, survey_datanodes
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.settings import Settings
 from bdops.components.hdfs.snapshots.health import directory_snapshots
@@ -26,6 +28,7 @@ from bdops.components.hdfs.state import (
     DataNodeState,
     DegradedBlocks,
     DirectorySnapshots,
+    HdfsState,
     OpenBlocks,
     Pending,
     QuotaUse,
@@ -34,7 +37,6 @@ from bdops.components.hdfs.state import (
     VolumeState,
 )
 from bdops.errors import BdopsError, StateUnknown
-from bdops.hadoop.http import HttpServer
 
 FSCKED_FILES = 20
 """How many files in trouble fsck is asked about, to learn which of their copies are corrupt."""
@@ -49,16 +51,29 @@ OPEN_FILES = 1000
 
 @dataclass(frozen=True, slots=True)
 class ActiveSource:
-    """The active NameNode as a source of readings: a method for each, given the readings before it."""
+    """The active NameNode as a source of readings: a method for each, given the readings before it.
 
-    namenode: NameNode
+    `base` is the state so far. `stopping` are the instances that a safety check is about; None stands for any.
+    """
+
+    active: ActiveNameNode
+    base: HdfsState
     pages: dict[str, beans.Bean]
     http_error: str | None
     clock: datetime | None
-    settings: Settings
     scan_until: float
-    http: HttpServer
+    survey_until: float
+    stopping: frozenset[str] | None = None
     safe_mode: bool = False
+
+    @property
+    def namenode(self) -> NameNode:
+        return self.active.rpc
+
+    @property
+    def settings(self) -> Settings:
+        settings: Settings = self.active.instance.settings
+        return settings
 
     def _page(self, name: str) -> beans.Bean:
         if name not in self.pages:
@@ -93,8 +108,11 @@ class ActiveSource:
     def rolling_upgrade(self, _: dict[str, Any]) -> RollingUpgrade:
         return beans.rolling_upgrade(self._page(beans.NAMENODE_INFO))
 
-    def survey(self, _: dict[str, Any]) -> BlockSurvey:
-        return surveyed(self.namenode, self.settings, self.scan_until)
+    def survey(self, before: dict[str, Any]) -> BlockSurvey:
+        state = replace(self.base, **before)
+        if self.stopping is None or state.datanodes is None or is_small(state, self.active.deployment):
+            return surveyed(self.namenode, self.settings, self.scan_until)
+        return survey_datanodes(self.active, state, self.stopping, self.survey_until)
 
     def backups(self, _: dict[str, Any]) -> tuple[DirectorySnapshots, ...]:
         return directory_snapshots(self.namenode, self.settings)
@@ -130,11 +148,27 @@ class ActiveSource:
         return OpenBlocks(blocks=tuple(found))
 
     def degraded_blocks(self, before: dict[str, Any]) -> DegradedBlocks:
-        """The names behind the counts. There is no call for them: files are looked at, as many as are allowed."""
+        """Name the blocks behind the counts. Only a small namespace is listed for that."""
         counts = self._known_counts(before)
         if counts and not any(c.low_redundancy or c.missing for c in counts):
             return DegradedBlocks(blocks=(), scanned_files=0, complete=True)
-        scanned = Scanned()
+        files = self.pages.get(beans.NAMESYSTEM_STATE, {}).get("FilesTotal", 0)
+        named = self._from_listing() if int(files) <= self.settings.scanned_files else self._from_queues()
+        if any(c.corrupt for c in counts):
+            return replace(named, blocks=tuple(self._with_corrupt_copies(list(named.blocks))))
+        return named
+
+    def _from_queues(self) -> DegradedBlocks:
+        """Without SSH, or with long queues, the checks report the counts and no names."""
+        timeout_s = self.scan_until - time.monotonic()
+        if timeout_s > 0 and not self.safe_mode:
+            with suppress(BdopsError):
+                namesystem, limit = self.pages[beans.NAMESYSTEM_STATE], self.settings.named_objects
+                return most_urgent(self.active, namesystem, limit=limit, timeout_s=timeout_s / 2)
+        return DegradedBlocks(blocks=(), scanned_files=0, complete=False)
+
+    def _from_listing(self) -> DegradedBlocks:
+        scanned = Scanned(skip_healthy=True)
         found: list[BlockState] = []
         complete = False
         for block in all_blocks(self.namenode, "/", scanned, self.scan_until):
@@ -145,8 +179,6 @@ class ActiveSource:
                 break
         else:
             complete = not scanned.unseen
-        if any(c.corrupt for c in counts):
-            found = self._with_corrupt_copies(found)
         return DegradedBlocks(blocks=tuple(found), scanned_files=scanned.files, complete=complete)
 
     def _known_counts(self, readings: dict[str, Any]) -> list[BlockCounts]:
@@ -161,7 +193,7 @@ class ActiveSource:
             if time.monotonic() > self.scan_until:
                 break
             with suppress(BdopsError):  # the counts and names are known without
-                where |= corrupt_copies(fsck(self.http, file, "files", "blocks", "replicadetails"))
+                where |= corrupt_copies(fsck(self.active.http, file, "files", "blocks", "replicadetails"))
         return [replace(b, corrupt_on=where[b.block]) if b.block in where else b for b in blocks]
 
 

@@ -7,7 +7,7 @@ import threading
 import time
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import ExitStack, suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
@@ -23,6 +23,7 @@ from bdops.components.hdfs.decommission.resting import with_hosts_files
 from bdops.components.hdfs.disks import changing, evening
 from bdops.components.hdfs.gates import READINGS, gate_facts
 from bdops.components.hdfs.namenode import Nameservice
+from bdops.components.hdfs.node_survey import NOTHING_SURVEYED, is_small, same_datanodes, survey_datanodes
 from bdops.components.hdfs.read import read_exactly, unread_state
 from bdops.components.hdfs.servers import DataNodeServer, FailoverController
 from bdops.components.hdfs.settings import HdfsRules, Settings
@@ -40,9 +41,9 @@ from bdops.components.hdfs.snapshots.planning import (
     plan_restore,
 )
 from bdops.components.hdfs.snapshots.vault import HdfsVault
-from bdops.components.hdfs.source import await_heartbeat, nameservice, read_survey
+from bdops.components.hdfs.source import active_namenode, await_heartbeat, nameservice, read_survey
 from bdops.components.hdfs.standing import HdfsView
-from bdops.components.hdfs.state import BlockPool, BlockSurvey, HdfsState, name_of
+from bdops.components.hdfs.state import BlockPool, BlockSurvey, HdfsState, datanode_at, name_of
 from bdops.components.hdfs.usage import emptying
 from bdops.components.hdfs.usage import rules as trash_rules
 from bdops.components.hdfs.web_files import WebFiles
@@ -90,7 +91,7 @@ CALL_TIMEOUT_S = 5.0
 FAILOVER_TIMEOUT_S = 60.0
 """A failover controller bounds the parts of a failover itself (ha.failover-controller.*); this bounds the whole."""
 SURVEY_PAUSE = 10
-"""A walk through all files is made again after so many times what it took: it takes a tenth of the time at most."""
+"""A survey is repeated after this many times its duration, so it takes at most a tenth of the time."""
 SURVEY_PAUSE_CHANGED = 1
 """When the counts of blocks in trouble have changed: their names are what the gate needs."""
 WATCH_S = 10.0
@@ -110,6 +111,34 @@ WAY_BACK: Mapping[str, str] = {
     **dict.fromkeys(leaving.TAKEN_OUT, "The DataNodes are put back into service."),
     **dict.fromkeys(changing.ACTS, "A volume that was added is removed, and one that was removed is added."),
 }
+
+
+@dataclass(frozen=True, slots=True)
+class _CachedSurvey:
+    """A survey, the counts of degraded blocks at its time, and when it ended (of time.monotonic())."""
+
+    survey: BlockSurvey
+    counts: tuple[int, ...]
+    ended: float
+    took_s: float
+
+    @classmethod
+    def take(cls, state: HdfsState, read: Callable[[], BlockSurvey]) -> _CachedSurvey:
+        began = time.monotonic()
+        survey = read()
+        ended = time.monotonic()
+        # A survey of many DataNodes expires as soon as a survey of one would.
+        return cls(survey, _degraded_counts(state), ended, (ended - began) / max(1, len(survey.datanodes or ())))
+
+    def reused(self, state: HdfsState) -> BlockSurvey | None:
+        """Return the survey unless a new one is due, which is sooner when the counts have changed."""
+        changed = _degraded_counts(state) != self.counts
+        due = self.ended + (SURVEY_PAUSE_CHANGED if changed else SURVEY_PAUSE) * self.took_s
+        return replace(self.survey, outdated=changed) if time.monotonic() < due else None
+
+
+def _degraded_counts(state: HdfsState) -> tuple[int, ...]:
+    return tuple(c.low_redundancy + c.missing for c in (state.replicated_blocks, state.ec_groups) if c is not None)
 
 
 class HdfsActor(BaseActor):
@@ -132,9 +161,9 @@ class HdfsActor(BaseActor):
         self._watched_until = {i.name: first for i in deployment.instances if "datanode" in i.roles}
         self._not_obeyed: set[str] = set()
         self._lock = threading.Lock()
-        self._survey: BlockSurvey | None = None
-        self._survey_counts: tuple[int, ...] = ()
-        self._survey_due = self._survey_due_changed = 0.0
+        self._walk: _CachedSurvey | None = None
+        self._node_survey: _CachedSurvey | None = None
+        self._focus: set[str] = set()
         self._beside = [HdfsActor(other, pool) for other in deployment.beside]
         self._pools: tuple[BlockPool, ...] | None = None
         self._opened = ExitStack()
@@ -149,12 +178,15 @@ class HdfsActor(BaseActor):
             return read_exactly(
                 self._deployment, frozenset({"namenodes"}), timeout_s=min(timeout_s, request_timeout(READ_LIMIT_S))
             )
+        return self._read_all(timeout_s, HdfsActor._focused_survey)
+
+    def _read_all(self, timeout_s: float, survey: _Surveyor) -> HdfsState:
         if not self._beside:
-            return self._read(timeout_s=timeout_s)
+            return self._read(timeout_s, survey)
         actors = {a._deployment.name: a for a in (self, *self._beside)}
         # Each may walk through all of its files besides.
         limit_s = timeout_s + request_timeout(self._numbers.survey_timeout_s)
-        found = read_all({n: partial(a._read, timeout_s=timeout_s) for n, a in actors.items()}, timeout_s=limit_s)
+        found = read_all({n: partial(a._read, timeout_s, survey) for n, a in actors.items()}, timeout_s=limit_s)
         own, *beside = (found.values.get(n) or unread_state(a._deployment, found.unread[n]) for n, a in actors.items())
         return replace(own, beside=tuple(beside))
 
@@ -162,7 +194,13 @@ class HdfsActor(BaseActor):
         """Emptying the trash needs no DataNodes, and no walk through all files."""
         self._namenodes_alone = set(acts) - {GATE} == {emptying.EMPTY_TRASH}
 
-    def _read(self, *, timeout_s: float) -> HdfsState:
+    def focus(self, instances: Collection[str]) -> None:
+        with self._lock:
+            self._focus.update(instances)
+        for other in self._beside:
+            other.focus(same_datanodes(self._deployment, instances, other._deployment))
+
+    def _read(self, timeout_s: float, survey: _Surveyor) -> HdfsState:
         """One nameservice; the walk through all files, and the question for others, now and then."""
         now = time.monotonic()
         with self._lock:
@@ -177,26 +215,35 @@ class HdfsActor(BaseActor):
         if sum(1 for n in state.namenodes or () if n.state == "active") != 1:
             return replace(state, unread={**state.unread, "survey": "not exactly one NameNode is active"})
         try:
-            return replace(state, survey=self._surveyed(state))
+            return replace(state, survey=survey(self, state))
         except BdopsError as e:
             return replace(state, unread={**state.unread, "survey": why_unread(e)})
 
     def _surveyed(self, state: HdfsState) -> BlockSurvey:
-        """The last walk through all files, or a new one when that is due; sooner when the counts have changed."""
-        counts = tuple(
-            c.low_redundancy + c.missing for c in (state.replicated_blocks, state.ec_groups) if c is not None
-        )
-        began = time.monotonic()
-        changed = counts != self._survey_counts
-        if self._survey is not None and began < (self._survey_due_changed if changed else self._survey_due):
-            return replace(self._survey, outdated=changed)
+        """Return the last walk through all files, or a new one when that is due."""
+        if self._walk and (survey := self._walk.reused(state)):
+            return survey
         limit_s = request_timeout(self._numbers.survey_timeout_s)
-        found = read_survey(self._deployment, call_timeout_s=CALL_TIMEOUT_S, timeout_s=limit_s)
-        ended = time.monotonic()
-        self._survey, self._survey_counts = found, counts
-        self._survey_due = ended + SURVEY_PAUSE * (ended - began)
-        self._survey_due_changed = ended + SURVEY_PAUSE_CHANGED * (ended - began)
-        return found
+        walk = partial(read_survey, self._deployment, call_timeout_s=CALL_TIMEOUT_S, timeout_s=limit_s)
+        self._walk = _CachedSurvey.take(state, walk)
+        return self._walk.survey
+
+    def _focused_survey(self, state: HdfsState) -> BlockSurvey:
+        """Survey the running DataNodes that gates have asked about since the last reading."""
+        with self._lock:
+            focus, self._focus = self._focus, set()
+        if is_small(state, self._deployment):
+            return self._surveyed(state)
+        stopping = self.view(state).up_datanodes & focus
+        last = self._node_survey and self._node_survey.reused(state)
+        if last and (last.datanodes is None or stopping <= {datanode_at(state, a) for a in last.datanodes}):
+            return last
+        if not stopping:
+            return NOTHING_SURVEYED
+        until = time.monotonic() + request_timeout(self._numbers.survey_timeout_s)
+        with active_namenode(self._deployment, timeout_s=CALL_TIMEOUT_S) as active:
+            self._node_survey = _CachedSurvey.take(state, partial(survey_datanodes, active, state, stopping, until))
+        return self._node_survey.survey
 
     def view(self, state: HdfsState) -> HdfsView:
         return HdfsView(state, self._numbers)
@@ -365,9 +412,9 @@ class HdfsActor(BaseActor):
         return read_exactly(self._deployment, balancer.READINGS, timeout_s=request_timeout(READ_LIMIT_S))
 
     def _leaver(self) -> leaving.Leaver:
-        return leaving.Leaver.of(
-            self._deployment, self._pool, partial(self.read, timeout_s=request_timeout(READ_LIMIT_S))
-        )
+        # Only a walk shows the replication factors of all files.
+        whole = partial(self._read_all, request_timeout(READ_LIMIT_S), HdfsActor._surveyed)
+        return leaving.Leaver.of(self._deployment, self._pool, whole)
 
     # -- snapshots -------------------------------------------------------------------------------------------
 
@@ -489,6 +536,9 @@ class HdfsActor(BaseActor):
             record = self.view(self._datanodes()).datanodes.get(datanode)
             if record and record.uuid:
                 await_heartbeat(self._deployment, record.uuid, timeout_s=HEARTBEAT_WAIT_S)
+
+
+_Surveyor = Callable[[HdfsActor, HdfsState], BlockSurvey]
 
 
 def _of_directory(change: Callable[[str, Step], None]) -> Act:

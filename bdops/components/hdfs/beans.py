@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import posixpath
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -23,6 +24,7 @@ NAMESYSTEM = "Hadoop:service=NameNode,name=FSNamesystem"
 NAMENODE_STATUS = "Hadoop:service=NameNode,name=NameNodeStatus"
 JVM = "Hadoop:service=NameNode,name=JvmMetrics"
 MEMORY = "java.lang:type=Memory"
+RUNTIME = "java.lang:type=Runtime"
 EC_GROUPS = "Hadoop:service=NameNode,name=ECBlockGroupsState"
 ROUTER = "Hadoop:service=Router,name=FederationState"
 STARTUP = "Hadoop:service=NameNode,name=StartupProgress"
@@ -157,7 +159,22 @@ def pending(state: Bean) -> Pending:
         reconstruction=int(copies),
         deletion=int(state["PendingDeletionBlocks"]),
         total_blocks=int(state["BlocksTotal"]),
+        total_files=_int(state.get("FilesTotal")),
     )
+
+
+def nodes_out_of_service(state: Bean) -> int:
+    """Count the DataNodes that are being decommissioned, or are in or entering maintenance, from FSNamesystemState."""
+    kinds = ("Decommissioning", "EnteringMaintenance", "InMaintenanceLive", "InMaintenanceDead")
+    return sum(_int(state.get(f"Num{kind}DataNodes")) or 0 for kind in kinds)
+
+
+def log_directory(runtime: Bean) -> str:
+    """Return the directory into which the NameNode writes metasave files (FSNamesystem.metaSave)."""
+    properties = {entry["key"]: entry["value"] for entry in runtime.get("SystemProperties") or ()}
+    if "user.dir" not in properties:
+        raise StateUnknown("the NameNode does not report its log directory")
+    return str(posixpath.join(properties["user.dir"], properties.get("hadoop.log.dir", "")))
 
 
 def state_since(status: Bean) -> datetime | None:

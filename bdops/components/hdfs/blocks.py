@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Collection, Iterator
+from collections import Counter
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
 from bdops.components.hdfs.namenode import ADMIN_STATES, FileEntry, NameNode
@@ -26,12 +27,47 @@ BUILT_IN_POLICIES = {1: EcPolicy(6, 3), 2: EcPolicy(3, 2), 3: EcPolicy(6, 3), 4:
 (SystemErasureCodingPolicies, PBHelperClient)."""
 
 
+NAMED_HEALTHY = 5
+SKIPPED_RUN = 256
+
+
 @dataclass
 class Scanned:
-    """How many files a walk has seen so far, and what it could not look at, with the reason."""
+    """How many files a walk has seen so far, and what it could not look at, with the reason.
+
+    With `skip_healthy`, the walk leaves out most closed files whose blocks have all of their two or more replicas.
+    `skipped` counts these blocks by replication factor, and `skipped_on_one_rack` those that are on a single rack.
+    """
 
     files: int = 0
     unseen: list[str] = field(default_factory=list)
+    skip_healthy: bool = False
+    skipped: Counter[int] = field(default_factory=Counter)
+    skipped_on_one_rack: int = 0
+    _healthy_files: Counter[int] = field(default_factory=Counter)
+
+    def skips(self, replication: int, located: pb.LocatedBlocksProto) -> bool:
+        """Count a healthy file directly from its protobuf message, and return whether the walk leaves it out.
+
+        The first files of each replication factor stay, to be named. So do a few others, which lets the consumer check
+        its deadline.
+        """
+        if replication < 2 or located.underConstruction or located.HasField("ecPolicy"):
+            return False
+        blocks, on_one_rack = located.blocks[:], 0
+        for block in blocks:
+            racks = [d.location for d in block.locs[:] if not d.adminState]
+            if block.corrupt or len(racks) < replication or len(racks) != len(block.locs):
+                return False
+            on_one_rack += racks.count(racks[0]) == len(racks) and bool(racks[0])
+        if not blocks:
+            return True
+        self._healthy_files[replication] = seen = self._healthy_files[replication] + 1
+        if seen <= NAMED_HEALTHY or seen % SKIPPED_RUN == 0:
+            return False
+        self.skipped[replication] += len(blocks)
+        self.skipped_on_one_rack += on_one_rack
+        return True
 
 
 def walk(
@@ -62,15 +98,35 @@ def blocks_under(namenode: NameNode, path: str, scanned: Scanned | None = None) 
     for full, entry in walk(lambda folder: namenode.listing(folder, with_blocks=True), path):
         if scanned is not None:
             scanned.files += 1
-        located = entry.located
-        if located is None:
-            continue
-        written = last_if_written(located)
-        for block in located.blocks:
-            if written is None or block.b.blockId != written.b.blockId:
-                yield block_state(full, entry.replication, located, block)
-        if written is not None:  # among the blocks it is only once something of it has been synced
-            yield replace(block_state(full, entry.replication, located, written), being_written=True)
+            if scanned.skip_healthy and entry.located is not None and scanned.skips(entry.replication, entry.located):
+                continue
+        yield from file_blocks(full, entry)
+
+
+def blocks_of_files(namenode: NameNode, paths: Iterable[str]) -> Iterator[BlockState]:
+    """Return the blocks of these files. Files that no longer exist are left out."""
+    for path, entry in namenode.located_files(paths):
+        yield from file_blocks(path, entry)
+
+
+def blocks_of_open_files(namenode: NameNode) -> Iterator[BlockState]:
+    """Return all blocks of the open files. They are listed by inode ID, so a renamed file is not missed."""
+    paths = {f"/.reserved/.inodes/{entry.id}": entry.path for entry in namenode.open_file_entries()}
+    for inode, entry in namenode.located_files(paths):
+        yield from file_blocks(paths[inode], entry)
+
+
+def file_blocks(path: str, entry: FileEntry) -> Iterator[BlockState]:
+    """Return the blocks of a listed file."""
+    located = entry.located
+    if located is None:
+        return
+    written = last_if_written(located)
+    for block in located.blocks[:]:
+        if written is None or block.b.blockId != written.b.blockId:
+            yield block_state(path, entry.replication, located, block)
+    if written is not None:  # among the blocks it is only once something of it has been synced
+        yield replace(block_state(path, entry.replication, located, written), being_written=True)
 
 
 def last_if_written(located: pb.LocatedBlocksProto) -> pb.LocatedBlockProto | None:
@@ -100,19 +156,17 @@ def blocks_being_written(namenode: NameNode, until: float) -> Iterator[BlockStat
     moment of monotonic().
     """
     try:
-        paths = list(namenode.open_files())
+        blocks = [block for block in blocks_of_open_files(namenode) if block.being_written]
     except RemoteError as e:
         if not e.is_unknown_method:
             raise
-        for each in blocks_under(namenode, "/"):
+        for each in blocks_under(namenode, "/", Scanned(skip_healthy=True)):
             if time.monotonic() > until:
                 raise TimeoutError from None
             if each.being_written:
                 yield each
         return
-    for path in paths:
-        if (block := block_being_written(namenode, path)) and block.being_written:
-            yield block
+    yield from blocks
 
 
 def block_state(file: str, replication: int, located: pb.LocatedBlocksProto, block: pb.LocatedBlockProto) -> BlockState:
@@ -138,7 +192,7 @@ def block_state(file: str, replication: int, located: pb.LocatedBlocksProto, blo
         live, leaving = 0, 0
     return BlockState(
         file=file,
-        block=f"blk_{_signed(block.b.blockId)}_{block.b.generationStamp}",
+        block=f"blk_{signed(block.b.blockId)}_{block.b.generationStamp}",
         length_bytes=block.b.numBytes,
         wanted=wanted,
         live=live,
@@ -177,6 +231,11 @@ def striped_width(length_bytes: int, policy: EcPolicy) -> int:
     return min(-(-length_bytes // policy.cell_bytes), policy.data_units) + policy.parity_units
 
 
-def _signed(block_id: int) -> int:
-    """Erasure-coded groups have negative ids, and travel as unsigned."""
-    return block_id - (1 << 64) if block_id >= 1 << 63 else block_id
+def signed(number: int) -> int:
+    """Return a block ID as Hadoop prints it. Erasure-coded groups have negative IDs, which are sent as unsigned."""
+    return number - (1 << 64) if number >= 1 << 63 else number
+
+
+def block_id(block: BlockState) -> int:
+    """Return the ID in a name such as `blk_1073741825_1001`."""
+    return int(block.block.split("_")[1])

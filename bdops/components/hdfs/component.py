@@ -13,7 +13,7 @@ from bdops.components.hdfs.disks.rules import RULES as DISK_RULES
 from bdops.components.hdfs.gates import READINGS, RULES, gate_facts
 from bdops.components.hdfs.log_lines import MESSAGES
 from bdops.components.hdfs.ports import DOORS
-from bdops.components.hdfs.read import read_state
+from bdops.components.hdfs.read import candidate_readings, read_state
 from bdops.components.hdfs.standing import unresponsive_datanodes
 from bdops.components.hdfs.state import HdfsState, JournalNodeState, ZkfcState, instance_of
 from bdops.components.hdfs.usage.rules import RULES as TRASH_RULES
@@ -95,6 +95,7 @@ COMPONENT = Component(
     gate=gate_facts,
     gate_rules={**RULES, **LEAVE_RULES, **BALANCE_RULES, **DISK_RULES, **TRASH_RULES},
     gate_readings=READINGS,
+    candidate_readings=candidate_readings,
     actor=actor,
     messages=MESSAGES,
     entrance=Entrance(ask=discover, port="http_port", role="namenode"),

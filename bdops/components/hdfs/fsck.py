@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
 from urllib.parse import quote
 
 from bdops.errors import OperationFailed
@@ -16,7 +17,11 @@ def fsck(namenode: HttpServer, path: str, *options: str) -> Iterator[str]:
     A standby answers 200 and says in the text that it cannot: that is a failure too.
     """
     flags = "".join(f"&{quote(option)}=1" for option in options)
-    answer = namenode.ask(f"/fsck?ugi={quote(namenode.user)}&path={quote(path)}{flags}").expect()
+    return _lines(namenode, path, flags)
+
+
+def _lines(namenode: HttpServer, path: str, query: str) -> Iterator[str]:
+    answer = namenode.ask(f"/fsck?ugi={quote(namenode.user)}&path={quote(path)}{query}").expect()
     for line in answer.body.decode(errors="replace").split("\n"):
         if problem := fsck_problem(line):
             raise OperationFailed(
@@ -54,3 +59,31 @@ def corrupt_copies(lines: Iterable[str]) -> dict[str, tuple[str, ...]]:
             if where:
                 found[block[1]] = where
     return found
+
+
+class BlockOwner(NamedTuple):
+    """The file that a block belongs to, and the number of replicas or erasure-coded units that it should have."""
+
+    file: str
+    replicas: int
+
+
+BLOCKS_PER_REQUEST = 1000
+"""The IDs are part of the URL, and the NameNode accepts 64 KiB of request headers."""
+_OWNER = re.compile(r"^Block Id: blk_(-?\d+)\nBlock belongs to: (.*?)\nNo\. of Expected Replica: (\d+)$", re.M | re.S)
+_DELETED = re.compile(r"^Block blk_(-?\d+) does not exist$", re.M)
+
+
+def block_owners(namenode: HttpServer, blocks: Sequence[int]) -> dict[int, BlockOwner]:
+    """Look up blocks by ID, as `hdfs fsck -blockId` does. Deleted blocks are left out. Raises BdopsError."""
+    owners: dict[int, BlockOwner] = {}
+    for start in range(0, len(blocks), BLOCKS_PER_REQUEST):
+        batch = blocks[start : start + BLOCKS_PER_REQUEST]
+        query = "&blockId=" + "+".join(f"blk_{block}" for block in batch)
+        text = "\n".join(_lines(namenode, "/", query))
+        owners |= {int(block): BlockOwner(file, int(replicas)) for block, file, replicas in _OWNER.findall(text)}
+        if unanswered := set(batch).difference(owners, map(int, _DELETED.findall(text))):
+            raise OperationFailed(
+                f"fsck does not report the file of blk_{min(unanswered)}", where=namenode.where, code="HDFS_FSCK_FAILED"
+            )
+    return owners

@@ -43,7 +43,7 @@ RULES: Mapping[str, str] = {
     "HDFS_BLOCK": "a block that is under-replicated, or being written, would lose the last copy, or unit, it needs",
     "HDFS_BLOCKS_UNNAMED": "blocks are under-replicated, and which and where they are is not known",
     "HDFS_SINGLE_COPY": "files that want one copy alone, on that DataNode",
-    "HDFS_SURVEY": "not all files were looked at: whether some have one copy alone is not known",
+    "HDFS_SURVEY": "not all blocks on the DataNode were examined, so some may have no other replica",
     federation.RULE: "another nameservice has blocks on the same DataNodes, and was not asked",
     "HDFS_RACKS": "DataNodes of one rack at a time: the other copies of their blocks are on another rack",
     "HDFS_COPIES": "without two racks: fewer DataNodes at once than a block has copies",
@@ -59,6 +59,7 @@ NEEDED_OF_ACTIVE = (
 )  # fmt: skip
 READINGS = frozenset({*NEEDED, *NEEDED_OF_ACTIVE, "corrupt_files", "open_blocks", "block_pools"})
 """What `can-stop` reads."""
+MANY_SILENT = 50
 GONE = "(down) "
 """Before the name of an instance that is down already, where facts count it and a candidate must not be it."""
 
@@ -71,10 +72,20 @@ def gate_facts(
     `baseline` (of `actor.baseline`) tells old wounds from new ones; without one all that is under-replicated now is
     an old wound, which only its own blocks' rules speak of.
     """
-    before = baseline or {}
+    # A job examines the blocks of a DataNode when its turn comes.
+    unexamined = Permission.UNKNOWN if baseline is None else Permission.WAIT
+    facts = _own_facts(state, baseline or {}, rules, unexamined)
+    for other in state.beside:
+        facts = federation.with_neighbour(facts, state, other, _own_facts(other, {}, rules, unexamined))
+    return facts
+
+
+def _own_facts(
+    state: HdfsState, before: Mapping[str, Any], rules: HdfsRules | None, unexamined: Permission
+) -> GateFacts:
     view = HdfsView(state, rules, before.get("started_at", ()))
     up = view.names - view.down
-    facts = GateFacts(
+    return GateFacts(
         names=view.names,
         budgets=(
             *_standby(view),
@@ -82,6 +93,7 @@ def gate_facts(
             *_lost_blocks(view, up),
             *_degraded(view, before),
             *_single_copies(view),
+            *_unexamined(view, unexamined),
             *_whole_blocks(view),
             *_writers(view),
         ),
@@ -99,9 +111,6 @@ def gate_facts(
             *federation.unseen(state, up & frozenset(view.of_role("datanode"))),
         ),
     )
-    for other in state.beside:
-        facts = federation.with_neighbour(facts, state, other, gate_facts(other, None, rules))
-    return facts
 
 
 def _unread(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
@@ -129,12 +138,18 @@ def _unread(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
 
 def _silent(view: HdfsView, up: frozenset[str], before: Mapping[str, Any]) -> Iterator[Obstacle]:
     old = frozenset(before.get("unheard", ()))
+    # With many of them, each is held up by the others anyway. One shared set keeps the facts linear in size.
+    many = sum(s.how in ("silent", "unheard") for name, s in view.stands.items() if name not in old) > MANY_SILENT
+
+    def others(name: str) -> frozenset[str]:
+        return up if many else up - {name}
+
     for name, stands in view.stands.items():
         if stands.how == "silent":
             verdict = Permission.WAIT if stands.passing else Permission.UNKNOWN
-            yield Obstacle("HDFS_SILENT", name, stands.why, verdict, up - {name}, acceptable=True, about=name)
+            yield Obstacle("HDFS_SILENT", name, stands.why, verdict, others(name), acceptable=True, about=name)
         elif stands.how == "unheard" and name not in old:
-            but = up - {name}
+            but = others(name)
             yield Obstacle("HDFS_DATANODE_UNHEARD", name, stands.why, Permission.WAIT, but, acceptable=True, about=name)
 
 
@@ -322,12 +337,13 @@ def _drains(view: HdfsView) -> Iterator[Obstacle]:
     blocks has a copy on a DataNode that stays (dfs.namenode.maintenance.replication.min). `_lost_blocks` looks after
     those that have none: that may be 0, and the DataNode that stayed may have died since."""
     together = frozenset(n for n, d in view.datanodes.items() if d.admin_state == "in_maintenance")
+    serving = view.counted_datanodes - together
     for name, d in view.datanodes.items():
         if d.admin_state == "decommissioning" and not d.live:
             continue  # its copies count no more: what lacks some is under-replicated, and has rules of its own
         if d.admin_state in ("decommissioning", "entering_maintenance", "in_maintenance"):
             harm = f"{d.admin_state.replace('_', ' ')}, with {plural(d.blocks, 'block')}"
-            others = view.up_datanodes - view.decommissioned - {name} - (together if name in together else frozenset())
+            others = serving if name in together else view.counted_datanodes - {name}
             yield Obstacle("HDFS_DRAIN", name, harm, Permission.REFUSE, others, acceptable=True)
         if d.live and d.blocks and d.admin_state in ("decommissioning", "entering_maintenance"):
             yield _not_done(view, name, d)
@@ -359,6 +375,8 @@ def _blocks_in_trouble(view: HdfsView) -> tuple[tuple[BlockState, ...], bool]:
     else:
         complete = False
     counted = replicated.low_redundancy + groups.low_redundancy
+    if state.survey is not None and state.survey.datanodes is not None:
+        return blocks, counted == 0 or complete  # The other blocks are not on the surveyed DataNodes.
     # A badly distributed block is counted as one of low redundancy, and has all its copies.
     badly = (_badly(view) or 0) + (groups.badly_distributed or 0)
     return blocks, counted == 0 or (complete and len(blocks) + badly >= counted)
@@ -437,8 +455,21 @@ def _single_copies(view: HdfsView) -> Iterator[Budget]:
             yield Budget("HDFS_SINGLE_COPY", frozenset({name}), 0, harm, objects, acceptable=True)
     if not survey.complete:
         why = f" ({'; '.join(survey.unseen)})" if survey.unseen else ""
-        harm = f"{plural(survey.scanned_files, 'file')} were looked at, of more{why}: others may want one copy alone"
+        harm = f"only {plural(survey.scanned_files, 'file')} could be examined{why}: others may have a single replica"
+        harm = harm if survey.datanodes is None else "; ".join(survey.unseen)
         yield Budget("HDFS_SURVEY", view.up_datanodes, 0, harm, ("/",), Permission.UNKNOWN, acceptable=True)
+
+
+def _unexamined(view: HdfsView, verdict: Permission) -> Iterator[Budget]:
+    """A survey of some DataNodes proves nothing about the others."""
+    survey = view.state.survey
+    if survey is None or survey.datanodes is None:
+        return
+    if others := view.up_datanodes - {datanode_at(view.state, address) for address in survey.datanodes}:
+        harm = "the DataNode's blocks were not examined in time; name fewer DataNodes or raise --timeout"
+        if verdict is Permission.WAIT:
+            harm = "the DataNode's blocks will be examined before it stops"
+        yield Budget("HDFS_SURVEY", others, 0, harm, ("blocks",), verdict)
 
 
 def _whole_blocks(view: HdfsView) -> Iterator[Budget]:

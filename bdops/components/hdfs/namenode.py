@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from ctypes import c_int32
 from dataclasses import dataclass, field
+from itertools import islice
 from typing import Literal, TypeVar
 
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
+from bdops.core.model import Deployment, Instance
 from bdops.core.shell import command
 from bdops.errors import BdopsError, NotAuthorised, StateUnknown, Unreachable
 from bdops.hadoop.globs import literal
+from bdops.hadoop.http import HttpServer
 from bdops.hadoop.rpc import Connection, Protocol, RemoteError
 from bdops.net.failover import Failover
 
@@ -18,6 +21,7 @@ T = TypeVar("T")
 
 HA_SERVICE = Protocol("org.apache.hadoop.ha.HAServiceProtocol")
 CLIENT = Protocol("org.apache.hadoop.hdfs.protocol.ClientProtocol")
+NAMENODE = Protocol("org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol")
 
 HaState = Literal["initializing", "active", "standby", "observer"]
 HA_STATES: tuple[HaState, ...] = ("initializing", "active", "standby", "observer")
@@ -30,6 +34,10 @@ NOT_A_DIRECTORY = "(is not a directory)"
 """In the AccessControlException for a path below a file (FSDirectory.resolvePath)."""
 ROOT_START = b""
 """`startAfter` of the first page of a listing."""
+BATCHED_PATHS = 100
+"""The default of dfs.batched.ls.limit."""
+LARGEST_BLOCK_LIST_BYTES = 1 << 30
+"""`getBlocks` has no pages. This is enough for about 3.5 million blocks with three replicas."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,9 +98,12 @@ class VolumeReport:
     kind: str | None = None
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(slots=True, kw_only=True)
 class FileEntry:
-    """An entry of a directory listing. `name` is relative to the directory, "" for a file listed itself."""
+    """An entry of a directory listing. `name` is relative to the directory, "" for a file listed itself.
+
+    It is not frozen, because a walk creates millions and frozen instances are slow to create.
+    """
 
     name: str
     kind: Literal["dir", "file", "symlink"]
@@ -201,7 +212,11 @@ class NameNode:
             cookie = page.cookie
 
     def open_files(self, path: str = "/") -> Iterator[str]:
-        """Paths of the files under a path that are being written.
+        """Return the paths of the files under a path that are being written."""
+        return (entry.path for entry in self.open_file_entries(path))
+
+    def open_file_entries(self, path: str = "/") -> Iterator[pb.OpenFilesBatchResponseProto]:
+        """Return the inode IDs and paths of the files under a path that are being written.
 
         A page (`dfs.namenode.list.openfiles.num.responses`) a call: HDFS-10480. Needs superuser rights, as the counts
         of DataNodes do.
@@ -210,8 +225,7 @@ class NameNode:
         while True:
             request = pb.ListOpenFilesRequestProto(id=previous, types=[pb.ALL_OPEN_FILES], path=path)
             answer = self.connection.call(CLIENT, "listOpenFiles", request, pb.ListOpenFilesResponseProto)
-            for entry in answer.entries:
-                yield entry.path
+            yield from answer.entries
             if not answer.hasMore or not answer.entries:
                 return
             previous = answer.entries[-1].id
@@ -239,6 +253,47 @@ class NameNode:
                 return None
             raise
         return answer.dirList if answer.HasField("dirList") else None
+
+    def located_files(self, paths: Iterable[str]) -> Iterator[tuple[str, FileEntry]]:
+        """Return these files with their blocks, 100 per call. Paths that are not files are left out."""
+        remaining = iter(paths)
+        while batch := list(islice(remaining, BATCHED_PATHS)):
+            try:
+                entries = list(self._batched_listing(batch))
+            except RemoteError as e:  # Hadoop before 3.3, or a lower limit
+                if e.is_standby:
+                    raise
+                entries = [(p, first) for p in batch for first in islice(self.listing(p, with_blocks=True), 1)]
+            yield from ((path, entry) for path, entry in entries if entry.kind == "file" and not entry.name)
+
+    def _batched_listing(self, paths: Sequence[str]) -> Iterator[tuple[str, FileEntry]]:
+        start = ROOT_START
+        while True:
+            request = pb.GetBatchedListingRequestProto(paths=paths, startAfter=start, needLocation=True)
+            answer = self.connection.call(CLIENT, "getBatchedListing", request, pb.GetBatchedListingResponseProto)
+            for listing in answer.listings:
+                error = listing.exception
+                if error.className and not error.className.endswith(".FileNotFoundException"):
+                    raise RemoteError(error.className, error.message, where=self.connection.where)
+                yield from ((paths[listing.parentIdx], _entry(entry)) for entry in listing.partialListing[:1])
+            if not answer.hasMore:
+                return
+            start = answer.startAfter
+
+    def blocks_on(self, uuid: str, address: str, port: int) -> Sequence[pb.BlockWithLocationsProto]:
+        """Return the complete blocks of a DataNode, of any size. `node_survey` describes what the NameNode omits."""
+        datanode = pb.DatanodeIDProto(
+            ipAddr=address, hostName=address, datanodeUuid=uuid, xferPort=port, infoPort=0, ipcPort=0
+        )
+        request = pb.GetBlocksRequestProto(datanode=datanode, size=2**63 - 1, minBlockSize=0)
+        answer = pb.GetBlocksResponseProto
+        return self.connection.call(
+            NAMENODE, "getBlocks", request, answer, max_bytes=LARGEST_BLOCK_LIST_BYTES
+        ).blocks.blocks
+
+    def meta_save(self, name: str) -> None:
+        """Write the list of blocks that need repair to a file in the NameNode's log directory."""
+        self.connection.call(CLIENT, "metaSave", pb.MetaSaveRequestProto(filename=name), pb.EmptyResponseProto)
 
     def quota_use(self, path: str) -> pb.QuotaUsageProto:
         """What a directory has of its quotas. Of one without any the NameNode counts all that is below (HDFS-8898).
@@ -309,6 +364,16 @@ class NameNode:
     def set_ec_policy(self, path: str, name: str) -> None:
         request = pb.SetErasureCodingPolicyRequestProto(src=path, ecPolicyName=name)
         self.connection.call(CLIENT, "setErasureCodingPolicy", request, pb.SetErasureCodingPolicyResponseProto)
+
+
+@dataclass(frozen=True, slots=True)
+class ActiveNameNode:
+    """The active NameNode of a deployment, with clients of its RPC and web ports."""
+
+    deployment: Deployment
+    instance: Instance
+    rpc: NameNode
+    http: HttpServer
 
 
 @dataclass

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
@@ -14,7 +14,8 @@ from bdops.components.hdfs import beans
 from bdops.components.hdfs.active import ActiveSource
 from bdops.components.hdfs.decommission.agreement import is_excluded
 from bdops.components.hdfs.log_lines import MESSAGES
-from bdops.components.hdfs.namenode import NameNode
+from bdops.components.hdfs.namenode import ActiveNameNode, NameNode
+from bdops.components.hdfs.node_survey import same_datanodes
 from bdops.components.hdfs.servers import DataNodeServer, FailoverController, JournalServer
 from bdops.components.hdfs.settings import Settings
 from bdops.components.hdfs.snapshots.health import image_snapshots, policy_of
@@ -38,6 +39,7 @@ from bdops.components.hdfs.web_files import is_open
 from bdops.core.log_messages import ServerLog
 from bdops.core.model import Deployment, Instance, is_ip
 from bdops.core.timeouts import request_timeout
+from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, StateUnknown
 from bdops.hadoop import doors
 from bdops.hadoop.http import HttpServer
@@ -59,6 +61,18 @@ GATES_ONLY = frozenset({"datanode_probes", "open_blocks", "survey", "block_pools
 BESIDE = "beside"
 """What checks ask of a federation: the NameNodes of the other nameservices, and `block_pools` of some DataNodes."""
 ALL = frozenset({"namenodes", "zkfcs", "journalnodes", "images", "routers", "logs", *OF_ACTIVE}) - GATES_ONLY
+COUNTS_ONLY = "counts_only"
+"""Among the readings, this leaves out the names of the blocks and files behind the counts."""
+LISTED = (ALL - NAMES) | {COUNTS_ONLY}
+"""The readings for lists of servers."""
+STOPPING = "stopping/"
+"""A reading with this prefix names an instance that the safety check is about."""
+DEFERRABLE = frozenset({"corrupt_files", "degraded_blocks", "backups", "quotas"})
+"""The readings that are skipped while the NameNode is overloaded. Each can take many calls."""
+OVERLOADED_MS = 1000
+"""The average RPC queue time from which a NameNode counts as overloaded. HDFS_RPC_QUEUE warns from there too."""
+SURVEY_SHARE = 0.75
+"""The part of the time that the block lists of DataNodes may take."""
 MARGIN = 0.9
 """The part of the time that a server's calls may take: the rest is for putting together what there is."""
 SCAN_SHARE = 0.5
@@ -95,23 +109,33 @@ class Server:
         return doors.web(self.instance, timeout_s=self.timeout_s, until=self.until)
 
 
+def candidate_readings(instances: Collection[str]) -> frozenset[str]:
+    """Return the readings that limit the survey of blocks to these instances."""
+    return frozenset(STOPPING + name for name in instances)
+
+
 def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> HdfsState:
     """Read what is asked (None: all, for checks, lists and gates). Never raises for a server that does not answer.
 
     Back by `timeout_s`, whatever hangs.
     """
     wanted = ALL | GATES_ONLY if readings is None else readings & (ALL | GATES_ONLY)
-    if readings is not None and wanted & {"replicated_blocks", "ec_groups"}:
+    stopping = frozenset(r.removeprefix(STOPPING) for r in readings or () if r.startswith(STOPPING)) or None
+    if readings is not None and COUNTS_ONLY not in readings and wanted & {"replicated_blocks", "ec_groups"}:
         # What names and explains the counts; asked for when they are not zero. A survey names the same blocks.
         wanted |= {"datanodes", *NAMES} - ({"degraded_blocks"} if "survey" in wanted else set())
     if readings is not None and BESIDE in readings and "survey" not in wanted:
         wanted |= {BESIDE}
     if not deployment.beside or not wanted & {"survey", BESIDE}:
-        return read_exactly(deployment, wanted, timeout_s=timeout_s)
+        return read_exactly(deployment, wanted, timeout_s=timeout_s, stopping=stopping)
     of_gates = (wanted & (ALL | GATES_ONLY)) - {"backups", "images", "block_pools", "quotas", "routers", "logs"}
     of_others = frozenset() if BESIDE in wanted else of_gates
-    tasks = {d.name: partial(read_exactly, d, of_others, timeout_s=timeout_s) for d in deployment.beside}
-    tasks[deployment.name] = partial(read_exactly, deployment, wanted, timeout_s=timeout_s)
+    read = partial(read_exactly, timeout_s=timeout_s)
+    tasks = {
+        d.name: partial(read, d, of_others, stopping=stopping and same_datanodes(deployment, stopping, d))
+        for d in deployment.beside
+    }
+    tasks[deployment.name] = partial(read, deployment, wanted, stopping=stopping)
     found = read_all(tasks, timeout_s=timeout_s * 1.1)
     beside = tuple(found.values.get(d.name) or unread_state(d, found.unread[d.name]) for d in deployment.beside)
     own = found.values.get(deployment.name) or unread_state(deployment, found.unread[deployment.name])
@@ -130,9 +154,17 @@ def unread_state(deployment: Deployment, why: str) -> HdfsState:
 
 
 def read_exactly(
-    deployment: Deployment, readings: frozenset[str], *, timeout_s: float, watched: frozenset[str] = frozenset()
+    deployment: Deployment,
+    readings: frozenset[str],
+    *,
+    timeout_s: float,
+    watched: frozenset[str] = frozenset(),
+    stopping: frozenset[str] | None = None,
 ) -> HdfsState:
-    """Read these and the NameNodes, and nothing that would explain them. `watched` DataNodes are asked themselves."""
+    """Read these and the NameNodes, and nothing that would explain them. `watched` DataNodes are asked themselves.
+
+    `stopping` limits the survey of blocks to these instances.
+    """
     settings = deployment.settings
     # Of no directory nothing is to be read, also while no NameNode is active.
     wanted = (readings | {"namenodes"}) - (frozenset() if settings.quota_dirs else {"quotas"})
@@ -155,10 +187,11 @@ def read_exactly(
         for role in ROLES
         if role in i.roles
     }
+    request = Request(deployment, base, wanted, stopping, started, timeout_s)
     tasks: dict[str, Callable[[], Any]] = {}
     for (role, name), server in servers.items():
         if role == "namenode":
-            tasks[f"{role} {name}"] = partial(read_namenode, server, wanted, started + timeout_s * SCAN_SHARE)
+            tasks[f"{role} {name}"] = partial(read_namenode, server, request)
         elif role == "zkfc" and "zkfcs" in wanted:
             tasks[f"{role} {name}"] = partial(read_zkfc, server)
         elif role == "journalnode" and "journalnodes" in wanted:
@@ -261,7 +294,27 @@ class NameNodeAnswer:
     unread: dict[str, str] = field(default_factory=dict)
 
 
-def read_namenode(server: Server, wanted: Iterable[str], scan_until: float) -> NameNodeAnswer:
+@dataclass(frozen=True, slots=True)
+class Request:
+    """The readings that are wanted from the NameNodes, within `timeout_s` of `started` (of time.monotonic())."""
+
+    deployment: Deployment
+    base: HdfsState
+    wanted: frozenset[str]
+    stopping: frozenset[str] | None
+    started: float
+    timeout_s: float
+
+
+def deferred_readings(namenode: NameNodeState, wanted: Collection[str]) -> dict[str, str]:
+    """Return the readings to skip because the NameNode is overloaded, each with the reason."""
+    if (namenode.rpc_wait_ms or 0) < OVERLOADED_MS:
+        return {}
+    why = f"skipped, because calls wait {format_duration((namenode.rpc_wait_ms or 0) / 1000)} in the NameNode's queue"
+    return dict.fromkeys(sorted(DEFERRABLE.intersection(wanted)), why)
+
+
+def read_namenode(server: Server, request: Request) -> NameNodeAnswer:
     """Ask one NameNode who it is, and the active one all that only it knows."""
     with server.rpc() as connection, server.http() as http:
         namenode = NameNode(connection)
@@ -296,13 +349,21 @@ def read_namenode(server: Server, wanted: Iterable[str], scan_until: float) -> N
         if server.settings.security == "kerberos":
             state = replace(state, open_web=is_open(server.instance, timeout_s=server.timeout_s, until=server.until))
         source = ActiveSource(
-            namenode, pages, state.http_error, clock, server.settings, scan_until, http, bool(state.safe_mode)
+            active=ActiveNameNode(request.deployment, server.instance, namenode, http),
+            base=replace(request.base, namenodes=(state,)),
+            pages=pages,
+            http_error=state.http_error,
+            clock=clock,
+            scan_until=request.started + request.timeout_s * SCAN_SHARE,
+            survey_until=request.started + request.timeout_s * SURVEY_SHARE,
+            stopping=request.stopping,
+            safe_mode=bool(state.safe_mode),
         )
         readings: dict[str, Any] = {}
-        unread: dict[str, str] = {}
+        unread = deferred_readings(state, request.wanted)
         # A standby hears from all DataNodes too; who is there is known even when nobody is active.
         for name in OF_ACTIVE if state.state == "active" else ("datanodes",):
-            if name not in wanted:
+            if name not in request.wanted or name in unread:
                 continue
             try:
                 readings[name] = getattr(source, name)(readings)

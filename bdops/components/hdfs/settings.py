@@ -36,7 +36,7 @@ class HdfsRules(RestartRules):
     """How many files the walk looks at that finds files of one copy; what it did not see is unknown, and hence
     refused."""
     survey_timeout_s: float = 60.0
-    """How long that walk may take."""
+    """How long a job may spend on that walk, or on the block lists of DataNodes."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,8 +91,9 @@ class Settings:
     their ends."""
     named_objects: int = 1000
     """How many corrupt files and under-replicated blocks are named at the most."""
-    scanned_files: int = 10_000
-    """How many files are looked at to find under-replicated blocks."""
+    scanned_files: int = 2000
+    """A namespace with up to this many files and directories is listed by checks and safety checks. For a larger one,
+    bdops queries the NameNode's block lists."""
     snapshot_dirs: tuple[str, ...] = ()
     """The directories in HDFS that snapshots are kept of, the first one the default destination."""
     quota_dirs: tuple[str, ...] = ()

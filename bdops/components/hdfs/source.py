@@ -4,19 +4,22 @@ from __future__ import annotations
 
 import time
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
+from bdops.components.hdfs import beans
 from bdops.components.hdfs.blocks import Scanned, blocks_being_written
-from bdops.components.hdfs.namenode import NameNode, Nameservice
+from bdops.components.hdfs.degraded import degraded_under
+from bdops.components.hdfs.namenode import ActiveNameNode, NameNode, Nameservice
 from bdops.components.hdfs.settings import Settings
 from bdops.components.hdfs.snapshots.held import all_blocks
 from bdops.components.hdfs.state import BlockState, BlockSurvey, HdfsState
 from bdops.components.hdfs.walk import survey
 from bdops.core.model import Deployment
-from bdops.errors import ConfigError, StateUnknown
+from bdops.errors import BdopsError, ConfigError, StateUnknown
 from bdops.hadoop import doors
 from bdops.net.failover import Failover
+from bdops.readings.reading import why_unread
 
 HEARTBEAT_POLL_S = 0.05
 _FAILOVERS: defaultdict[str, Failover] = defaultdict(Failover)
@@ -38,6 +41,16 @@ def nameservice(deployment: Deployment, *, timeout_s: float) -> Iterator[Nameser
         yield client
     finally:
         client.close()
+
+
+@contextmanager
+def active_namenode(deployment: Deployment, *, timeout_s: float) -> Iterator[ActiveNameNode]:
+    """Connect to the NameNode that is active now; `timeout_s` is the deadline of each call."""
+    with nameservice(deployment, timeout_s=timeout_s) as client:
+        name = client.active()
+        instance = next(i for i in deployment.instances if "namenode" in i.roles and name in (i.settings.nn_id, i.name))
+        with doors.web(instance, timeout_s=timeout_s) as http:
+            yield ActiveNameNode(deployment, instance, client.namenodes[name], http)
 
 
 def await_heartbeat(deployment: Deployment, uuid: str, *, timeout_s: float) -> None:
@@ -69,7 +82,7 @@ def read_survey(deployment: Deployment, *, call_timeout_s: float, timeout_s: flo
 
 def surveyed(namenode: NameNode, settings: Settings, until: float) -> BlockSurvey:
     """Walk through all files of a NameNode, those that only snapshots have included, until a moment of monotonic()."""
-    scanned = Scanned()
+    scanned = Scanned(skip_healthy=True)
     return survey(
         all_blocks(namenode, "/", scanned, until),
         scanned,
@@ -100,9 +113,35 @@ def live_blocks(deployment: Deployment, path: str, *, timeout_s: float) -> Itera
     """
     with nameservice(deployment, timeout_s=timeout_s) as client:
         namenode = client.namenodes[client.active()]
-        if not namenode.exists(path):
-            raise ConfigError(f"there is no {path} in {deployment.name}", code="HDFS_NO_SUCH_PATH")
+        _require_path(namenode, path, deployment)
         yield all_blocks(namenode, path, Scanned())
+
+
+@contextmanager
+def live_degraded_blocks(
+    deployment: Deployment, path: str, *, timeout_s: float, say: Callable[[str], None]
+) -> Iterator[Iterator[BlockState]]:
+    """As `live_blocks`, but without most healthy blocks. `say` is called with the reason for walking a large tree."""
+    with active_namenode(deployment, timeout_s=timeout_s) as active:
+        _require_path(active.rpc, path, deployment)
+        blocks = all_blocks(active.rpc, path, Scanned(skip_healthy=True))
+        try:
+            namesystem, _ = active.http.bean(beans.NAMESYSTEM_STATE)
+            if int(namesystem["FilesTotal"]) > deployment.settings.scanned_files and _is_plain(path):
+                blocks = degraded_under(active, path, namesystem, timeout_s)
+        except (BdopsError, KeyError) as e:
+            say(f"note: listing all files under {path}, because {why_unread(e)}")
+        yield blocks
+
+
+def _is_plain(path: str) -> bool:
+    """Return whether the NameNode's queues name the files under this path by that prefix."""
+    return "//" not in path and not {".snapshot", ".reserved"}.intersection(path.split("/"))
+
+
+def _require_path(namenode: NameNode, path: str, deployment: Deployment) -> None:
+    if not namenode.exists(path):
+        raise ConfigError(f"there is no {path} in {deployment.name}", code="HDFS_NO_SUCH_PATH")
 
 
 def saved_blocks(state: HdfsState, path: str) -> Iterator[BlockState]:

@@ -6,7 +6,7 @@ with an `error`. Sizes are bytes, ages and intervals seconds.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import ClassVar, Literal
@@ -253,13 +253,17 @@ class BlockCounts:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pending:
-    """Work that the NameNode has before it. `reconstruction`: copies being made now; `total_blocks`: all there are."""
+    """Work that the NameNode has before it. `reconstruction`: copies being made now; `total_blocks`: all there are.
+
+    `total_files` counts files and directories.
+    """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
 
     reconstruction: int
     deletion: int = 0
     total_blocks: int | None = None
+    total_files: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -374,6 +378,9 @@ class BlockSurvey:
     copies than wanted, or all on one rack; one for each set of DataNodes. `wanted`: by how many copies they want, None:
     not looked at. `outdated`: the NameNode counts others in
     trouble by now, or none, and the next walk is not made yet.
+
+    With `datanodes` (host:port), the survey covers only the blocks on these DataNodes and those of open files. Then
+    `degraded` has one block for each set of DataNodes that the placement rules do not protect.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
@@ -390,6 +397,7 @@ class BlockSurvey:
     being_written: tuple[BlockState, ...] = ()
     wanted: tuple[WantedCopies, ...] | None = None
     outdated: bool = False
+    datanodes: tuple[str, ...] | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -572,7 +580,7 @@ def name_of(state: HdfsState, datanode: DataNodeState) -> str:
     return expected.name if expected else datanode.name
 
 
-Records = Mapping[str, DataNodeState]
+Records = Mapping[str, Sequence[DataNodeState]]
 _last_records: tuple[object, Records] = (None, {})
 """The index of the DataNodes that were asked for last, by address and port."""
 
@@ -580,9 +588,16 @@ _last_records: tuple[object, Records] = (None, {})
 def _records(datanodes: tuple[DataNodeState, ...] | None) -> Records:
     global _last_records
     if _last_records[0] is not datanodes:
-        by_life = sorted(datanodes or (), key=lambda d: d.live)  # of two identities at one address, the live one
-        _last_records = (datanodes, {f"{d.address}:{d.port}": d for d in by_life})
+        records: dict[str, list[DataNodeState]] = {}
+        for datanode in sorted(datanodes or (), key=lambda d: d.live):
+            records.setdefault(f"{datanode.address}:{datanode.port}", []).append(datanode)
+        _last_records = (datanodes, records)
     return _last_records[1]
+
+
+def records_at(state: HdfsState, address: str) -> Sequence[DataNodeState]:
+    """Return the NameNode's records of the DataNode at host:port. The live one comes after former identities."""
+    return _records(state.datanodes).get(address, ())
 
 
 def datanode_at(state: HdfsState, address: str) -> str | None:
@@ -591,8 +606,8 @@ def datanode_at(state: HdfsState, address: str) -> str | None:
     Blocks are on IP addresses, and the inventory may have names: the NameNode's record of the DataNode has both.
     """
     host, _, port = address.rpartition(":")
-    record = _records(state.datanodes).get(address)
-    found = instance_of(state, record) if record else instance_at(state, host, port)
+    records = records_at(state, address)
+    found = instance_of(state, records[-1]) if records else instance_at(state, host, port)
     return found.name if found else None
 
 

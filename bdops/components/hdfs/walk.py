@@ -6,15 +6,16 @@ its counts, and its DataNode cannot be stopped unnoticed all the same.
 
 from __future__ import annotations
 
+import math
 import time
 from collections.abc import Callable, Iterable
 
-from bdops.components.hdfs.blocks import Scanned
+from bdops.components.hdfs.blocks import NAMED_HEALTHY, Scanned
 from bdops.components.hdfs.state import BlockState, BlockSurvey, SingleCopies, WantedCopies
 
 NAMED_FILES = 100
 """How many files of one copy are named for each DataNode; all of them are counted."""
-NAMED_WANTED = 5
+NAMED_WANTED = NAMED_HEALTHY
 """How many files are named that want the same number of copies."""
 
 
@@ -23,8 +24,8 @@ def survey(
     scanned: Scanned,
     *,
     named_blocks: int,
-    files_limit: int,
-    until: float,
+    files_limit: float = math.inf,
+    until: float = math.inf,
     clock: Callable[[], float] = time.monotonic,
 ) -> BlockSurvey:
     """What the blocks tell. Ends early, incomplete, after `files_limit` files or at `until` (of `clock`).
@@ -76,6 +77,8 @@ def survey(
             break
     if scanned.unseen:
         complete = False
+    for copies, count in scanned.skipped.items():
+        wanted[copies, False] += count
     return BlockSurvey(
         scanned_files=scanned.files,
         complete=complete,
@@ -93,7 +96,7 @@ def survey(
         ),
         degraded=tuple(degraded),
         degraded_complete=degraded_complete,
-        on_one_rack=on_one_rack,
+        on_one_rack=on_one_rack + scanned.skipped_on_one_rack,
         being_written=tuple(b for where, b in written.items() if where),
         wanted=tuple(
             WantedCopies(copies=copies, striped=striped, blocks=count, files=tuple(wanting[copies, striped]))

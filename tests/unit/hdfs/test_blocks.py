@@ -148,6 +148,6 @@ def test_an_old_namenode_is_not_walked_through_without_end() -> None:
     blocks, block = located([0])
     blocks.blocks.append(block)
     endless = (replace(entry(str(n), "file"), located=blocks) for n in count())
-    namenode: Any = SimpleNamespace(open_files=unknown, listing=lambda path, **_: endless)
+    namenode: Any = SimpleNamespace(open_file_entries=unknown, listing=lambda path, **_: endless)
     with pytest.raises(TimeoutError):
         list(blocks_being_written(namenode, time.monotonic() - 1))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Annotated
 
 import typer
@@ -24,10 +25,10 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     Example: bdops hdfs status prod/hdfs
     """
     from bdops.components.hdfs import lists
-    from bdops.components.hdfs.read import ALL
+    from bdops.components.hdfs.read import LISTED
 
     session = session_of(ctx)
-    session.show(lists.status(session.state("hdfs", selector, state, ALL)))
+    session.show(lists.status(session.state("hdfs", selector, state, LISTED)))
 
 
 @app.command(reads=True)
@@ -42,10 +43,10 @@ def datanodes(
     Example: bdops hdfs datanodes prod/hdfs --problems
     """
     from bdops.components.hdfs import lists
-    from bdops.components.hdfs.read import ALL
+    from bdops.components.hdfs.read import LISTED
 
     session = session_of(ctx)
-    session.show(lists.datanodes(session.state("hdfs", selector, state, ALL), with_problems=problems))
+    session.show(lists.datanodes(session.state("hdfs", selector, state, LISTED), with_problems=problems))
 
 
 @app.command(reads=True)
@@ -62,19 +63,21 @@ def blocks(
 ) -> None:
     """The blocks of all files, where their copies are, streamed: any number in little memory.
 
-    From a saved state only the blocks in trouble are known.
+    With --under-replicated, --missing or --corrupt, bdops fetches the NameNode's own list over SSH instead of
+    listing all files. From a saved state only the blocks in trouble are known.
 
     Example: bdops hdfs blocks prod/hdfs --path /data --under-replicated
     """
     from bdops.components.hdfs import lists
-    from bdops.components.hdfs.source import live_blocks, saved_blocks
+    from bdops.components.hdfs.source import live_blocks, live_degraded_blocks, saved_blocks
 
     session = session_of(ctx)
     only = lists.BlockFilter(under_replicated=under_replicated, missing=missing, corrupt=corrupt)
     if state:
         session.show(lists.blocks(saved_blocks(session.state("hdfs", selector, state), path), only))
         return
-    with live_blocks(session.deployment("hdfs", selector), path, timeout_s=session.timeout_s) as found:
+    source = live_blocks if only == lists.BlockFilter() else partial(live_degraded_blocks, say=session.say)
+    with source(session.deployment("hdfs", selector), path, timeout_s=session.timeout_s) as found:
         session.show(lists.blocks(found, only))
 
 

@@ -13,7 +13,7 @@ from math import ceil
 from bdops.components.hdfs.federation import unseen
 from bdops.components.hdfs.gates import in_safe_mode
 from bdops.components.hdfs.standing import HdfsView
-from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, datanode_at, instance_at
+from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, datanode_at, instance_at, records_at
 from bdops.components.hdfs.volumes import KINDS, on_one_disk, with_volume
 from bdops.core.gate import Permission, Reason, unread
 from bdops.core.shell import command
@@ -277,7 +277,7 @@ def _against(
 def spellings(state: HdfsState, datanodes: Collection[str]) -> frozenset[str]:
     """The names by which a hosts file may have these DataNodes (host:port), in small letters."""
     hosts = {(d.rpartition(":")[0], d.rpartition(":")[2]) for d in datanodes}
-    hosts |= {(d.hostname, str(d.port)) for d in state.datanodes or () if address(d) in datanodes}
+    hosts |= {(d.hostname, str(d.port)) for at in datanodes for d in records_at(state, at)}
     for host, port in tuple(hosts):
         if expected := instance_at(state, host, port):
             hosts |= {(expected.address, port), (expected.host, port)}

@@ -62,6 +62,7 @@ def _without(state: HdfsState, gone: Collection[str]) -> HdfsState:
         single=tuple(s for s in state.survey.single if s.address not in gone),
         degraded=moved(state.survey.degraded),
         being_written=moved(state.survey.being_written),
+        datanodes=None if state.survey.datanodes is None else (*state.survey.datanodes, *gone),
     )
     datanodes = state.datanodes and tuple(
         replace(d, admin_state="decommissioned") if address(d) in gone else d for d in state.datanodes

@@ -613,6 +613,50 @@ class GetListingResponseProto(_message.Message):
     dirList: DirectoryListingProto
     def __init__(self, dirList: _Optional[_Union[DirectoryListingProto, _Mapping]] = ...) -> None: ...
 
+class GetBatchedListingRequestProto(_message.Message):
+    __slots__ = ("paths", "startAfter", "needLocation")
+    PATHS_FIELD_NUMBER: _ClassVar[int]
+    STARTAFTER_FIELD_NUMBER: _ClassVar[int]
+    NEEDLOCATION_FIELD_NUMBER: _ClassVar[int]
+    paths: _containers.RepeatedScalarFieldContainer[str]
+    startAfter: bytes
+    needLocation: bool
+    def __init__(self, paths: _Optional[_Iterable[str]] = ..., startAfter: _Optional[bytes] = ..., needLocation: bool = ...) -> None: ...
+
+class RemoteExceptionProto(_message.Message):
+    __slots__ = ("className", "message")
+    CLASSNAME_FIELD_NUMBER: _ClassVar[int]
+    MESSAGE_FIELD_NUMBER: _ClassVar[int]
+    className: str
+    message: str
+    def __init__(self, className: _Optional[str] = ..., message: _Optional[str] = ...) -> None: ...
+
+class BatchedDirectoryListingProto(_message.Message):
+    __slots__ = ("partialListing", "parentIdx", "exception")
+    PARTIALLISTING_FIELD_NUMBER: _ClassVar[int]
+    PARENTIDX_FIELD_NUMBER: _ClassVar[int]
+    EXCEPTION_FIELD_NUMBER: _ClassVar[int]
+    partialListing: _containers.RepeatedCompositeFieldContainer[HdfsFileStatusProto]
+    parentIdx: int
+    exception: RemoteExceptionProto
+    def __init__(self, partialListing: _Optional[_Iterable[_Union[HdfsFileStatusProto, _Mapping]]] = ..., parentIdx: _Optional[int] = ..., exception: _Optional[_Union[RemoteExceptionProto, _Mapping]] = ...) -> None: ...
+
+class GetBatchedListingResponseProto(_message.Message):
+    __slots__ = ("listings", "hasMore", "startAfter")
+    LISTINGS_FIELD_NUMBER: _ClassVar[int]
+    HASMORE_FIELD_NUMBER: _ClassVar[int]
+    STARTAFTER_FIELD_NUMBER: _ClassVar[int]
+    listings: _containers.RepeatedCompositeFieldContainer[BatchedDirectoryListingProto]
+    hasMore: bool
+    startAfter: bytes
+    def __init__(self, listings: _Optional[_Iterable[_Union[BatchedDirectoryListingProto, _Mapping]]] = ..., hasMore: bool = ..., startAfter: _Optional[bytes] = ...) -> None: ...
+
+class MetaSaveRequestProto(_message.Message):
+    __slots__ = ("filename",)
+    FILENAME_FIELD_NUMBER: _ClassVar[int]
+    filename: str
+    def __init__(self, filename: _Optional[str] = ...) -> None: ...
+
 class GetFileInfoRequestProto(_message.Message):
     __slots__ = ("src",)
     SRC_FIELD_NUMBER: _ClassVar[int]
@@ -1018,6 +1062,54 @@ class GetSnapshotDiffReportListingResponseProto(_message.Message):
     DIFFREPORT_FIELD_NUMBER: _ClassVar[int]
     diffReport: SnapshotDiffReportListingProto
     def __init__(self, diffReport: _Optional[_Union[SnapshotDiffReportListingProto, _Mapping]] = ...) -> None: ...
+
+class GetBlocksRequestProto(_message.Message):
+    __slots__ = ("datanode", "size", "minBlockSize")
+    DATANODE_FIELD_NUMBER: _ClassVar[int]
+    SIZE_FIELD_NUMBER: _ClassVar[int]
+    MINBLOCKSIZE_FIELD_NUMBER: _ClassVar[int]
+    datanode: DatanodeIDProto
+    size: int
+    minBlockSize: int
+    def __init__(self, datanode: _Optional[_Union[DatanodeIDProto, _Mapping]] = ..., size: _Optional[int] = ..., minBlockSize: _Optional[int] = ...) -> None: ...
+
+class BlockProto(_message.Message):
+    __slots__ = ("blockId", "genStamp", "numBytes")
+    BLOCKID_FIELD_NUMBER: _ClassVar[int]
+    GENSTAMP_FIELD_NUMBER: _ClassVar[int]
+    NUMBYTES_FIELD_NUMBER: _ClassVar[int]
+    blockId: int
+    genStamp: int
+    numBytes: int
+    def __init__(self, blockId: _Optional[int] = ..., genStamp: _Optional[int] = ..., numBytes: _Optional[int] = ...) -> None: ...
+
+class BlockWithLocationsProto(_message.Message):
+    __slots__ = ("block", "datanodeUuids", "storageUuids", "indices", "dataBlockNum", "cellSize")
+    BLOCK_FIELD_NUMBER: _ClassVar[int]
+    DATANODEUUIDS_FIELD_NUMBER: _ClassVar[int]
+    STORAGEUUIDS_FIELD_NUMBER: _ClassVar[int]
+    INDICES_FIELD_NUMBER: _ClassVar[int]
+    DATABLOCKNUM_FIELD_NUMBER: _ClassVar[int]
+    CELLSIZE_FIELD_NUMBER: _ClassVar[int]
+    block: BlockProto
+    datanodeUuids: _containers.RepeatedScalarFieldContainer[str]
+    storageUuids: _containers.RepeatedScalarFieldContainer[str]
+    indices: bytes
+    dataBlockNum: int
+    cellSize: int
+    def __init__(self, block: _Optional[_Union[BlockProto, _Mapping]] = ..., datanodeUuids: _Optional[_Iterable[str]] = ..., storageUuids: _Optional[_Iterable[str]] = ..., indices: _Optional[bytes] = ..., dataBlockNum: _Optional[int] = ..., cellSize: _Optional[int] = ...) -> None: ...
+
+class BlocksWithLocationsProto(_message.Message):
+    __slots__ = ("blocks",)
+    BLOCKS_FIELD_NUMBER: _ClassVar[int]
+    blocks: _containers.RepeatedCompositeFieldContainer[BlockWithLocationsProto]
+    def __init__(self, blocks: _Optional[_Iterable[_Union[BlockWithLocationsProto, _Mapping]]] = ...) -> None: ...
+
+class GetBlocksResponseProto(_message.Message):
+    __slots__ = ("blocks",)
+    BLOCKS_FIELD_NUMBER: _ClassVar[int]
+    blocks: BlocksWithLocationsProto
+    def __init__(self, blocks: _Optional[_Union[BlocksWithLocationsProto, _Mapping]] = ...) -> None: ...
 
 class GetDatanodeInfoRequestProto(_message.Message):
     __slots__ = ()
