@@ -1,161 +1,98 @@
-"""`bdops hdfs blocks` over a namespace of 200,000 blocks: time, and the peak memory of the process that lists them.
+"""The DataNode safety check, the list of under-replicated blocks and `hdfs check` on large namespaces.
 
-    python benchmarks/hdfs_blocks.py [--blocks 200000]
+    python -m benchmarks.hdfs_blocks [--files 200000 1000000] [--runs 3]
 
-It starts a NameNode of its own (no DataNodes, no lab) on a namespace that Hadoop's CreateEditsLog writes in
-seconds: files of one block, all of whose copies are missing. The same listing of a tenth of it shows
-whether memory grows with the number of blocks. The requirement is that it does not.
+It starts its own cluster for each size (see hdfs_cluster.py) and needs about 6 GB of memory. The targets:
+`can-stop` answers in 5 s with the same number of RPCs at each size, and `blocks --under-replicated` takes at most a
+quarter of the time of `hdfs fsck /`.
 """
 
 from __future__ import annotations
 
 import argparse
-import os
-import shutil
-import subprocess
+import json
+import statistics
 import sys
 import tempfile
 import time
+from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
-from bdops import folders
-from bdops.components.hdfs.lab import config as hdfs_config
-from bdops.components.hdfs.lab import servers as hdfs
-from bdops.components.hdfs.lab.releases import RELEASES
-from bdops.components.hdfs.namenode import NameNode
-from bdops.errors import BdopsError
-from bdops.hadoop.rpc import Connection
-from bdops.hadoop.server_files import WEBAPPS, log4j, xml
-from bdops.lab import jars, java
+from benchmarks.hdfs_cluster import FIXED_BLOCKS, UNDER_REPLICATED, Cluster
+from benchmarks.timing import BDOPS
 
-ADDRESS, RPC_PORT, HTTP_PORT = "127.78.1.1", 8020, 9870
-NAMESPACES = "org.apache.hadoop.hdfs.server.namenode"
-TESTS = (
-    f"org.apache.hadoop:hadoop-hdfs:{RELEASES[0].version}:test-jar",
-    "org.junit.jupiter:junit-jupiter-api:5.11.4",
-    "org.mockito:mockito-core:4.11.0",
-)
-GROWTH_BAR_MIB = 10.0
+GATE_S, FSCK_RATIO = 5.0, 0.25
 
 
-class Bench:
-    """A NameNode in a folder of its own."""
+@dataclass(frozen=True)
+class Cost:
+    """The medians of several runs of a command, and its last output."""
 
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
-        cache = folders.cache_dir()
-        conf = folder / "conf"
-        conf.mkdir()
-        for name in WEBAPPS:
-            (conf / "webapps" / name).mkdir(parents=True)
-        (conf / "log4j.properties").write_text(log4j().replace("INFO", "WARN"))
-        (conf / "core-site.xml").write_text(
-            xml({"fs.defaultFS": f"hdfs://{ADDRESS}:{RPC_PORT}", "hadoop.tmp.dir": str(folder / "tmp")})
-        )
-        site = {
-            "dfs.namenode.name.dir": (folder / "name").as_uri(),
-            "dfs.namenode.http-address": f"{ADDRESS}:{HTTP_PORT}",
-            "dfs.namenode.rpc-address": f"{ADDRESS}:{RPC_PORT}",
-        }
-        (conf / "hdfs-site.xml").write_text(xml(site))
-        jar_folders = [
-            jars.resolve("hdfs", RELEASES[0].artifacts, cache=cache, say=print),
-            jars.resolve("hdfs-tests", TESTS, cache=cache, say=print),
-        ]
-        self.class_path = ":".join([str(conf), *(jars.class_path(f) for f in jar_folders)])
-
-    def argv(self, main: str, *args: str, heap_mb: int = 512) -> list[str]:
-        return java.command(heap_mb=heap_mb, class_path=self.class_path, main=main, args=args, options=())
-
-    def tool(self, main: str, *args: str) -> None:
-        done = subprocess.run(self.argv(main, *args), env=self.env, capture_output=True, text=True, timeout=300)
-        if done.returncode != 0:
-            raise SystemExit(f"{main} ended with {done.returncode}:\n{done.stdout[-2000:]}\n{done.stderr[-2000:]}")
-
-    @property
-    def env(self) -> dict[str, str]:
-        return {**os.environ, **hdfs.ENV}
-
-    def fill(self, blocks: int) -> None:
-        """Format, and put edits in place that make so many files of one block."""
-        shutil.rmtree(self.folder / "name", ignore_errors=True)
-        self.tool(f"{NAMESPACES}.NameNode", "-format", "-nonInteractive")
-        edits = self.folder / "edits"
-        shutil.rmtree(edits, ignore_errors=True)
-        (edits / "current").mkdir(parents=True)
-        self.tool(f"{NAMESPACES}.CreateEditsLog", "-f", str(blocks), "1", "1", "-r", "3", "-d", str(edits))
-        made = sorted(edits.rglob("edits_*"))
-        if not made:
-            raise SystemExit("CreateEditsLog wrote no edits")
-        for file in made:
-            shutil.copy(file, self.folder / "name" / "current" / file.name)
-
-    def start(self) -> subprocess.Popen[bytes]:
-        with (self.folder / "namenode.log").open("wb") as log:
-            process = subprocess.Popen(
-                self.argv(f"{NAMESPACES}.NameNode"), env=self.env, stdout=log, stderr=log, stdin=subprocess.DEVNULL
-            )
-        deadline = time.monotonic() + 120
-        while True:
-            try:
-                with Connection(ADDRESS, RPC_PORT, user=hdfs_config.USER, timeout_s=10) as connection:
-                    namenode = NameNode(connection)
-                    if namenode.service_status().state == "active" and not namenode.leave_safe_mode():
-                        return process
-            except BdopsError as e:
-                if process.poll() is not None or time.monotonic() > deadline:
-                    process.kill()
-                    log_tail = (self.folder / "namenode.log").read_text()[-3000:]
-                    raise SystemExit(f"the NameNode did not start: {e}\n{log_tail}") from None
-            time.sleep(0.3)
+    wall_s: float
+    namenode_cpu_s: float
+    sent_bytes: float
+    calls: float
+    output: str
 
 
-def listed(inventory: Path, output: str) -> tuple[int, float, float]:
-    """Lines listed, seconds, and peak memory in MiB of one `bdops hdfs blocks`."""
-    argv = [str(Path(sys.executable).with_name("bdops")), "hdfs", "blocks", "-i", str(inventory), "-o", output]
-    started = time.perf_counter()
-    process = subprocess.Popen(argv, stdout=subprocess.PIPE)
-    assert process.stdout is not None
-    blocks = sum(chunk.count(b"blk_") for chunk in process.stdout)
-    _, status, usage = os.wait4(process.pid, 0)
-    taken = time.perf_counter() - started
-    if status != 0:
-        raise SystemExit(f"bdops ended with {os.waitstatus_to_exitcode(status)}")
-    return blocks, taken, usage.ru_maxrss / 1024
+def measure(cluster: Cluster, label: str, argv: Sequence[str], runs: int) -> Cost:
+    """Run a command once to warm up both sides, then measure and print its cost."""
+    output = cluster.run(argv, ok=range(4))
+    calls, samples = cluster.client_calls(), []
+    for _ in range(runs):
+        before = time.perf_counter(), cluster.namenode_cpu_s(), cluster.sent_bytes()
+        output = cluster.run(argv, ok=range(4))
+        after = time.perf_counter(), cluster.namenode_cpu_s(), cluster.sent_bytes()
+        samples.append([new - old for new, old in zip(after, before, strict=True)])
+    wall_s, cpu_s, sent = map(statistics.median, zip(*samples, strict=True))
+    cost = Cost(wall_s, cpu_s, sent, (cluster.client_calls() - calls).total() / runs, output)
+    print(
+        f"{label:40} {wall_s:6.2f} s  NameNode: {cpu_s:5.2f} s CPU {cost.calls:6.0f} RPCs {sent / 1e6:7.2f} MB",
+        flush=True,
+    )
+    return cost
+
+
+def compare(cluster: Cluster, runs: int) -> tuple[float, list[str]]:
+    """Measure all commands. Return the RPCs of the safety check, and the targets that were missed."""
+
+    def bdops(*words: str) -> list[str]:
+        return [BDOPS, "hdfs", *words, "-i", str(cluster.inventory), "-o", "json"]
+
+    missed, gates = [], {}
+    for name, blocks in (("dn1", FIXED_BLOCKS), ("dn3", cluster.files - FIXED_BLOCKS)):
+        gates[name] = gate = measure(cluster, f"can-stop, {blocks:,} blocks on the node", bdops("can-stop", name), runs)
+        verdict = json.loads(gate.output)["data"]["verdict"]
+        if verdict != "ok" or gate.wall_s > GATE_S:
+            missed.append(f"can-stop of {blocks:,} blocks: {verdict} in {gate.wall_s:.1f} s")
+    measure(cluster, "check", bdops("check"), runs)
+    ours = measure(cluster, "blocks --under-replicated", bdops("blocks", "--under-replicated"), runs)
+    theirs = measure(cluster, "hdfs fsck /", cluster.argv("org.apache.hadoop.hdfs.tools.DFSck", "/"), runs)
+    listed, ratio = len(json.loads(ours.output)["data"]["blocks"]), ours.wall_s / theirs.wall_s
+    print(f"blocks --under-replicated / hdfs fsck /: {ratio:.2f} (target {FSCK_RATIO})", flush=True)
+    if listed != UNDER_REPLICATED or ratio > FSCK_RATIO:
+        missed.append(f"blocks --under-replicated: {listed} of {UNDER_REPLICATED} blocks, ratio {ratio:.2f}")
+    missed += [f"{file} was left on the NameNode" for file in cluster.logs.glob("bdops-*")]
+    return gates["dn1"].calls, missed
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("--blocks", type=int, default=200_000)
-    asked = parser.parse_args()
-    peaks: dict[int, list[float]] = {}
-    with tempfile.TemporaryDirectory(prefix="bdops-bench-") as name:
-        bench = Bench(Path(name))
-        inventory = Path(name) / "inventory.yaml"
-        inventory.write_text(
-            "version: 1\nclusters:\n  bench:\n    hosts:\n"
-            f"      nn: {{address: {ADDRESS}}}\n"
-            "    components:\n      hdfs:\n        roles:\n          namenode: {hosts: [nn]}\n"
-        )
-        for blocks in (asked.blocks // 10, asked.blocks):
-            bench.fill(blocks)
-            process = bench.start()
-            try:
-                for output in ("table", "json"):
-                    found, taken, peak = listed(inventory, output)
-                    peaks.setdefault(blocks, []).append(peak)
-                    print(
-                        f"{found:7} blocks as {output:5}  {taken:6.1f} s  {found / taken:8.0f}/s  peak {peak:6.1f} MiB"
-                    )
-                    if found != blocks:
-                        print(f"expected {blocks}")
-                        return 1
-            finally:
-                process.kill()
-                process.wait()
-    growth = max(peaks[asked.blocks]) - max(peaks[asked.blocks // 10])
-    print(f"ten times the blocks: {growth:+.1f} MiB ({'bounded' if growth < GROWTH_BAR_MIB else 'NOT bounded'})")
-    return 0 if growth < GROWTH_BAR_MIB else 1
+    parser.add_argument("--files", type=int, nargs="+", default=[200_000, 1_000_000])
+    parser.add_argument("--runs", type=int, default=3)
+    options = parser.parse_args()
+    calls, missed = set(), []
+    for files in options.files:
+        print(f"{files:,} files")
+        with tempfile.TemporaryDirectory(prefix="bdops-") as name, Cluster(Path(name), files).running() as cluster:
+            gate_calls, misses = compare(cluster, options.runs)
+        calls.add(gate_calls)
+        missed += [f"{files:,} files: {miss}" for miss in misses]
+    if len(calls) > 1:
+        missed.append(f"the RPCs of can-stop depend on the number of files: {sorted(calls)}")
+    print("\n".join(f"NOT met: {miss}" for miss in missed) or "all targets met")
+    return 1 if missed else 0
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 """`bdops hdfs check` against Hadoop's own `dfsadmin -report`: wall time, side by side in one run, on a running lab.
 
     bdops lab up hdfs && bdops lab load hdfs
-    python benchmarks/hdfs_check.py
+    python -m benchmarks.hdfs_check
 
 The requirement is a ratio of at most 0.4. bdops does all its HDFS checks in that time, no JVM is started for them;
 the report lists the DataNodes and the counts of blocks.
@@ -12,10 +12,9 @@ from __future__ import annotations
 import os
 import sys
 
-from timing import BDOPS, against, arguments, chosen_lab, medians, wall_s
-
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.lab import java
+from benchmarks.timing import BDOPS, against, arguments, chosen_lab, medians, wall_s
 
 
 def main() -> int:

@@ -1,7 +1,7 @@
 """`bdops hdfs rebalance` beside HDFS's balancer run by hand, on a running lab, which loses all its files. Needs root.
 
     bdops lab up hdfs
-    python benchmarks/hdfs_rebalance.py
+    python -m benchmarks.hdfs_rebalance
 
 Three DataNodes with disks of 400 MB have the files, a fourth is empty; each run gets them anew. The requirements: the
 planned bytes are within 2 % of the Balancer's own first figure, and the planned time within 30 % of what it takes.
@@ -13,16 +13,13 @@ import re
 import subprocess
 import sys
 import time
-from pathlib import Path
 
-from timing import BDOPS, arguments, chosen_lab
-
-sys.path.insert(0, str(Path(__file__).parents[1]))
 from bdops.components.hdfs.balancing.balancer import argv
 from bdops.components.hdfs.balancing.uneven import Aim, uneven
 from bdops.components.hdfs.lab import config
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.lab.lab import Lab
+from benchmarks.timing import BDOPS, arguments, chosen_lab
 from tests import hdfs_disks as disks
 
 AIM = Aim(threshold=5)

@@ -1,6 +1,6 @@
 """`bdops hdfs snapshot diff` of 100,000 changes: time, and the peak memory of the process that lists them.
 
-    python benchmarks/hdfs_snapshot_diff.py [--changes 100000]
+    python -m benchmarks.hdfs_snapshot_diff [--changes 100000]
 
 It starts a NameNode of its own (no DataNodes, no lab) on a namespace of so many files, takes a snapshot, removes half
 of the files, makes as many directories, and takes another. The same with a tenth of it shows whether memory grows with
@@ -18,15 +18,16 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from hdfs_blocks import ADDRESS, GROWTH_BAR_MIB, RPC_PORT, Bench
-
 from bdops.components.hdfs.blocks import walk
 from bdops.components.hdfs.lab import config as hdfs_config
 from bdops.components.hdfs.namenode import NameNode
 from bdops.components.hdfs.snapshots import calls
 from bdops.hadoop.rpc import Connection
+from benchmarks.hdfs_cluster import ADDRESS, RPC_PORT, Cluster
+from benchmarks.timing import BDOPS
 
 WORKERS = 8
+GROWTH_BAR_MIB = 10.0
 
 
 def client() -> NameNode:
@@ -36,6 +37,7 @@ def client() -> NameNode:
 def change(changes: int) -> None:
     """Half of the changes are files that go, half directories that come, a thousand in each folder."""
     namenode = client()
+    namenode.leave_safe_mode()
     files = [path for path, _ in walk(namenode.listing, "/")][: changes // 2]
     # The folders are there before the snapshot, or the report would have them alone.
     for n in range(0, changes // 2, 1000):
@@ -77,32 +79,12 @@ def main() -> int:
     parser.add_argument("--changes", type=int, default=100_000)
     asked = parser.parse_args()
     peaks: dict[int, list[float]] = {}
-    bdops = str(Path(sys.executable).with_name("bdops"))
+    diff = [BDOPS, "hdfs", "snapshot", "diff", "before", "--to", "after", "--destination", "/"]
     with tempfile.TemporaryDirectory(prefix="bdops-bench-") as name:
-        bench = Bench(Path(name))
-        inventory = Path(name) / "inventory.yaml"
-        inventory.write_text(
-            "version: 1\nclusters:\n  bench:\n    hosts:\n"
-            f"      nn: {{address: {ADDRESS}}}\n"
-            "    components:\n      hdfs:\n        roles:\n          namenode: {hosts: [nn]}\n"
-        )
-        ours = [
-            bdops,
-            "hdfs",
-            "snapshot",
-            "diff",
-            "before",
-            "--to",
-            "after",
-            "--destination",
-            "/",
-            "-i",
-            str(inventory),
-        ]
         for changes in (asked.changes // 10, asked.changes):
-            bench.fill(changes // 2)
-            process = bench.start()
-            try:
+            bench = Cluster(Path(name) / str(changes), changes // 2)
+            ours = [*diff, "-i", str(bench.inventory)]
+            with bench.namenode():
                 change(changes)
                 kinds = (b"added ", b"removed ")
                 for what, argv in (("with sizes", ours), ("without", [*ours, "--no-sizes"])):
@@ -118,9 +100,6 @@ def main() -> int:
                     bench.argv(main_class, "/", "before", "after"), (b"+\t", b"-\t"), env=bench.env
                 )
                 print(f"{found:7} changes, hdfs snapshotDiff     {taken:6.1f} s  peak {peak:6.1f} MiB")
-            finally:
-                process.kill()
-                process.wait()
     growth = max(peaks[asked.changes]) - max(peaks[asked.changes // 10])
     print(f"ten times the changes: {growth:+.1f} MiB ({'bounded' if growth < GROWTH_BAR_MIB else 'NOT bounded'})")
     return 0 if growth < GROWTH_BAR_MIB else 1
