@@ -139,8 +139,8 @@ Gates:
 - file: bdops/components/es/movement.py
   function: Movement.__init__
   change: a shard that is leaving already is refused a place
-  old: 'tuple(map(settled, state.shards or ()))'
-  new: 'tuple(state.shards or ())'
+  old: 'settled_copies(state)'
+  new: 'tuple(state.shards or ()), by_shard(state.shards or ())'
   test: tests/unit/es/test_es_drain.py::test_what_is_on_its_way_to_another_node_has_a_place
 
 What is not told is not taken for none:

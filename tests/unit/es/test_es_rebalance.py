@@ -66,7 +66,7 @@ def test_disks_are_evened_out_and_nothing_is_left_for_a_second_plan(name: str) -
 
 def test_the_first_plan_moves_no_copy_within_a_zone_that_has_too_many() -> None:
     """The cluster refuses such moves, and each refusal costs a whole new plan."""
-    state = small(zones=(9,))
+    state = small(zones=(9,), larger=0.3)
     zoned = tuple(replace(m, attributes={"zone": f"z{n % 3}"}) for n, m in enumerate(state.members or ()))
     state = replace(state, members=zoned)
     moves = planned(state, Asked()).moves
