@@ -324,6 +324,7 @@ def test_an_aborted_drill_leaves_nothing(lab: Lab, home: Path, bdops: Bdops) -> 
 
 
 def test_a_repository_that_is_read_only_fails_by_name_and_nothing_good_goes(lab: Lab, bdops: Bdops) -> None:
+    taken(lab, "older")
     taken(lab, "newer")
     before, node = names(lab), any_node(lab)
     settings = {"type": "fs", "settings": {"location": str(repository_dir(lab))}}
