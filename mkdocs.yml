@@ -42,4 +42,5 @@ nav:
       - hive-advice.md
       - versions.md
       - limits.md
+      - performance.md
   - Development: [architecture.md, adding-a-component.md]

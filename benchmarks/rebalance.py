@@ -139,7 +139,6 @@ def run(case: Case, folder: Path) -> dict[str, Any]:
 
 def checked(folder: Path, command: Sequence[str]) -> list[str]:
     """What the checker says of the plan; brokers that a command adds are added to the layout first."""
-    sys.path.insert(0, str(ROOT))
     from tests.plans.checker import matching, problems
 
     layout = json.loads((folder / "layout.json").read_bytes())
