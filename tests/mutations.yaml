@@ -46,7 +46,7 @@ Gates:
   new: |
     hit = budget.members & chosen - set(in_flight)
   test: tests/unit/core/test_waves.py::test_what_is_being_restarted_may_be_silent_without_being_in_the_way_and_still_counts_as_down
-- file: bdops/components/kafka/gates.py
+- file: bdops/components/kafka/gate_partitions.py
   function: _limits
   change: one replica less than min.insync.replicas is enough
   old: _with_silent(rule, r, r.minimum, harm, verdict=
@@ -64,11 +64,11 @@ Gates:
   old: d.live and d.blocks and d.admin_state in
   new: d.live and not d.blocks and d.admin_state in
   test: tests/unit/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
-- file: bdops/components/kafka/gates.py
-  function: _Replicas.of
+- file: bdops/components/kafka/gate_partitions.py
+  function: _classify
   change: a silent broker counts as in sync
-  old: sure=names(in_sync - silent)
-  new: sure=names(in_sync)
+  old: "if usable and in_isr and not broker.silent:"
+  new: "if usable and in_isr:"
   test: tests/unit/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
 - file: bdops/components/kafka/gates.py
   function: _no_way_back
