@@ -19,6 +19,7 @@ from bdops.core.log_text import CLASS_SHARING, plain, respelled, shortened, unwr
 
 if TYPE_CHECKING:
     from bdops.core.java_traces import Thrown
+    from bdops.core.log_search import BuildMatcher
     from bdops.core.parts import Parts, Reading
 
 MORE_FILES = (
@@ -212,6 +213,7 @@ class LogMessages:
 
     troubles: what they can tell, by kind, read when it is asked for. `ends` has why a process ends, the surest first;
     the other kinds all else, the gravest first, what does no harm last.
+    build_matcher: returns a matcher that finds all their marks in one pass.
     start: a text of the first lines that a server writes. What it wrote before is over.
     failed: a pattern of the entries by which it tells of failed work. With an exception they are errors, at any level.
     script: a pattern of what the script writes that starts the server, right before that.
@@ -228,6 +230,7 @@ class LogMessages:
     """
 
     troubles: Callable[[], Mapping[str, tuple[Trouble, ...]]]
+    build_matcher: BuildMatcher
     start: str = ""
     failed: str = ""
     script: str = ""

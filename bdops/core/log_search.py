@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections import deque
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import accumulate, islice, repeat
 from operator import add, itemgetter
+from typing import Protocol
 
 BLOCK_CHARS = 256 << 10
 _LINES_PER_STEP = 256
@@ -33,14 +34,22 @@ def count_chars(lines: Sequence[str]) -> int:
     return sum(map(len, lines)) + len(lines)
 
 
+class Matcher(Protocol):
+    """A multi-pattern matcher. It comes from outside, because `core` imports no library."""
+
+    def find_matches_as_indexes(self, haystack: bytes, overlapping: bool = False) -> list[tuple[int, int, int]]:
+        """Return the index of the pattern, the start and the end of each match."""
+
+
+BuildMatcher = Callable[[Sequence[bytes]], Matcher]
+
+
 class TextSearch:
-    """Finds fixed texts in lines, in one pass whatever their number (Aho-Corasick)."""
+    """Finds fixed texts in lines, in one pass whatever their number."""
 
-    def __init__(self, texts: Iterable[str]) -> None:
-        from ahocorasick_rs import BytesAhoCorasick, Implementation  # Checks of healthy servers read no log.
-
+    def __init__(self, texts: Iterable[str], build_matcher: BuildMatcher) -> None:
         self._texts = sorted(set(texts) - {""})
-        self._automaton = BytesAhoCorasick(list(map(_encode, self._texts)), implementation=Implementation.DFA)
+        self._matcher = build_matcher(list(map(_encode, self._texts)))
 
     def texts_in(self, text: str) -> set[str]:
         """Return the texts that occur in a text."""
@@ -60,7 +69,7 @@ class TextSearch:
     def _search(self, lines: Sequence[str], *, overlapping: bool) -> tuple[Iterable[int], Iterable[int]]:
         """Return the index of the text, and the index of the line, of each occurrence."""
         text = "\n".join(lines)
-        matches = self._automaton.find_matches_as_indexes(_encode(text), overlapping=overlapping)
+        matches = self._matcher.find_matches_as_indexes(_encode(text), overlapping=overlapping)
         if not matches:
             return (), ()
         lengths = map(len, lines if text.isascii() else map(_encode, lines))

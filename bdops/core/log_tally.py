@@ -75,12 +75,13 @@ class RuleSet:
                 self.by_mark.setdefault(mark, []).append(index)
         overs = (rule.over for rule in self.rules)
         self._texts = (known.start, known.launched, known.joined, known.stopped, *overs, *self.by_mark)
-        self.line_search = TextSearch(self._texts)
+        self.line_search = TextSearch(self._texts, known.build_matcher)
 
     @cached_property
     def window_search(self) -> TextSearch:
         """The search in selected lines, which also finds the texts that select no line themselves."""
-        return TextSearch(chain(self._texts, *(rule.unless_followed_by for rule in self.rules)))
+        texts = chain(self._texts, *(rule.unless_followed_by for rule in self.rules))
+        return TextSearch(texts, self.known.build_matcher)
 
     def index(self, rule: Trouble) -> int:
         return self._indexes[_identity(rule)]

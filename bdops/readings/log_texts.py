@@ -37,6 +37,7 @@ from bdops.core.log_messages import (
 )
 
 if TYPE_CHECKING:
+    from bdops.core.log_search import Matcher
     from bdops.core.parts import Parts
 
 _FAILURE = re.compile(r"(?i)(?:fail(?:ed)? to|unable to|can ?not|could not) \w+ \w")
@@ -80,6 +81,13 @@ def read_troubles(component: str) -> Mapping[str, tuple[Trouble, ...]]:
     return {
         name: tuple(_SHARED[e] if isinstance(e, str) else trouble(e) for e in found) for name, found in lists.items()
     }
+
+
+def build_matcher(patterns: Sequence[bytes]) -> Matcher:
+    """Return an Aho-Corasick automaton for the patterns."""
+    from ahocorasick_rs import BytesAhoCorasick, Implementation  # Checks of healthy servers read no log.
+
+    return BytesAhoCorasick(patterns, implementation=Implementation.DFA)
 
 
 def _in_both_cases(marks: Sequence[str]) -> tuple[str, ...]:

@@ -5,10 +5,11 @@ from __future__ import annotations
 from functools import partial
 
 from bdops.core.log_messages import LogMessages
-from bdops.readings.log_texts import read_troubles
+from bdops.readings.log_texts import build_matcher, read_troubles
 
 MESSAGES = LogMessages(
     troubles=partial(read_troubles, "es"),
+    build_matcher=build_matcher,
     start="], pid[",
     joined="node changed {previous [], current [",
     place="did not exit normally - check the logs at ",

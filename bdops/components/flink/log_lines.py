@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from bdops.core.log_messages import LogMessages
-from bdops.readings.log_texts import read_parts, read_troubles
+from bdops.readings.log_texts import build_matcher, read_parts, read_troubles
 
 _FAILED = (
     r"(?=.*(?:(?:to|terminal state) FAILED|Decline checkpoint|Failed to trigger|Error while processing Acknowledge))"
@@ -16,6 +16,7 @@ _FAILED = (
 
 MESSAGES = LogMessages(
     troubles=partial(read_troubles, "flink"),
+    build_matcher=build_matcher,
     start="(Version: ",
     failed=_FAILED,
     stopped="RECEIVED SIGNAL 15",

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from bdops.core.log_messages import LogMessages, Trouble
-from bdops.readings.log_texts import read_parts, read_troubles
+from bdops.readings.log_texts import build_matcher, read_parts, read_troubles
 
 NO_SESSION = "no session"
 """The key of errors that say no more than that a server was not reached."""
@@ -20,6 +20,7 @@ def _slow_steps(lines: Sequence[str]) -> list[tuple[Trouble, int, str]]:
 
 MESSAGES = LogMessages(
     troubles=partial(read_troubles, "hive"),
+    build_matcher=build_matcher,
     start="STARTUP_MSG: Starting",
     parts=partial(read_parts, "hive"),
     progress=r"Map \d+: [-\d]|VERTICES|Stage-\d+ map = ",

@@ -5,10 +5,11 @@ from __future__ import annotations
 from functools import partial
 
 from bdops.core.log_messages import LogMessages
-from bdops.readings.log_texts import read_troubles
+from bdops.readings.log_texts import build_matcher, read_troubles
 
 MESSAGES = LogMessages(
     troubles=partial(read_troubles, "kafka"),
+    build_matcher=build_matcher,
     start="kafka:type=kafka.Log4jController",  # with ZooKeeper and without
     joined="started (kafka.server.Kafka",
 )

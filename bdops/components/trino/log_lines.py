@@ -5,8 +5,11 @@ from __future__ import annotations
 from functools import partial
 
 from bdops.core.log_messages import LogMessages
-from bdops.readings.log_texts import read_parts, read_troubles
+from bdops.readings.log_texts import build_matcher, read_parts, read_troubles
 
 MESSAGES = LogMessages(
-    troubles=partial(read_troubles, "trino"), start="Java version: ", parts=partial(read_parts, "trino")
+    troubles=partial(read_troubles, "trino"),
+    build_matcher=build_matcher,
+    start="Java version: ",
+    parts=partial(read_parts, "trino"),
 )

@@ -5,10 +5,11 @@ from __future__ import annotations
 from functools import partial
 
 from bdops.core.log_messages import LogMessages
-from bdops.readings.log_texts import read_parts, read_troubles
+from bdops.readings.log_texts import build_matcher, read_parts, read_troubles
 
 MESSAGES = LogMessages(
     troubles=partial(read_troubles, "yarn"),
+    build_matcher=build_matcher,
     start="STARTUP_MSG: Starting",
     joined="Registered with ResourceManager as",
     stopped="RECEIVED SIGNAL 15",

@@ -14,6 +14,7 @@ import pytest
 from bdops.core import log_search, log_tally
 from bdops.core.log_messages import explain
 from bdops.core.log_search import Tail, TextSearch
+from bdops.readings.log_texts import build_matcher
 from bdops.registry import component
 from benchmarks.log_generator import entries, write_log
 from tests.field.test_log_lines import cases
@@ -100,7 +101,7 @@ def test_memory_does_not_grow_with_the_matches() -> None:
 
 def test_a_search_counts_lines_with_any_characters() -> None:
     lines = ["größer " * 20, "", "\ud800 非法指令", "disk full", "full"]
-    found = TextSearch(["disk full", "full", "非法"]).lines_by_text(lines)
+    found = TextSearch(["disk full", "full", "非法"], build_matcher).lines_by_text(lines)
     assert found == {"disk full": [3], "full": [3, 4], "非法": [2]}
 
 
