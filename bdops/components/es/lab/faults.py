@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from bdops.components.es.lab.api import any_node
+from bdops.components.es.lab.api import any_node, node_of
 from bdops.components.es.lab.load import REPOSITORY, register_repository
-from bdops.components.es.lab.servers import data_dirs, is_settled
+from bdops.components.es.lab.servers import HOSTS, data_dirs, is_settled
 from bdops.errors import OperationFailed
 from bdops.lab.recipe import Faults
 
@@ -186,8 +186,15 @@ def _remove_voting_exclusion(lab: Lab, target: str | None) -> None:
 @FAULTS.add("es-voting-exclusion-left", shows=("ES_MASTER_QUORUM",), heal=_remove_voting_exclusion)
 def _leave_voting_exclusion(lab: Lab, target: str | None) -> None:
     """A master-eligible node (default node3) is left without a vote."""
-    params = {"node_names": lab.host_of(target, "node3")}
-    any_node(lab).post("_cluster/voting_config_exclusions", None, params, timeout_s=CALL_S)
+    excluded = lab.host_of(target, "node3")
+    any_node(lab).post("_cluster/voting_config_exclusions", None, {"node_names": excluded}, timeout_s=CALL_S)
+
+    def follows_another(host: str) -> bool:
+        view = node_of(lab, host).get("_cluster/state/master_node,nodes", {"local": "true"}, timeout_s=5)
+        return bool(master := view.get("master_node")) and view["nodes"][master]["name"] != excluded
+
+    # An elected master that loses its vote steps down only after the request has returned.
+    lab.wait("another master", lambda: all(map(follows_another, HOSTS)), EFFECT_S)
 
 
 # Room
