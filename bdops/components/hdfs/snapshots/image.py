@@ -24,6 +24,7 @@ from bdops.core.plan import Step
 from bdops.core.units import format_size
 from bdops.errors import BdopsError, OperationFailed, Unreachable
 from bdops.hadoop import doors
+from bdops.hadoop.http import at_minimum_rate
 from bdops.snapshots.arguments import Creation, ServerDrill
 from bdops.snapshots.file_vault import FileVault
 from bdops.snapshots.folder import CHUNK_BYTES, FILE, SHA256
@@ -115,7 +116,8 @@ class ImageVault(FileVault):
                 target = f"/imagetransfer?getimage=1&txid={offer.txid}"
                 with doors.web(offer.instance, timeout_s=TIMEOUT_S) as server, server.stream(target) as answer:
                     told = answer.expect().headers.get("X-MD5-Digest") or offer.md5
-                    watched = checked(answer.parts(), told, offer.size_bytes, context.waiting)
+                    parts = at_minimum_rate(answer.pieces(), grace_s=2 * TIMEOUT_S, where=server.where)
+                    watched = checked(parts, told, offer.size_bytes, context.waiting)
                     size, sha256 = self.files.write_file(name, watched)
                 break
             except BdopsError as e:
