@@ -80,6 +80,8 @@ _PATTERNS = (
     ("@", r"(?:://[^/\s:@]{0,200}:(?!\d{1,5}[;,]\w{1,40}=)|\bjdbc:oracle:\w{1,10}:[^/\s@]{1,200}/)([^/\s]{1,500})@"),
     ("s3", r"\bs3[an]?://[^/\s:@]{1,200}:(?!\d{1,5}/)([\w/+=%]{1,200})@"),  # An AWS secret may contain a slash.
     ("sig", r"""[?&](?:sig|[\w-]{0,20}signature)=([^\s&"']+)"""),
+    ("@", r"\bhttps?://([\w-]{20,500}+)@"),  # An access token in place of the user name.
+    ("webhook", r"\bhttps://(?:[\w.-]{1,200}\.office\.com/webhook\w{0,2}|discord\.com/api/webhooks)/([\w@/-]+)"),
     ("hooks.slack", r"hooks\.slack\.com/services/([\w/]+)"),
     (
         "authorization",
