@@ -14,13 +14,13 @@ from bdops.components.zk.ensemble import servers
 from bdops.components.zk.gates import RULES, gate_facts
 from bdops.components.zk.host_files import read_files
 from bdops.components.zk.log_lines import MESSAGES
-from bdops.components.zk.losses import RULES as LOSS_RULES
 from bdops.components.zk.members import RULES as MEMBER_RULES
 from bdops.components.zk.ports import DOORS
 from bdops.components.zk.read import read_state
 from bdops.components.zk.removed import ignoring_removed, read_removed
 from bdops.components.zk.rights import missing_right
 from bdops.components.zk.snapshot_marks import read_snapshot_marks
+from bdops.components.zk.snapshots.risks import RULES as LOSS_RULES
 from bdops.components.zk.state import ZkState
 from bdops.components.zk.views import LISTS, TRACES
 from bdops.core.actor import Actor

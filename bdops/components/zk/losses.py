@@ -9,6 +9,7 @@ from pathlib import Path
 from bdops.arguments import arguments_of
 from bdops.components.zk import members, purge, restart
 from bdops.components.zk.read import read_state
+from bdops.components.zk.snapshots.risks import IMPORT_NOT_SAVED
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment
 from bdops.core.timeouts import request_timeout
@@ -18,12 +19,6 @@ from bdops.snapshots.effects import SNAPSHOT_EFFECTS
 from bdops.snapshots.record import CREATE, RESTORE
 from bdops.snapshots.resuming import saved_for
 
-IMPORT_NOT_SAVED = "ZK_IMPORT_NOT_SAVED"
-REPLAYS_LOG = "ZK_SNAPSHOT_REPLAYS_LOG"
-RULES = {
-    IMPORT_NOT_SAVED: "an import overwrites znodes without taking a snapshot first",
-    REPLAYS_LOG: "ZooKeeper 3.9.0 to 3.9.3 can apply uncommitted transactions to its tree when it sends a snapshot",
-}
 READ_S = 20.0
 
 

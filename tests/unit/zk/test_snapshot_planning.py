@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.zk.losses import REPLAYS_LOG
 from bdops.components.zk.snapshots.logical import Exported, export_lines
 from bdops.components.zk.snapshots.planning import importing, replacing, require_way
+from bdops.components.zk.snapshots.risks import REPLAYS_LOG
 from bdops.core.plan import GATE, Target
 from bdops.errors import ConfigError
 from bdops.inventory.load import load_inventory

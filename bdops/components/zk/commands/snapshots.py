@@ -206,8 +206,8 @@ def register(app: App) -> None:
 
         Example: bdops zk snapshot import config.json --under /restored/config
         """
-        from bdops.components.zk.losses import IMPORT_NOT_SAVED
         from bdops.components.zk.snapshots.planning import can_snapshot, importing, snapshot_before_import
+        from bdops.components.zk.snapshots.risks import IMPORT_NOT_SAVED
 
         snapshots = Snapshots(session_of(ctx), "zk", selector, destination)
         accepted, asked = accepted_risks(["zk"], accept_risk), snapshots.occasion()

@@ -9,11 +9,11 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from bdops.components.zk.losses import REPLAYS_LOG
 from bdops.components.zk.snapshots.diff import Compared, compared
 from bdops.components.zk.snapshots.logical import Exported, check_export, export_lines, write_new
 from bdops.components.zk.snapshots.rebuild import rebuild_targets
 from bdops.components.zk.snapshots.restore import Before, Restored
+from bdops.components.zk.snapshots.risks import REPLAYS_LOG
 from bdops.components.zk.snapshots.server_files import replays_log, sends_snapshots
 from bdops.components.zk.snapshots.vault import Import, ZkVault, in_order
 from bdops.components.zk.state import ZkState

@@ -18,11 +18,11 @@ from bdops.arguments import arguments_of
 from bdops.components.zk import ensemble
 from bdops.components.zk.advice import KEEP_TREES
 from bdops.components.zk.client.transfer import endpoint_of, patiently, snapshot_stream
-from bdops.components.zk.losses import IMPORT_NOT_SAVED, REPLAYS_LOG
 from bdops.components.zk.read import read_server, read_state
 from bdops.components.zk.settings import SETTINGS
 from bdops.components.zk.snapshots import drill, logical, restore
 from bdops.components.zk.snapshots.format import Damaged, Node, SnapshotReader, Stream, Summary, summarise
+from bdops.components.zk.snapshots.risks import IMPORT_NOT_SAVED, REPLAYS_LOG
 from bdops.components.zk.snapshots.server_files import replays_log, sends_snapshots, tree_of_files
 from bdops.components.zk.standing import LOST_PERCENT, znodes_missing
 from bdops.components.zk.state import Server, ZkState, Zxid
