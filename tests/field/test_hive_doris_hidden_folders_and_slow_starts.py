@@ -90,7 +90,7 @@ def test_a_backend_that_was_added_again_loses_its_replicas(tmp_path: Path, table
         (BOTH, True),
         (f"SELECT id FROM ({BOTH}) u", True),
         (f"SELECT id FROM ({BOTH}) u GROUP BY id", False),
-        (BOTH.replace(" ALL", ""), True),  # It is advised a UNION ALL.
+        (BOTH.replace(" ALL", ""), False),  # The step that drops duplicates writes all rows.
     ],
 )
 def test_a_union_writes_into_subfolders(select: str, is_told: bool) -> None:

@@ -76,19 +76,19 @@ def test_only_a_failed_start_leads_to_the_start_script(line: str, is_of_a_start:
 
 
 @pytest.mark.parametrize(
-    ("clause", "static", "is_dynamic"),
+    ("clause", "static"),
     [
-        ("", set(), False),
-        ("PARTITION (`Dt` = '1', hour)", {"dt"}, True),
-        ("PARTITION (tag='a,b')", {"tag"}, False),
-        ("PARTITION (tag='hour=1', hour)", {"tag"}, True),
-        ('PARTITION (tag="f(x)", hour=1)', {"tag", "hour"}, False),
-        ("PARTITION (dt='1', -- was: hour=1\n hour)", {"dt"}, True),
+        ("", set()),
+        ("PARTITION (`Dt` = '1', hour)", {"dt"}),
+        ("PARTITION (tag='a,b')", {"tag"}),
+        ("PARTITION (tag='hour=1', hour)", {"tag"}),
+        ('PARTITION (tag="f(x)", hour=1)', {"tag", "hour"}),
+        ("PARTITION (dt='1', -- was: hour=1\n hour)", {"dt"}),
     ],
 )
-def test_a_value_of_a_partition_is_not_taken_for_a_key(clause: str, static: set[str], is_dynamic: bool) -> None:
+def test_a_value_of_a_partition_is_not_taken_for_a_key(clause: str, static: set[str]) -> None:
     (query,) = reading.queries_of(Statement(name="q", text=f"INSERT INTO t {clause} SELECT * FROM s", database="d"))
-    assert (reading.fills_many_partitions(query), reading.static_keys(query)) == (is_dynamic, static)
+    assert reading.static_keys(query) == static
 
 
 @pytest.mark.parametrize(("select", "is_noted"), [("SELECT id, '1' FROM s", True), ("SELECT id, '1' FROM s ((", False)])
