@@ -80,7 +80,8 @@ def safety_snapshots(bdops: Bdops) -> dict[str, dict[str, Any]]:
 
 
 def test_a_red_index_is_replaced_only_with_consent_and_its_available_shards_are_saved(lab: Lab, bdops: Bdops) -> None:
-    spread = {"number_of_shards": 3, "routing.allocation.total_shards_per_node": 1}
+    # Every node must keep its shard after the limit is lifted, or the victim may have none.
+    spread = {"number_of_shards": 3, "routing.allocation.total_shards_per_node": 1, "routing.rebalance.enable": "none"}
     make(lab, "loss-red", 30, **spread)
     any_node(lab).put("loss-red/_settings", {"routing.allocation.total_shards_per_node": None}, timeout_s=CALL_S)
     taken(lab, "base", "loss-red")
