@@ -186,6 +186,8 @@ def _manager(instance: Instance, door: Callable[[Instance], HttpServer], wanted:
                 told.readings[name] = readers[name]()
             except ODD as e:
                 told.unread[name] = why_unread(e)
+            if name == "apps" and told.readings.get(name) and web.is_overloaded:
+                told.unread[YarnState.APP_DETAILS] = "the ResourceManager is overloaded"
         if SETTINGS in wanted:
             manager = _with(manager, lambda: _settings(web, standing.MANAGER_KEYS))
         if FIGURES in wanted:
@@ -286,7 +288,7 @@ def _apps(web: HttpServer) -> tuple[App, ...]:
 
 
 def _until_overloaded(web: HttpServer, apps: Iterable[parse.Json]) -> Iterator[parse.Json]:
-    """The requests about single applications only add detail to a finding."""
+    """Stop the requests about single applications. The checks that need them become UNKNOWN."""
     return takewhile(lambda _: not web.is_overloaded, apps)
 
 

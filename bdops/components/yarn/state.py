@@ -247,6 +247,8 @@ class YarnState(_Strict):
     """One YARN cluster at one moment. `apps` are those that have not ended."""
 
     NO_LEADER: ClassVar[str] = "no ResourceManager is active"
+    APP_DETAILS: ClassVar[str] = "apps/details"
+    """The key in `unread` when the attempts and resource requests of applications may be missing."""
 
     component: Literal["yarn"] = "yarn"
     version: int = 1

@@ -8,16 +8,21 @@ from socket import socket
 
 import pytest
 
+from bdops.components.yarn.component import COMPONENT
 from bdops.components.yarn.read import MOST_ASKED, read_state
+from bdops.core.checks import Severity, run_checks
 from tests.answers import deployment_of
 from tests.servers import serving
 
 RECORDED = Path(__file__).parent / "data" / "server"
 
 
-@pytest.mark.parametrize(("status", "requests"), [("404 Not Found", MOST_ASKED), ("503 Service Unavailable", 1)])
+@pytest.mark.parametrize(
+    ("status", "requests", "severity"),
+    [("404 Not Found", MOST_ASKED, Severity.OK), ("503 Service Unavailable", 1, Severity.UNKNOWN)],
+)
 def test_an_overloaded_resourcemanager_gets_no_more_requests_about_single_applications(
-    status: str, requests: int
+    status: str, requests: int, severity: Severity
 ) -> None:
     waiting = [
         {"id": f"application_{n}", "state": "ACCEPTED", "launchTime": 0, "elapsedTime": 10**7} for n in range(500)
@@ -36,3 +41,5 @@ def test_an_overloaded_resourcemanager_gets_no_more_requests_about_single_applic
         state = read_state(yarn, timeout_s=60, readings=frozenset({"apps"}))
     assert len(state.apps or ()) == len(waiting)
     assert sum(page.startswith("application_") for page in seen) == requests
+    results = {result.code: result.severity for result in run_checks(COMPONENT.checks, state, component="yarn")}
+    assert (results["YARN_APPS_RESTARTING"], results["YARN_APPS_STARVED"]) == (severity, severity)

@@ -84,6 +84,12 @@ def apps_waiting(state: YarnState, limits: Limits) -> Verdict:
     return Verdict((summary if held else "no application waits") + worth_a_look(looks), metrics=metrics)
 
 
+def _without_details(state: YarnState) -> Verdict | None:
+    """Return UNKNOWN if the requests about single applications were skipped."""
+    why = state.unread.get(YarnState.APP_DETAILS)
+    return Verdict(f"not known: {why}", severity=Severity.UNKNOWN, hint="run the check again later") if why else None
+
+
 def apps_starved(state: YarnState, limits: Limits) -> Verdict:
     reasons, findings, hint = Reasons(state), [], None
     looks = []
@@ -107,6 +113,8 @@ def apps_starved(state: YarnState, limits: Limits) -> Verdict:
             hint = hint or reasons.remedy(app, want)
     if findings:
         return Verdict(f"{plural(len(findings), 'application')} running without containers", tuple(findings), hint=hint)
+    if unknown := _without_details(state):
+        return unknown
     # In a busy cluster many wait for more: these must not hide what is rare.
     rare = worth_a_look(of_running(state))
     return Verdict("no master has long waited alone" + rare + worth_a_look((*looks, *_held_back(state, reasons))))
@@ -170,6 +178,8 @@ def apps_restarting(state: YarnState, limits: Limits) -> Verdict:
     most = max((a.restarts or 0 for a in again), default=0)
     if findings:
         return Verdict(summary, findings, (limit.metric(most),))
+    if unknown := _without_details(state):
+        return unknown
     looks = (
         look(
             a.id,
