@@ -12,6 +12,7 @@ from bdops.core.plan import Step
 from bdops.core.redaction import redact
 from bdops.errors import BdopsError, FailedCleanly, OperationFailed
 from bdops.snapshots.arguments import Tested
+from bdops.snapshots.confirmation import UNCONFIRMED
 from bdops.snapshots.record import LIMITS, SnapshotRecord, covers_failure, in_order
 
 MAX_ERROR = 300
@@ -42,7 +43,7 @@ def testing(
             except BdopsError as left:
                 context.say(f"the restored copy could not be removed: {left.message}")
                 raise e from left
-            raise FailedCleanly(e.message, where=e.where, hint=_hint(e), code=e.code) from e
+            raise FailedCleanly(e.message, where=e.where, hint=_hint(e, arguments_of(step, Tested)), code=e.code) from e
 
     return replace(act, perform=perform)
 
@@ -59,8 +60,10 @@ def _record(
         context.say(f"{id} does not count as good until this restore test, or a full one, passes")
 
 
-def _hint(error: BdopsError) -> str:
+def _hint(error: BdopsError, test: Tested) -> str:
     """Return the error's hint, unless it is about a job that is still open."""
+    if error.code == "RESTORE_NOT_ALLOCATED" and not test.mark:
+        return f"Make room for the restore test, or skip it with --accept-risk {UNCONFIRMED}."
     if error.hint and not any(word in error.hint for word in ("abort", "resume")):
         return error.hint
     if error.code in _NOT_TESTED:
