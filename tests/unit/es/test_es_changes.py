@@ -34,7 +34,7 @@ from bdops.core.model import Deployment, Host, Instance
 from bdops.core.plan import Step
 from bdops.errors import OperationFailed
 from bdops.net.notices import NoticeBoard
-from bdops.snapshots.record import CREATE
+from bdops.snapshots.record import CLEAN_UP, CREATE
 
 Sent = tuple[str, str, dict[str, str], Any]
 
@@ -69,6 +69,8 @@ class Server(ThreadingHTTPServer):
     refuse: str = ""
     unknown: str = ""
     """A field of a body that it does not know, as OpenSearch says it."""
+    error: str = ""
+    """The reason with which it rejects every change."""
 
 
 class Elasticsearch(BaseHTTPRequestHandler):
@@ -91,6 +93,8 @@ class Elasticsearch(BaseHTTPRequestHandler):
         refused = bool(self.server.refuse) and self.server.refuse in path
         strange = bool(self.server.unknown) and self.server.unknown.encode() in body
         why = f"Unknown parameter {self.server.unknown}" if strange else "no"
+        if self.server.error and self.command != "GET":
+            strange, why = True, self.server.error
         data = json.dumps({"error": {"reason": why}} if refused or strange else answer).encode()
         self.send_response(400 if strange else 404 if refused else 200)
         self.send_header("Content-Type", "application/json")
@@ -319,6 +323,14 @@ def test_a_snapshot_is_made(server: Server, node: Node) -> None:
         ("PUT", f"{REPOSITORY}/n%2F1", {"wait_for_completion": "false"}, body),
         ("POST", f"{REPOSITORY}/_verify", {}, None),
     ]
+
+
+def test_a_restored_copy_is_deleted_once_another_snapshot_has_ended(server: Server, node: Node) -> None:
+    server.error = "Cannot delete indices that are being snapshotted: [[drill-orders/x]]. Try again after snapshot"
+    context: Any = SimpleNamespace(waiting=lambda text: None, wait=lambda seconds: setattr(server, "error", ""))
+    cleaning = step(indices=["orders"], prefix="drill-")
+    EsVault("s 3", lambda: node).act(cleaning, CLEAN_UP).perform(cleaning, context)
+    assert [(method, path) for method, path, *_ in server.sent] == [("DELETE", "/drill-orders")] * 2
 
 
 def test_a_mark_is_an_empty_snapshot(server: Server, node: Node) -> None:

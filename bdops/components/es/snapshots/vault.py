@@ -249,7 +249,16 @@ class EsVault:
         drill.compare(self.entry(), arguments_of(step, Beside), context)
 
     def _clean_up(self, step: Step, context: ActContext) -> None:
-        drill.clean_up(self.entry(), arguments_of(step, Beside))
+        """Delete the restored copies. A snapshot of all indices that began meanwhile, as by SLM, has to end first."""
+        deadline = time.monotonic() + BUSY_S
+        while True:
+            try:
+                return drill.clean_up(self.entry(), arguments_of(step, Beside))
+            except OperationFailed as e:
+                if "being snapshotted" not in e.message or time.monotonic() >= deadline:
+                    raise
+            context.waiting("another snapshot, which includes the restored copies, to end")
+            context.wait(INTERVAL_S)
 
     def _created(self, step: Step) -> Progress:
         new = arguments_of(step, NewSnapshot)
