@@ -43,6 +43,7 @@ class _Limit(NamedTuple):
 
 
 _BudgetKey = tuple[str, frozenset[str], int, str, Permission, bool]
+_NO_BROKERS: frozenset[int] = frozenset()
 
 
 def partition_budgets(cluster: KafkaView) -> Iterator[Budget]:
@@ -52,6 +53,7 @@ def partition_budgets(cluster: KafkaView) -> Iterator[Budget]:
     statuses = {b: _Status(cluster.is_out(b), cluster.is_silent(b), cluster.is_starting(b)) for b in names}
     adding = adding_replicas(state)
     objects: dict[_BudgetKey, list[str]] = defaultdict(list)
+    by_layout: dict[tuple[object, ...], list[list[str]]] = {}
     for topic in state.topics or ():
         minimum = min_isr(state, topic.name)
         if minimum is None:
@@ -59,14 +61,23 @@ def partition_budgets(cluster: KafkaView) -> Iterator[Budget]:
             minimum = 1
         for p in topic.partitions:
             name = partition_name(topic.name, p.id)
-            brokers = [names[b] for b in p.to_sync]
-            pattern = _pattern(p, brokers, statuses, adding.get(name, frozenset()))
-            for rule, positions, spare, harm, verdict, acceptable in _pattern_limits(pattern, minimum):
-                members = frozenset([brokers[n] for n in positions])
-                text = harm.format(*map(short, brokers)) if "{" in harm else harm
-                objects[rule, members, spare, text, verdict, acceptable].append(name)
+            added = adding.get(name, _NO_BROKERS)
+            layout = (p.to_sync, p.isr, p.offline, added, minimum)
+            if (lists := by_layout.get(layout)) is None:
+                brokers = [names[b] for b in p.to_sync]
+                limits = _pattern_limits(_pattern(p, brokers, statuses, added), minimum)
+                lists = by_layout[layout] = [objects[_budget_key(limit, brokers)] for limit in limits]
+            for partitions in lists:
+                partitions.append(name)
     for (rule, members, spare, harm, verdict, acceptable), partitions in objects.items():
         yield Budget(rule, members, spare, harm, tuple(partitions), verdict, acceptable=acceptable)
+
+
+def _budget_key(limit: _Limit, brokers: Sequence[str]) -> _BudgetKey:
+    """Replace the positions in a limit with a partition's brokers."""
+    rule, positions, spare, harm, verdict, acceptable = limit
+    text = harm.format(*map(short, brokers)) if "{" in harm else harm
+    return rule, frozenset([brokers[n] for n in positions]), spare, text, verdict, acceptable
 
 
 def _pattern(p: Partition, brokers: Sequence[str], statuses: Mapping[int, _Status], adding: frozenset[int]) -> _Pattern:
