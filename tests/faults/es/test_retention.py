@@ -68,6 +68,9 @@ def test_a_damaged_snapshot_an_emptied_index_and_a_restore_cost_no_last_copy(
     assert [[s.name for s in r.snapshots] for r in reader.read() if r.name == REPOSITORY] == [["intact"]]
 
     write(node, range(60), "delete")
+    # Deleted documents keep their segment, so later snapshots would share the missing file until a merge.
+    node.post(f"{INDEX}/_refresh", None, timeout_s=60)
+    node.post(f"{INDEX}/_forcemerge", None, {"max_num_segments": 1}, timeout_s=60)
     snapshots.create("empty", options=ONLY)
     write(node, range(1))
     snapshots.run("restore", "intact", "--into-place")
