@@ -9,7 +9,7 @@ from contextlib import AbstractContextManager, nullcontext
 from io import StringIO
 from typing import TYPE_CHECKING
 
-from bdops.errors import BdopsError, ConfigError, ExitCode, ReaderGone, Terminated
+from bdops.errors import BdopsError, ConfigError, ExitCode, OutputClosed, Terminated
 from bdops.late_methods import compile_late
 from bdops.registry import COMPONENTS
 
@@ -95,7 +95,7 @@ def _run(argv: list[str]) -> int:
         return _code(session, argv, ExitCode.INTERRUPTED)
     except Terminated:
         return _code(session, argv, ExitCode.TERMINATED)
-    except (ReaderGone, BrokenPipeError):
+    except (OutputClosed, BrokenPipeError):
         # Keep the interpreter from flushing again at its end.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return int(session.exit_code)

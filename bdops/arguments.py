@@ -29,7 +29,7 @@ def from_json(data: Any, kind: type[A]) -> A:
     return found
 
 
-def arguments_of(step: Step | Target, kind: type[A]) -> A:
+def step_arguments(step: Step | Target, kind: type[A]) -> A:
     """The arguments of a step as this dataclass. What other acts of the step are told is left out.
 
     Raises ConfigError (PLAN_VERSION) when the plan does not have them: another version of bdops has made it.

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from bdops.core.actor import ActContext
-from bdops.core.pace import Pace
+from bdops.core.actor import ActionContext
+from bdops.core.pace import Rate
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, OperationFailed
 
@@ -19,17 +19,17 @@ RULES = {
 
 
 @dataclass(frozen=True, slots=True)
-class Left:
+class RemainingWork:
     """What is still on a server: how many (0: it is empty), and in words. None: not known, and `words` say why."""
 
     count: int | None
     words: str = ""
 
 
-def await_drained(
-    context: ActContext,
+def wait_until_drained(
+    context: ActionContext,
     name: str,
-    left: Callable[[], Left],
+    left: Callable[[], RemainingWork],
     *,
     timeout_s: float,
     interval_s: float = 2.0,
@@ -45,18 +45,18 @@ def await_drained(
     """
     accepted = context.accepts(DRAIN_DEADLINE)
     deadline_s = timeout_s if accepted or context.since_s < timeout_s else context.since_s + timeout_s
-    pace = Pace(stalled_s=timeout_s)
+    pace = Rate(stalled_s=timeout_s)
     while True:
         try:
             now = left()
         except BdopsError as e:
-            now = Left(None, e.message)
+            now = RemainingWork(None, e.message)
         if now.count == 0:
             return True
         if now.count is None:
             what = f"it is not known what is left on {name} ({now.words})"
         else:
-            pace.stands_still(now.count)
+            pace.is_stalled(now.count)
             what = f"{name} still has {now.words or now.count}"
         passed_s = context.since_s
         if passed_s >= deadline_s:

@@ -69,7 +69,7 @@ class OperationFailed(BdopsError):
     """An operation failed part way."""
 
 
-class StillGoing(OperationFailed):
+class StillRunning(OperationFailed):
     """bdops has stopped waiting for work that the server may still do. A job begins no more beside it."""
 
 
@@ -132,5 +132,5 @@ class Terminated(BaseException):
     """SIGTERM, where there is something to put right before the end. Not ^C: Typer makes 130 of that by itself."""
 
 
-class ReaderGone(Exception):
+class OutputClosed(Exception):
     """Whoever read our standard output has gone away (`| head`): nothing to tell, and nobody to tell it to."""

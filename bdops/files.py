@@ -22,7 +22,7 @@ NAME_BYTES = 230
 """Of NAME, so that all of it is no longer than file systems take (255)."""
 
 
-def replacing(path: Path, mode: int = PRIVATE) -> AbstractContextManager[BinaryIO]:
+def atomic_replace(path: Path, mode: int = PRIVATE) -> AbstractContextManager[BinaryIO]:
     """A new file to write, which takes the path's place at the end. On any error nothing has changed.
 
     `mode` are its permission bits, whatever was there. A link there is replaced, and not followed; what is neither a
@@ -32,22 +32,22 @@ def replacing(path: Path, mode: int = PRIVATE) -> AbstractContextManager[BinaryI
     return _written(path, mode, Path.replace)
 
 
-def creating(path: Path, mode: int = PRIVATE) -> AbstractContextManager[BinaryIO]:
+def atomic_create(path: Path, mode: int = PRIVATE) -> AbstractContextManager[BinaryIO]:
     """As `replacing`, of a file that is new: raises FileExistsError when it is there, even if only since the start."""
     return _written(path, mode, _link)
 
 
 @contextmanager
-def writing(path: Path, what: str) -> Iterator[BinaryIO]:
+def write_output_file(path: Path, what: str) -> Iterator[BinaryIO]:
     """`replacing`, for a file that the user has named. Raises OperationFailed: `what` cannot be written, where, why."""
     try:
-        with replacing(path) as file:
+        with atomic_replace(path) as file:
             yield file
     except OSError as e:
         raise OperationFailed(f"{what} cannot be written: {e.strerror or e}", where=str(path)) from None
 
 
-def partial_of(name: str) -> str | None:
+def partial_file_target(name: str) -> str | None:
     """The name of the file that a file of this name is to become, or was when somebody was killed; None: none. Pure."""
     stem, _, random = name.removesuffix(PARTIAL).rpartition(".")
     is_one = name.startswith(".") and name.endswith(PARTIAL) and len(random) == 2 * RANDOM_BYTES

@@ -69,7 +69,7 @@ def commands(name: str) -> Any:
 
 def causation(subjects: Collection[str] | None = None) -> Causation:
     """What can explain what, over the components of these subjects (`prod/kafka`); None: over all, and the hosts."""
-    from bdops.core.why import all_causation
+    from bdops.core.why import merge_causation
 
     names = (n for n in (*COMPONENTS, "host") if subjects is None or any(s.endswith(f"/{n}") for s in subjects))
-    return all_causation(component(name).causation for name in names)
+    return merge_causation(component(name).causation for name in names)

@@ -8,16 +8,16 @@ from dataclasses import dataclass, field
 from bdops.core.units import format_duration
 from bdops.errors import StateUnknown
 
-BLIND_S = 600.0
+PROGRESS_TIMEOUT_S = 600.0
 """Long enough for the election of a master, or a failover, on a large cluster."""
 
 
 @dataclass
-class Sight:
+class ProgressTimeout:
     """Whether a step can still read `what` it waits for. No answer is no standstill, but the wait needs an end."""
 
     what: str
-    blind_s: float = field(default_factory=lambda: BLIND_S)
+    limit_s: float = field(default_factory=lambda: PROGRESS_TIMEOUT_S)
     _lost_at: float | None = field(default=None, init=False)
 
     def require(self, unread: str | None) -> None:
@@ -26,7 +26,7 @@ class Sight:
             self._lost_at = None
         elif self._lost_at is None:
             self._lost_at = time.monotonic()
-        elif (lost_s := time.monotonic() - self._lost_at) > self.blind_s:
+        elif (lost_s := time.monotonic() - self._lost_at) > self.limit_s:
             raise StateUnknown(
                 f"{self.what} could not be read for {format_duration(lost_s)}: {unread}",
                 hint="the servers may go on with the work. Find the cause by `bdops why`",

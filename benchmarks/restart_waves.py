@@ -14,10 +14,10 @@ import sys
 import time
 from pathlib import Path
 
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.core.waves import Candidate, plan_waves
 from bdops.readings.state_file import load_state, state_schema
-from bdops.readings.survey import places_in
+from bdops.readings.survey import state_locations
 from bdops.registry import component
 from benchmarks import states
 from benchmarks.growth import ALLOWED_EXCESS, add_state_options, saved_state, start_up_s
@@ -30,11 +30,11 @@ def plan_s(system: str, path: Path) -> float:
     began = time.process_time()
     state = load_state(path, {system: known.state})
     loaded = time.process_time()
-    facts, places = known.gate(state), places_in(state)
+    facts, places = known.gate(state), state_locations(state)
     names = sorted(facts.names)
     waves = plan_waves([Candidate(name=n, rack=places[n].rack if n in places else None) for n in names], facts)
-    refused = sum(judge(facts, (name,)).verdict is not Permission.OK for name in names)
-    if any(len(wave) > 1 and judge(facts, wave).verdict is not Permission.OK for wave in waves):
+    refused = sum(evaluate(facts, (name,)).verdict is not Permission.OK for name in names)
+    if any(len(wave) > 1 and evaluate(facts, wave).verdict is not Permission.OK for wave in waves):
         raise SystemExit(f"The gate refuses a wave of {path.name}.")
     ended = time.process_time()
     print(

@@ -66,7 +66,7 @@ def needed(item: pytest.Item) -> set[str]:
 
 
 def of_folder(item: pytest.Item) -> set[str]:
-    return set(item.path.parts) & set(COMPONENTS) or set(recipes.usual())
+    return set(item.path.parts) & set(COMPONENTS) or set(recipes.default_components())
 
 
 def on_shared_lab(item: pytest.Item) -> bool:
@@ -165,7 +165,7 @@ def lab(request: pytest.FixtureRequest, home: Path, new_state_dir: Callable[[], 
         yield Lab.open(attach)
         return
     components = sorted(set().union(*(needed(item) for item in on_this_lab(request))))
-    assert set(components) <= set(recipes.usual()), "a test of an optional component takes `optional_lab`"
+    assert set(components) <= set(recipes.default_components()), "a test of an optional component takes `optional_lab`"
     with own_lab("test", components, components, home=home, state_dir=new_state_dir()) as one:
         yield one
 
@@ -226,10 +226,10 @@ def lab_is_whole_after_the_module(request: pytest.FixtureRequest) -> Iterator[No
         return
     one: Lab = request.getfixturevalue("lab")
     deadline = time.monotonic() + HEALTHY_TIMEOUT_S
-    wrong = status.whole(one)
+    wrong = status.health_problem(one)
     while wrong and time.monotonic() < deadline:
         time.sleep(0.5)
-        wrong = status.whole(one)
+        wrong = status.health_problem(one)
     if not wrong and "zk" in one.components:
         # Its latencies count since its start: a slow minute of this module would be a warning in the next.
         for host in zk.HOSTS:

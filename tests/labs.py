@@ -13,7 +13,7 @@ import pytest
 from bdops.folders import cache_dir
 from bdops.lab import kdc
 from bdops.lab.lab import Lab
-from bdops.lab.processes import marked
+from bdops.lab.processes import lab_processes
 from tests import needs
 from tests.contract.cli import Ran
 from tests.contract.cli import bdops as run_bdops
@@ -45,7 +45,7 @@ def own_lab(name: str, up: Sequence[str], load: Sequence[str], *, home: Path, st
             yield Lab.open(name)
         finally:
             down = bdops("down", "--destroy")
-            left = marked(state_dir / "labs" / name)
+            left = lab_processes(state_dir / "labs" / name)
             assert down.returncode == 0, f"{down.stdout}\n{down.stderr}"
             assert not left, f"`bdops lab down` left processes: {left}"
 

@@ -94,9 +94,9 @@ def http(answers_by_command: dict[str, str], *, status: str = "200 OK") -> Handl
 
 def certificate(folder: Path, address: str = "127.0.0.1") -> tuple[Path, ssl.SSLContext]:
     """A certificate for an address: the file of the authority to trust, and a server's side of TLS with it."""
-    from bdops.lab.security import Authority
+    from bdops.lab.security import CertificateAuthority
 
-    authority = Authority.make("test")
+    authority = CertificateAuthority.make("test")
     ca = folder / "ca.pem"
     ca.write_bytes(authority.pem)
     made = authority.issue(folder, "server", (address,))

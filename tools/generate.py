@@ -18,9 +18,9 @@ from generate_proto import generate_proto
 from mutate import mutations
 
 from bdops.core.checks import Check, Threshold
-from bdops.core.said import said_of_fields
+from bdops.core.said import field_docstrings
 from bdops.errors import ExitCode
-from bdops.lab.recipes import recipe, usual
+from bdops.lab.recipes import default_components, recipe
 from bdops.readings.state_file import state_schema
 from bdops.registry import COMPONENTS, component, settings
 
@@ -129,7 +129,7 @@ def with_operations(page: str) -> str:
 
 def with_exit_codes(page: str) -> str:
     """The page of exit codes, its first table made anew from `ExitCode`."""
-    rows = "".join(f"| {int(ExitCode[name])} | {text} |\n" for name, text in said_of_fields(ExitCode).items())
+    rows = "".join(f"| {int(ExitCode[name])} | {text} |\n" for name, text in field_docstrings(ExitCode).items())
     head = "# Exit codes\n\n| code | meaning |\n| --- | --- |\n"
     more = "\nEvery error has a code of its own too, which says more: [errors.md](errors.md).\n\n"
     return head + rows + more + CHECK_HEAD + page.partition(CHECK_HEAD)[2]
@@ -139,7 +139,7 @@ def versions_page() -> str:
     """What the tests have seen of each version of a server."""
     seen = yaml.safe_load((ROOT / "tests/lab/versions/seen.yaml").read_text())
     parts = [VERSIONS_HEAD]
-    for name in usual():
+    for name in default_components():
         releases = [r.name for r in recipe(name).releases]
         rows = {release: seen[f"{name} {release}"] for release in releases}
         columns = list(rows[releases[0]])

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from bdops.core.component import ComponentSettings
-from bdops.core.said import said_of_fields
+from bdops.core.said import field_docstrings
 from bdops.inventory.edge import ComponentDoc, InstanceDoc, PlacedDoc, RoleDoc
 from bdops.inventory.schema import inventory_schema
 from bdops.registry import COMPONENTS, settings
@@ -51,7 +51,7 @@ def inventory_reference() -> str:
         rows = _rows(section["properties"], set(section.get("required", ())), {})
         parts.append(_table(title, where, rows))
     components = _mapping(defs["ClusterDoc"]["properties"]["components"])["properties"]
-    own = said_of_fields(ComponentDoc)
+    own = field_docstrings(ComponentDoc)
     anywhere = _mapping(components[next(iter(components))])["properties"]
     rows = _rows({key: anywhere[key] for key in own}, set(), defs)
     parts.append(_table("A component", "below `components.NAME` of a cluster, beside its settings", rows))
@@ -69,7 +69,7 @@ def inventory_reference() -> str:
 def _elsewhere() -> str:
     """Which of a component's keys there are further below."""
     named = {"a role": RoleDoc, "a mapping of `hosts`": PlacedDoc, "an instance": InstanceDoc}
-    said = [f"{where} has {_keys(said_of_fields(model))}" for where, model in named.items()]
+    said = [f"{where} has {_keys(field_docstrings(model))}" for where, model in named.items()]
     return f"Below it, {', '.join(said)}, and each has the component's settings."
 
 

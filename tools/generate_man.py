@@ -9,7 +9,7 @@ from typing import Any
 
 from generate_commands import leaves, metavar
 
-from bdops.core.said import said_of_fields
+from bdops.core.said import field_docstrings
 from bdops.errors import ExitCode
 
 FILES = (
@@ -44,7 +44,7 @@ def _root_page(root: Any, commands: dict[str, str]) -> str:
         ".SH OPTIONS\nThey may stand before or after the command's name.\n",
         *_options(root.params),
         ".SH EXIT STATUS\n",
-        *(_tagged(f"\\fB{int(ExitCode[name])}\\fR", text) for name, text in said_of_fields(ExitCode).items()),
+        *(_tagged(f"\\fB{int(ExitCode[name])}\\fR", text) for name, text in field_docstrings(ExitCode).items()),
         ".PP\n\\fBbdops check\\fR is a monitoring plugin: 0 ok, 1 warning, 2 critical, 3 unknown or any error.\n",
         ".SH FILES\n",
         *(_tagged(f"\\fI{roff(name)}\\fR", text) for name, text in FILES),

@@ -15,7 +15,7 @@ import typer
 from typer.core import TyperCommand, TyperGroup
 
 from bdops.cli.options import common_params, require_in_range
-from bdops.errors import ExitCode, ReaderGone, UsageError
+from bdops.errors import ExitCode, OutputClosed, UsageError
 
 
 def _validate_only_what_is_given(param: Any) -> None:
@@ -99,7 +99,7 @@ class _CommonOptions:
             return super().invoke(ctx)  # type: ignore[misc]
         except BrokenPipeError:
             # Typer would make it exit code 1.
-            raise ReaderGone from None
+            raise OutputClosed from None
         except KeyboardInterrupt:
             # Typer would end it with 130 and no word, a monitoring plugin too.
             raise typer.Abort from None

@@ -9,10 +9,10 @@ from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from bdops.core.gate import Answer, GateFacts, Permission, Reason, judge
+from bdops.core.gate import GateFacts, GateResult, Permission, Reason, evaluate
 from bdops.core.indexes import group_by
 from bdops.core.result import Column, Report, Table
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.core.waves import largest_safe_set
 from bdops.errors import UsageError
 
@@ -56,21 +56,21 @@ def answer_can_stop(
         )
     if largest:
         found = largest_safe_set(names, facts, accepted)
-        answer = judge(facts, found.names, accepted)
+        answer = evaluate(facts, found.names, accepted)
         how = "no larger one exists" if found.proved else "the best found, not proved"
         summary = f"{len(found.names)} of {len(names)} may go down together ({how}): {', '.join(found.names) or 'none'}"
         extra: dict[str, Any] = {"largest": list(found.names), "proved": found.proved}
         if not found.names:
-            answer = _merged(judge(facts, names, accepted))
+            answer = _merged(evaluate(facts, names, accepted))
     else:
-        answer = judge(facts, names, accepted)
+        answer = evaluate(facts, names, accepted)
         summary = f"{answer.verdict.value.upper()}: {', '.join(answer.candidates)}"
         extra = {}
     session.show(report(answer, summary, extra, notes_of(facts, answer)))
     session.exit_code = answer.verdict.exit_code
 
 
-def _merged(answer: Answer) -> Answer:
+def _merged(answer: GateResult) -> GateResult:
     """Join the reasons that differ only in objects and instances. A whole cluster has one for each set of replicas."""
 
     def merge(reasons: Sequence[Reason]) -> tuple[Reason, ...]:
@@ -87,16 +87,16 @@ def _merged(answer: Answer) -> Answer:
     return replace(answer, reasons=merge(answer.reasons), accepted=merge(answer.accepted))
 
 
-def notes_of(facts: GateFacts, answer: Answer) -> list[str]:
+def notes_of(facts: GateFacts, answer: GateResult) -> list[str]:
     """What whoever stops them by hand must know of a yes. Each note comes once, after the instances that it is for."""
     about: dict[str, list[str]] = {}
     for name in answer.candidates if answer.verdict is Permission.OK else ():
         if note := facts.notes.get(name):
             about.setdefault(note, []).append(name)
-    return [f"{listed(names, 3)}: {note}" for note, names in about.items()]
+    return [f"{format_list(names, 3)}: {note}" for note, names in about.items()]
 
 
-def report(answer: Answer, summary: str, extra: dict[str, Any], notes: Sequence[str] = ()) -> Report:
+def report(answer: GateResult, summary: str, extra: dict[str, Any], notes: Sequence[str] = ()) -> Report:
     """One row per rule that speaks against it, with all the objects in JSON."""
     rows = [
         {

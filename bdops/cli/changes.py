@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import fields, replace
 from typing import TYPE_CHECKING, Any
 
-from bdops.cli.review import hand_out, reviewed
+from bdops.cli.review import add_review, write_plan_files
 from bdops.core.plan import Plan
 from bdops.core.result import Report
 from bdops.core.shell import quote
@@ -20,7 +20,7 @@ from bdops.jobs.countdown import Countdown
 from bdops.jobs.executor import Limits, Outcome
 from bdops.jobs.fold import JobState
 from bdops.jobs.journal import Event
-from bdops.jobs.launch import Listener, Site, earlier_measurements, ending_tickets, run_job, who
+from bdops.jobs.launch import Listener, Site, earlier_measurements, expiring_tickets, process_identity, run_job
 from bdops.jobs.lease import require_free
 from bdops.jobs.planning import Options, Part, Planned, make_plan
 from bdops.jobs.steps import GateRefused
@@ -42,7 +42,7 @@ def paused_jobs(cluster: str) -> list[str]:
     return [found.words for found in unfinished_jobs(store(), cluster)]
 
 
-def plan_for(session: Session, site: Site, command: str, parts: Sequence[Part], given: dict[str, Any]) -> Planned:
+def build_plan(session: Session, site: Site, command: str, parts: Sequence[Part], given: dict[str, Any]) -> Planned:
     """Plan, unless another job is at work: what it has in hand would be planned around, or refused without its name.
 
     `given` are options of the plan. Raises LeaseHeld, and what `make_plan` raises.
@@ -50,16 +50,16 @@ def plan_for(session: Session, site: Site, command: str, parts: Sequence[Part], 
     cluster = site.cluster
     session.doing(f"planning {command}")
     if not session.dry_run and session.take_plan is None and not given.get("beside"):
-        boards = filter(None, site.boards(site.actors))
+        boards = filter(None, site.boards(site.drivers))
         require_free(site.pool, cluster.name, cluster.hosts, list(boards))
-    return make_plan(command, cluster.name, parts, site.pool, options_of(session, given))
+    return make_plan(command, cluster.name, parts, site.pool, plan_options(session, given))
 
 
-def options_of(session: Session, given: dict[str, Any]) -> Options:
+def plan_options(session: Session, given: dict[str, Any]) -> Options:
     """The plan's options: those of the command, and who asks, why, and by which inventory."""
     known = {f.name for f in fields(Options)}
     assert set(given) <= known, given
-    return Options(**given, reason=session.reason, by=who(), inventory=str(session.inventory().source))
+    return Options(**given, reason=session.reason, by=process_identity(), inventory=str(session.inventory().source))
 
 
 def run_planned(
@@ -82,7 +82,7 @@ def run_planned(
     if ask:
         session.loss = session.loss or "It may give up data for good: read the note of each step."
     if not planned.plan.review:
-        planned = replace(planned, plan=reviewed(session, planned, site))
+        planned = replace(planned, plan=add_review(session, planned, site))
     session.say(f"inventory: {session.inventory().source}; cluster: {planned.plan.cluster}")
     unfinished = unfinished_jobs(store(), planned.plan.cluster)
     replaced = replaced_by(unfinished, planned.plan)
@@ -91,7 +91,7 @@ def run_planned(
     paused = [one.words for one in unfinished if one not in replaced]
     report = plan_report(planned.plan, waits=planned.waits, accepted=planned.accepted, paused=paused)
     if session.dry_run or not planned.plan.steps:
-        hand_out(session, planned.plan)
+        write_plan_files(session, planned.plan)
         if session.plan_path and limits.within_s is not None:
             session.say("the plan does not keep the window: give --within or --between to `bdops jobs start`")
         session.show(report)
@@ -100,24 +100,24 @@ def run_planned(
         return
     if session.output == "table":
         session.show(report)
-    tell_what_ends(session, site, planned.plan)
+    warn_expiring_tickets(session, site, planned.plan)
     if limits.left_s is not None:
-        tell_what_fits(session, planned.plan, limits.left_s)
+        report_window_fit(session, planned.plan, limits.left_s)
     if ask:
         ask()
     else:
         confirm(session, "Carry this out?")
     job = store().create(planned.plan)
-    run_and_conclude(session, job, site, limits, replaced=[one.job for one in replaced])
+    run_and_report(session, job, site, limits, replaced=[one.job for one in replaced])
 
 
-def tell_what_ends(session: Session, site: Site, plan: Plan, state: JobState | None = None) -> None:
+def warn_expiring_tickets(session: Session, site: Site, plan: Plan, state: JobState | None = None) -> None:
     """Say whose ticket is likely to end before the job does, or before what is left of it does."""
-    for text in ending_tickets(site, plan, state or JobState(), store()):
+    for text in expiring_tickets(site, plan, state or JobState(), store()):
         session.say(text)
 
 
-def tell_what_fits(
+def report_window_fit(
     session: Session, plan: Plan, window_s: float, own: dict[forecast.Kind, list[float]] | None = None
 ) -> None:
     """Say how much of a plan the window holds. Raises Refused when it holds nothing.
@@ -144,7 +144,7 @@ def tell_what_fits(
         session.say(f"all {plural(waves, 'wave')} fit into the window of {window}")
 
 
-def run_and_conclude(session: Session, job: Job, site: Site, limits: Limits, *, replaced: Sequence[Job] = ()) -> None:
+def run_and_report(session: Session, job: Job, site: Site, limits: Limits, *, replaced: Sequence[Job] = ()) -> None:
     """Carry a job out, with its progress on stderr, and say how it ended. Its start closes the `replaced` jobs."""
     session.say(f"job {job.id}; ^C pauses after the step in hand, twice leaves at once")
     plan, state = job.plan(), job.state()
@@ -169,10 +169,10 @@ def run_and_conclude(session: Session, job: Job, site: Site, limits: Limits, *, 
         raise
     finally:
         progress.close()
-    conclude(session, job, outcome, "done")
+    report_outcome(session, job, outcome, "done")
 
 
-def conclude(session: Session, job: Job, outcome: Outcome, how: str) -> None:
+def report_outcome(session: Session, job: Job, outcome: Outcome, how: str) -> None:
     """Say how a run of a job ended. Raises its error, if it has one, with the way to go on."""
     state = job.state()
     if session.html:
@@ -223,7 +223,7 @@ def _forget_what_was_typed() -> None:
 
 def confirm(session: Session, question: str) -> None:
     """Ask, unless `--yes`. Raises UsageError when it is not confirmed, or nobody is there to ask."""
-    if not agreed(session, question):
+    if not ask_yes_no(session, question):
         raise UsageError("not confirmed: nothing was done", code="NOT_CONFIRMED")
 
 
@@ -233,7 +233,7 @@ def confirm_by_name(session: Session, warning: str, kind: str, name: str) -> Non
         raise UsageError("not confirmed: nothing was done", code="NOT_CONFIRMED")
 
 
-def agreed(session: Session, question: str) -> bool:
+def ask_yes_no(session: Session, question: str) -> bool:
     """The answer to a question; yes with `--yes`. Raises UsageError when nobody is there to ask."""
     return session.yes or _answer(f"{question} [y/N] ").lower() in ("y", "yes")
 

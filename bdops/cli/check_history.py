@@ -15,7 +15,7 @@ from bdops.errors import BdopsError, OperationFailed, UsageError
 if TYPE_CHECKING:
     from bdops.core.component import Observation
     from bdops.core.conclusion import Survey
-    from bdops.core.past import Past
+    from bdops.core.past import HistorySummary
     from bdops.history.store import History
 
 TREND_WINDOW = timedelta(days=7)
@@ -52,34 +52,34 @@ def require_whole(whole: Collection[str]) -> None:
         )
 
 
-def past_of(survey: Survey, whole: Collection[str], since: datetime) -> Past:
+def past_of(survey: Survey, whole: Collection[str], since: datetime) -> HistorySummary:
     """Look back from a run, at the subjects that were checked whole."""
-    from bdops.core.past import look_back
+    from bdops.core.past import summarize_history
 
     history = opened_history()
     samples = history.series(whole, since)
     metrics = history.metrics(whole, min(since, survey.taken_at - TREND_WINDOW))
     results = tuple(r for r in survey.results if r.subject in whole)
-    return look_back(samples, metrics, replace(survey, results=results), since)
+    return summarize_history(samples, metrics, replace(survey, results=results), since)
 
 
-def news_of(survey: Survey, whole: Collection[str]) -> Past | None:
+def news_of(survey: Survey, whole: Collection[str]) -> HistorySummary | None:
     """What is new since the last recorded run; None when nothing is. Without such a run all that is not ok is new."""
     from bdops.core.changes import is_news
-    from bdops.core.past import firsts, look_back
+    from bdops.core.past import first_occurrences, summarize_history
 
     series = opened_history().series(whole, survey.taken_at)
     mine = replace(survey, results=tuple(r for r in survey.results if r.subject in whole))
-    past = look_back(series, (), mine, survey.taken_at)
+    past = summarize_history(series, (), mine, survey.taken_at)
     if past.first_at is None:
         return past if survey.severity is not Severity.OK else None
-    found = (*firsts(series, mine), *(c for c in past.changes if is_news(c)))
+    found = (*first_occurrences(series, mine), *(c for c in past.changes if is_news(c)))
     return replace(past, changes=found) if found else None
 
 
 def keep(seen: Observation, whole: Collection[str]) -> None:
     """Record a run: the subjects that were checked whole, and their traits for `bdops changes`."""
-    traits = {name: c.traces.traits(state) for name, (c, state) in seen.states.items() if name in whole}
+    traits = {name: c.changes.traits(state) for name, (c, state) in seen.states.items() if name in whole}
     opened_history().record([r for r in seen.survey.results if r.subject in whole], seen.survey.taken_at, traits)
 
 
@@ -97,7 +97,7 @@ def parse_reference(text: str) -> SecretRef:
     return replace(SecretRef(), **{kind: value})  # type: ignore[arg-type]
 
 
-def notify(references: Sequence[SecretRef], survey: Survey, news: Past) -> list[BdopsError]:
+def notify(references: Sequence[SecretRef], survey: Survey, news: HistorySummary) -> list[BdopsError]:
     """Send what is new to each of the URLs, whatever becomes of the others. Returns why those that failed did."""
     from bdops.hosts.secrets import reveal
     from bdops.render.notification import news_text, send

@@ -8,13 +8,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from bdops.cli.session import Session
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import ConfigError, UsageError
 
 if TYPE_CHECKING:
     from bdops.cli.check_history import Recording
     from bdops.core.component import Observation
-    from bdops.core.in_hand import InHand
+    from bdops.core.in_hand import PlannedWork
     from bdops.inventory.origins import LoadedInventory
     from bdops.readings.survey import Subject
 
@@ -40,7 +40,7 @@ def check_and_show(
         require_taken,
         require_whole,
     )  # fmt: skip
-    from bdops.readings.survey import observation
+    from bdops.readings.survey import observe
     from bdops.render.checks import show_survey
 
     session.monitoring = True
@@ -67,8 +67,8 @@ def check_and_show(
         whole = {s.label for s in subjects if _is_whole(s)}
         if recording.record or since:
             require_whole(whole)
-        session.doing(f"checking {listed((s.label for s in subjects), 3)}")
-        seen = observation(subjects, timeout_s=session.timeout_s, now=now, in_hand=in_hand)
+        session.doing(f"checking {format_list((s.label for s in subjects), 3)}")
+        seen = observe(subjects, timeout_s=session.timeout_s, now=now, in_hand=in_hand)
     result = seen.survey
     news = news_of(result, whole) if recording.only_changes or receivers else None
     if since or recording.only_changes:
@@ -101,16 +101,16 @@ def saved_observation(files: Sequence[Path], component: str | None = None) -> Ob
     """Saved states and their checks, of one component or (None) of any. Raises what `load_state` does."""
     from bdops.core.component import Observation
     from bdops.readings.state_file import load_state
-    from bdops.readings.survey import judge_states
+    from bdops.readings.survey import check_states
     from bdops.registry import COMPONENTS, OnDemand
     from bdops.registry import component as component_of
 
     types = OnDemand(lambda name: component_of(name).state, [component] if component else [*COMPONENTS, "host"])
     saved = [(component_of(state.component), state) for state in (load_state(file, types) for file in files)]
-    return Observation(judge_states(saved), {f"{state.cluster}/{c.name}": (c, state) for c, state in saved})
+    return Observation(check_states(saved), {f"{state.cluster}/{c.name}": (c, state) for c, state in saved})
 
 
-def in_hand() -> tuple[InHand, ...]:
+def in_hand() -> tuple[PlannedWork, ...]:
     """What running jobs of this user have in hand: that is no alarm."""
     from bdops.folders import state_dir
     from bdops.jobs.in_hand import running_jobs

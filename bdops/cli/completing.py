@@ -231,9 +231,9 @@ def _read(file: Path) -> Mapping[str, Any]:
 
 
 def _write(file: Path, clusters: Mapping[str, Any]) -> None:
-    from bdops.files import replacing
+    from bdops.files import atomic_replace
 
-    with suppress(OSError), replacing(file) as out:
+    with suppress(OSError), atomic_replace(file) as out:
         out.write(json.dumps({"clusters": clusters}).encode())
 
 

@@ -17,7 +17,7 @@ from bdops.cli.options import (
     StatesOption,
     TextfileOption,
 )
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 
 
 def component_app(component: str) -> App:
@@ -47,7 +47,7 @@ def component_app(component: str) -> App:
         from bdops.cli.checking import check_and_show
 
         recording = Recording(record, since, only_changes, tuple(notify or ()))
-        check_and_show(session_of(ctx), component, selector, states, textfile, recording)
+        check_and_show(get_session(ctx), component, selector, states, textfile, recording)
 
     @state_app.command(
         reads=True,
@@ -62,7 +62,7 @@ def component_app(component: str) -> App:
         from bdops.core.result import Report
         from bdops.readings.state_file import save_state
 
-        current = session_of(ctx)
+        current = get_session(ctx)
         found = current.state(component, selector, None)
         save_state(found, file)
         unread = [{"reading": name, "why": why} for name, why in found.unread.items()]
@@ -91,7 +91,7 @@ def component_app(component: str) -> App:
         from bdops.registry import component as component_of
         from bdops.render.logs import log_report
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         if file.isatty():
             session.doing(None)
             session.say("paste the log here, then press Ctrl-D; or name its file")

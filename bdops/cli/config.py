@@ -42,7 +42,7 @@ def read_config() -> Config:
     if not there:
         return Config()
     from bdops.inventory.problems import Problems, raise_all
-    from bdops.user_files.reading import refuse_newer
+    from bdops.user_files.reading import reject_newer_version
     from bdops.user_files.yaml_source import parse_yaml, read_text
 
     errors: list[ConfigError] = []
@@ -54,7 +54,7 @@ def read_config() -> Config:
         raise ConfigError(
             "the config file must be a mapping", where=f"{file}:1", hint="inventory: /etc/bdops/inventory.yaml"
         )
-    refuse_newer(data.get("version"), VERSION, "the config file", str(file), code="CONFIG_INVALID")
+    reject_newer_version(data.get("version"), VERSION, "the config file", str(file), code="CONFIG_INVALID")
     problems = Problems(data, str(file), code="CONFIG_INVALID")
     config = _checked(data, file, problems)
     raise_all(problems.errors())
@@ -63,7 +63,7 @@ def read_config() -> Config:
 
 def _checked(data: dict[str, Any], file: Path, problems: Any) -> Config:
     from bdops.core.units import parse_timeout
-    from bdops.inventory.problems import likely_or_known
+    from bdops.inventory.problems import spelling_hint
 
     known = {"inventory", "cluster", "timeout", "verbose"}
     values: dict[str, Any] = {}
@@ -71,7 +71,7 @@ def _checked(data: dict[str, Any], file: Path, problems: Any) -> Config:
         if (key, value) == ("version", VERSION):
             continue
         if key not in known:
-            problems.add((key,), "there is no such setting", hint=likely_or_known(key, known, "settings"))
+            problems.add((key,), "there is no such setting", hint=spelling_hint(key, known, "settings"))
         elif key == "verbose":
             if isinstance(value, bool) or not isinstance(value, int) or not 0 <= value <= 2:
                 problems.add((key,), f"{value!r} is not 0, 1 or 2")

@@ -10,20 +10,20 @@ from bdops.core.units import plural
 if TYPE_CHECKING:
     from bdops.core.discovery import Discovery
     from bdops.core.model import Instance
-    from bdops.inventory.discovered import Named
+    from bdops.inventory.discovered import SeedAddress
 
 
 LOOK_S = 10.0
 """Half of it may be spent on a session of ZooKeeper that does not come."""
 
 
-def advice(named: Named, one: Instance, port_key: str, known: str | None) -> str | None:
+def advice(named: SeedAddress, one: Instance, port_key: str, known: str | None) -> str | None:
     """What to write on the command line instead, by what listens at the server's port; else what is `known`."""
     from bdops.cli.doors import doors_of, signs
-    from bdops.readings.doors import Caller, visit_all
+    from bdops.readings.doors import ProbeTarget, probe_all
 
     door = next(d for d in doors_of(one) if d.port_key == port_key)
-    visit = visit_all([Caller(named.component, "", door)], signs(), timeout_s=LOOK_S, waiting_s=0)[0]
+    visit = probe_all([ProbeTarget(named.component, "", door)], signs(), timeout_s=LOOK_S, waiting_s=0)[0]
     if visit.said.startswith("this is"):
         return f"{visit.said}: name {door.system}"
     if visit.change:
@@ -31,7 +31,7 @@ def advice(named: Named, one: Instance, port_key: str, known: str | None) -> str
     return known or (None if visit.listens else visit.hint)
 
 
-def _words(change: str, named: Named, port_key: str) -> str:
+def _words(change: str, named: SeedAddress, port_key: str) -> str:
     """A line of the inventory as a word of the command line. Pure."""
     key, _, value = change.partition(": ")
     if " " in value and not value.startswith("{"):
@@ -43,14 +43,14 @@ def _words(change: str, named: Named, port_key: str) -> str:
     return f"--setting {quote}{named.component}.{key}={value}{quote}"
 
 
-def from_here(named: Named, found: Discovery, port_key: str) -> Discovery:
+def from_here(named: SeedAddress, found: Discovery, port_key: str) -> Discovery:
     """With a note of the servers that are not reached at the address that they tell, as behind NAT or in containers.
 
     One that is alone is at the address at which it was asked.
     """
-    from bdops.readings.doors import not_reached
+    from bdops.readings.doors import unreachable_ports
 
-    lost = not_reached({(s.address, s.settings[port_key]) for s in found.servers if port_key in s.settings})
+    lost = unreachable_ports({(s.address, s.settings[port_key]) for s in found.servers if port_key in s.settings})
     if not lost:
         return found
     if len(found.servers) == 1:

@@ -16,7 +16,7 @@ from pathlib import Path
 
 from bdops.errors import BdopsError
 from bdops.folders import private_folder, state_dir
-from bdops.inventory.files import files_of
+from bdops.inventory.files import inventory_files
 from bdops.inventory.origins import LoadedInventory
 
 FOLDER = "inventories"
@@ -62,7 +62,7 @@ def _digest(path: Path) -> str:
     """Of the inventory's names and bytes, and of this Python. Empty for what cannot be read twice, as a pipe."""
     digest = sha256(ascii((sys.version, __file__, str(path))).encode())
     try:
-        for file in files_of(path):
+        for file in inventory_files(path):
             if not file.is_file() or file.stat().st_size > LARGEST_BYTES:
                 return ""
             digest.update(sha256(os.fsencode(file)).digest() + sha256(file.read_bytes()).digest())
@@ -97,7 +97,7 @@ def _kept(file: Path, digest: str) -> LoadedInventory | None:
 
 
 def _keep(file: Path, digest: str, loaded: LoadedInventory) -> None:
-    from bdops.files import replacing
+    from bdops.files import atomic_replace
 
     modules = [module for name, module in list(sys.modules.items()) if name.partition(".")[0] == "bdops"]
     with suppress(OSError, pickle.PicklingError, TypeError):
@@ -105,7 +105,7 @@ def _keep(file: Path, digest: str, loaded: LoadedInventory) -> None:
         if any(changed_ns >= _BEGAN_NS for changed_ns, _ in code.values()):
             return
         rest = pickle.dumps(loaded)
-        with replacing(file) as out:
+        with atomic_replace(file) as out:
             out.write(pickle.dumps((digest, code, sha256(rest).digest())) + rest)
         for old in sorted(file.parent.iterdir(), key=lambda one: -one.stat().st_mtime_ns)[KEPT:]:
             old.unlink()

@@ -15,7 +15,7 @@ from bdops.errors import Unreachable, UsageError
 
 if TYPE_CHECKING:
     from bdops.core.model import Host
-    from bdops.hosts.fanout import HostResult, Recipient
+    from bdops.hosts.fanout import FanOutTarget, HostResult
     from bdops.hosts.files import Copied
     from bdops.hosts.ssh import SshPool
 
@@ -41,17 +41,17 @@ KeepGoingOption = Annotated[bool, typer.Option("--keep-going", help="Go on after
 
 def batches_of(
     session: Session, selector: str, *, serial: bool = False, batch: str | None = None
-) -> list[Sequence[Recipient]]:
+) -> list[Sequence[FanOutTarget]]:
     """The hosts that a selector names, in batches: all at once, one by one, or of the sizes asked for."""
     from bdops.hosts.batches import batch_sizes, split
-    from bdops.hosts.fanout import Recipient
+    from bdops.hosts.fanout import FanOutTarget
     from bdops.inventory.selectors import select_cluster_hosts
 
     if serial and batch:
         raise UsageError("--serial is --batch 1: give one of them")
     chosen = select_cluster_hosts(session.inventory(), selector, cluster=session.cluster)
     several = len({cluster for cluster, _ in chosen}) > 1
-    targets = [Recipient(f"{cluster}/{host.name}" if several else host.name, host) for cluster, host in chosen]
+    targets = [FanOutTarget(f"{cluster}/{host.name}" if several else host.name, host) for cluster, host in chosen]
     try:
         sizes = batch_sizes("1" if serial else batch or "100%", len(targets))
     except ValueError as e:
@@ -61,8 +61,8 @@ def batches_of(
 
 def run_on_hosts(
     session: Session,
-    batches: Sequence[Sequence[Recipient]],
-    work: Callable[[SshPool, Recipient], T],
+    batches: Sequence[Sequence[FanOutTarget]],
+    work: Callable[[SshPool, FanOutTarget], T],
     *,
     parallel: int,
     keep_going: bool = False,
@@ -80,7 +80,7 @@ def run_on_hosts(
     progress = _Progress(count)
     with SshPool(hosts) as pool:
 
-        def on_one(target: Recipient) -> T:
+        def on_one(target: FanOutTarget) -> T:
             try:
                 return work(pool, target)
             finally:
@@ -144,16 +144,16 @@ def result_row(result: HostResult[Any]) -> dict[str, Any]:
 
 def tell_errors(results: Sequence[HostResult[Any]]) -> None:
     """Print what went wrong, once for all hosts of which the same is to be said, and the hosts that were not run."""
-    from bdops.core.shown import shown
-    from bdops.render.page import Page
+    from bdops.core.shown import sanitize
+    from bdops.render.page import TextWriter
 
-    page = Page(sys.stdout)
+    page = TextWriter(sys.stdout)
     said: dict[tuple[str, str], list[HostResult[Any]]] = {}
     for result in results:
         if result.error:
             said.setdefault((result.outcome, result.error.message), []).append(result)
     for (outcome, message), same in said.items():
-        page.line(f"{folded([r.target.name for r in same])} ({outcome}): {shown(message, lines=True)}")
+        page.line(f"{folded([r.target.name for r in same])} ({outcome}): {sanitize(message, lines=True)}")
         if (error := same[0].error) and error.hint:
             page.hint(error.hint + (f" (for {same[0].target.name})" if len(same) > 1 else ""), 2)
     if idle := [r.target.name for r in results if r.outcome == "not_run"]:
@@ -162,7 +162,7 @@ def tell_errors(results: Sequence[HostResult[Any]]) -> None:
 
 def copy_lines(results: Sequence[HostResult[Copied]], changed: str) -> list[str]:
     """Return a line for each group of hosts with the same result, followed by their diff."""
-    from bdops.core.shown import shown
+    from bdops.core.shown import sanitize
 
     groups: dict[tuple[str, tuple[str, ...]], list[str]] = {}
     for result in results:
@@ -170,7 +170,7 @@ def copy_lines(results: Sequence[HostResult[Copied]], changed: str) -> list[str]
             word = changed if copied.change == "changed" else copied.change
             saved = f"; the old file is {copied.saved_as}" if copied.saved_as else ""
             groups.setdefault((f"{copied.path} {word}{saved}", copied.diff), []).append(result.target.name)
-    return [shown(line) for (text, diff), names in groups.items() for line in (f"{folded(names)}: {text}", *diff)]
+    return [sanitize(line) for (text, diff), names in groups.items() for line in (f"{folded(names)}: {text}", *diff)]
 
 
 def show_copies(session: Session, results: Sequence[HostResult[Copied]], changed: str) -> None:
@@ -213,13 +213,13 @@ class _Progress:
     """On a terminal's status line: how many hosts are done."""
 
     def __init__(self, total: int) -> None:
-        from bdops.render.status import line_of
+        from bdops.render.status import get_status_line
 
         self._total = total
         self._done = 0
         self._bad = 0
         self._started = time.monotonic()
-        self._line = line_of(sys.stderr)
+        self._line = get_status_line(sys.stderr)
         if self._line:
             # Within a playbook the line is its job's.
             self._line.progress = self._line.progress or self._text

@@ -68,7 +68,7 @@ NotifyOption = Annotated[
 ]
 
 
-def value_of(option: str, text: str, parse: Callable[[str], T], *, hint: str | None = None) -> T:
+def parse_option(option: str, text: str, parse: Callable[[str], T], *, hint: str | None = None) -> T:
     """An option's value as `parse` reads it. Raises UsageError with the ValueError of that."""
     try:
         return parse(text)

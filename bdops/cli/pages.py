@@ -11,17 +11,17 @@ from typing import TYPE_CHECKING, Any
 
 from bdops.core.redaction import redact_data
 from bdops.errors import BdopsError
-from bdops.files import writing
-from bdops.render.figures import KEPT_ROWS, figures_of
+from bdops.files import write_output_file
+from bdops.render.figures import KEPT_ROWS, save_report
 from bdops.render.html.page import page
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
     from bdops.core.conclusion import Survey
-    from bdops.core.log_evidence import Logged
+    from bdops.core.log_evidence import LogEvidence
     from bdops.core.plan import Plan
     from bdops.core.result import Report
-    from bdops.core.why import Explained
+    from bdops.core.why import Explanation
     from bdops.jobs.store import Job
 
 
@@ -31,22 +31,22 @@ def write_check_page(
     whole: Collection[str],
     *,
     since: datetime | None = None,
-    explained: Sequence[Explained] | None = None,
+    explained: Sequence[Explanation] | None = None,
     target: str | None = None,
-    logged: Sequence[Logged] = (),
+    logged: Sequence[LogEvidence] = (),
 ) -> None:
     """The page of a check, or with `explained` of `why`. Raises OperationFailed.
 
     The subjects in `whole` are held against the last recorded run, or that before `since`.
     """
     from bdops.cli.check_history import past_of
-    from bdops.core.why import Causes
+    from bdops.core.why import CauseGraph
     from bdops.registry import causation
     from bdops.render.html.checks import check_view
 
     title = "Check" if explained is None else "First look"
     if explained is None:
-        causes = Causes.in_survey(survey, causation({r.subject for r in survey.results}))
+        causes = CauseGraph.in_survey(survey, causation({r.subject for r in survey.results}))
         explained = causes.explain(causes.symptoms())
     past, no_past = None, "Only whole components have a history, and some instances were selected."
     try:
@@ -101,7 +101,7 @@ def kept(session: Session, report: Report) -> Report:
         held.append(replace(table, rows=redact_data(first[:KEPT_ROWS])))
         cut += [table.name] if len(first) > KEPT_ROWS else []
     facts = {**redact_data(report.facts), **{f"{name} on this page": f"only the first {KEPT_ROWS}" for name in cut}}
-    session.shown.append((report.status, figures_of(replace(report, facts=facts, tables=tuple(held)))))
+    session.shown.append((report.status, save_report(replace(report, facts=facts, tables=tuple(held)))))
     return replace(report, tables=tuple(shown))
 
 
@@ -122,7 +122,7 @@ def write_last_page(session: Session, error: BdopsError | None) -> None:
 def _write(session: Session, template: str, **values: Any) -> None:
     assert session.html is not None
     text = page(template, command=session.command, written_at=datetime.now(UTC), **values)
-    with writing(session.html, "the report") as file:
+    with write_output_file(session.html, "the report") as file:
         file.write(text.encode())
     if "html" not in session.written:
         session.say(f"report: {session.html}")

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bdops.cli.changes import agreed, run_and_conclude, store, tell_what_ends, tell_what_fits
+from bdops.cli.changes import ask_yes_no, report_window_fit, run_and_report, store, warn_expiring_tickets
 from bdops.core.shell import quote
 from bdops.errors import ExitCode
 from bdops.jobs.executor import Limits
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from bdops.cli.session import Session
 
 
-def went_on(
+def resume_if_paused(
     session: Session,
     site: Site,
     command: str,
@@ -48,10 +48,10 @@ def went_on(
         if detailed_exitcode:
             session.exit_code = ExitCode.CHANGES_PENDING
         return True
-    tell_what_ends(session, site, found.rest)
+    warn_expiring_tickets(session, site, found.rest)
     if limits.left_s is not None and found.rest.waves:
-        tell_what_fits(session, found.rest, limits.left_s, measured(found.plan.steps, found.state))
-    if not agreed(session, "Go on with it?"):
+        report_window_fit(session, found.rest, limits.left_s, measured(found.plan.steps, found.state))
+    if not ask_yes_no(session, "Go on with it?"):
         return False
-    run_and_conclude(session, found.job, site, limits)
+    run_and_report(session, found.job, site, limits)
     return True

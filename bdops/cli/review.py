@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bdops.core.review import Review
 from bdops.errors import ExitCode, UsageError
-from bdops.render.figures import figures_of
+from bdops.render.figures import save_report
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
@@ -24,7 +24,7 @@ _SERVICES = {
 }
 
 
-def offer(
+def present_plan(
     session: Session,
     report: Report,
     carry_out: Callable[[], None] | None,
@@ -39,7 +39,7 @@ def offer(
     will notice. `pending`: exit with 6 where it is not carried out. `whole`: the job has more steps than the
     planner's, so a dry run shows them too, and what their gates say. Raises what `carry_out` raises.
     """
-    session.review = Review(figures=figures_of(report), consequences=tuple(consequences))
+    session.review = Review(figures=save_report(report), consequences=tuple(consequences))
     if carry_out and not session.dry_run:
         # What a job answers in the end is the one answer that a program gets.
         if session.output == "table":
@@ -51,14 +51,14 @@ def offer(
         carry_out()
     else:
         if carry_out and session.take_plan is None and (session.html or session.plan_path):
-            session.take_plan = lambda planned, site: hand_out(session, reviewed(session, planned, site))
+            session.take_plan = lambda planned, site: write_plan_files(session, add_review(session, planned, site))
             carry_out()
         session.show(report)
     if pending:
         session.exit_code = ExitCode.CHANGES_PENDING
 
 
-def reviewed(session: Session, planned: Planned, site: Site) -> Plan:
+def add_review(session: Session, planned: Planned, site: Site) -> Plan:
     """The plan with all in it that a person is told of it."""
     from bdops.folders import state_dir
     from bdops.jobs import forecast
@@ -90,7 +90,7 @@ def _way_back(plan: Plan, site: Site) -> tuple[str, ...]:
     told: list[str] = []
     unknown: list[str] = []
     for step in plan.steps:
-        words = {**_SERVICES, **site.actors[step.component].way_back}
+        words = {**_SERVICES, **site.drivers[step.component].way_back}
         found = [words[act] for act in step.acts if act in words]
         told += found
         unknown += [] if found else [act for act in step.acts if act != GATE]
@@ -99,7 +99,7 @@ def _way_back(plan: Plan, site: Site) -> tuple[str, ...]:
     return tuple(dict.fromkeys(told))
 
 
-def hand_out(session: Session, plan: Plan) -> None:
+def write_plan_files(session: Session, plan: Plan) -> None:
     """Write the files that were asked for, of a plan that is not begun. Raises OperationFailed, UsageError."""
     if path := session.plan_path:
         from bdops.jobs.saved import LEAST_DIGITS, save_plan

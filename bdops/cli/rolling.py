@@ -12,13 +12,13 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from bdops.cli.options import SelectorArgument, StateOption, parse_time
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.errors import UsageError
 
 if TYPE_CHECKING:
     from bdops.cli.application import App
     from bdops.cli.session import Session
-    from bdops.core.actor import Actor
+    from bdops.core.actor import Driver
     from bdops.core.plan import Target
     from bdops.jobs.executor import Limits
     from bdops.jobs.launch import Site
@@ -87,7 +87,7 @@ def add_verbs(app: App, component: str, title: str) -> None:
         detailed_exitcode: DetailedExitcode = False,
     ) -> None:
         roll(
-            session_of(ctx),
+            get_session(ctx),
             component,
             "restart",
             selector,
@@ -96,7 +96,7 @@ def add_verbs(app: App, component: str, title: str) -> None:
             canary=canary,
             stop_after=stop_after,
             only=only,
-            within_s=window_s(session_of(ctx), within, between),
+            within_s=window_seconds(get_session(ctx), within, between),
             accepted=accepted_risks([component], accept_risk),
             detailed_exitcode=detailed_exitcode,
         )
@@ -110,7 +110,7 @@ def add_verbs(app: App, component: str, title: str) -> None:
         selector: Annotated[str, typer.Argument(metavar="SELECTOR", help="Which instances. There is no default.")],
         accept_risk: AcceptRisk = None,
     ) -> None:
-        roll(session_of(ctx), component, "stop", selector, accepted=accepted_risks([component], accept_risk))
+        roll(get_session(ctx), component, "stop", selector, accepted=accepted_risks([component], accept_risk))
 
     @app.command(
         help=f"Start instances of {title} and wait until they are whole.\n\nExample: bdops {component} start node3"
@@ -120,7 +120,7 @@ def add_verbs(app: App, component: str, title: str) -> None:
         selector: Annotated[str, typer.Argument(metavar="SELECTOR", help="Which instances.")],
         accept_risk: AcceptRisk = None,
     ) -> None:
-        roll(session_of(ctx), component, "start", selector, accepted=accepted_risks([component], accept_risk))
+        roll(get_session(ctx), component, "start", selector, accepted=accepted_risks([component], accept_risk))
 
 
 def add_can_stop(app: App, component: str) -> None:
@@ -147,7 +147,7 @@ def add_can_stop(app: App, component: str) -> None:
         from bdops.cli.can_stop import answer_can_stop
 
         answer_can_stop(
-            session_of(ctx),
+            get_session(ctx),
             component,
             instances or [],
             largest=largest,
@@ -174,10 +174,10 @@ def roll(
     """Restart, stop or start what a selector names: plan, show, ask, carry out."""
     from bdops.jobs.executor import Limits
 
-    def targets(actor: Actor[Any], state: Any, names: Collection[str]) -> Sequence[Target]:
-        return actor.targets(state, names, verb)
+    def targets(driver: Driver[Any], state: Any, names: Collection[str]) -> Sequence[Target]:
+        return driver.targets(state, names, verb)
 
-    carry_out(
+    plan_and_run(
         session,
         component,
         selector,
@@ -191,7 +191,7 @@ def roll(
     )
 
 
-def window_s(session: Session, within_s: float | None, between: str | None) -> float | None:
+def window_seconds(session: Session, within_s: float | None, between: str | None) -> float | None:
     """Seconds that are left for this run, by both options; None where neither is given.
 
     Raises UsageError for what is no window, and Refused outside of it, unless this is a dry run.
@@ -239,11 +239,11 @@ def accepted_risks(components: Sequence[str], codes: Collection[str] | None) -> 
     return tuple(codes)
 
 
-def carry_out(
+def plan_and_run(
     session: Session,
     component: str,
     selector: str | None,
-    targets: Callable[[Actor[Any], Any, Collection[str]], Sequence[Target]],
+    targets: Callable[[Driver[Any], Any, Collection[str]], Sequence[Target]],
     *,
     command: str,
     verb: str = "",
@@ -263,28 +263,30 @@ def carry_out(
     """
     from contextlib import nullcontext
 
-    from bdops.cli.changes import plan_for, run_planned
+    from bdops.cli.changes import build_plan, run_planned
     from bdops.cli.only import narrowed
-    from bdops.cli.paused import went_on
-    from bdops.cli.site import opened_site
+    from bdops.cli.paused import resume_if_paused
+    from bdops.cli.site import open_site
     from bdops.jobs.executor import Limits
     from bdops.jobs.planning import Part
 
     selection = session.selection(component, selector)
-    opening = nullcontext(site) if site else opened_site(session, selection.deployment.cluster, [component])
+    opening = nullcontext(site) if site else open_site(session, selection.deployment.cluster, [component])
     with opening as site:
         names = narrowed(session, selection.names, selection.deployment, only, site.pool)
         limits = limits or Limits()
-        if verb == "restart" and went_on(session, site, command, names, limits, detailed_exitcode=detailed_exitcode):
+        if verb == "restart" and resume_if_paused(
+            session, site, command, names, limits, detailed_exitcode=detailed_exitcode
+        ):
             return
         part = Part(
             component=component,
-            actor=site.actors[component],
+            driver=site.drivers[component],
             instances=selection.deployment.instances,
             names=tuple(names),
             targets=targets,
             verb=verb,
             nameless=nameless,
         )
-        planned = plan_for(session, site, command, [part], options or {})
+        planned = build_plan(session, site, command, [part], options or {})
         run_planned(session, planned, site, limits, detailed_exitcode=detailed_exitcode, ask=ask)

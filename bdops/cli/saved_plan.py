@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bdops.core.gate import Permission, Reason, answer, describe
+from bdops.core.gate import Permission, Reason, describe, gate_result
 from bdops.core.plan import Target
 from bdops.core.result import Column, Report, Table
 from bdops.jobs.planning import refusal
@@ -30,7 +30,7 @@ def show_plan(
 
     `unseen`: what only the cluster tells, and may still speak against it.
     """
-    judged = answer((), dict.fromkeys(reasons), accepted)
+    judged = gate_result((), dict.fromkeys(reasons), accepted)
     if against := [r for r in judged.reasons if r.verdict is not Permission.WAIT]:
         raise refusal(against)
     told = {"waits for": judged.reasons, "accepted": judged.accepted}

@@ -31,7 +31,7 @@ def seen_names(file: Path, key: str) -> list[str]:
 @contextmanager
 def noting(report: Report, command: str, file: Path) -> Iterator[Report]:
     """The report, to be shown. The names in it are noted as its rows pass, and kept in `file` afterwards."""
-    from bdops.files import replacing
+    from bdops.files import atomic_replace
 
     found: dict[str, dict[str, None]] = {}
     component = command.partition(" ")[0]
@@ -53,7 +53,7 @@ def noting(report: Report, command: str, file: Path) -> Iterator[Report]:
         for key, names in found.items()
     }
     if after != before:
-        with suppress(OSError), replacing(file) as out:
+        with suppress(OSError), atomic_replace(file) as out:
             out.write(json.dumps(after).encode())
 
 

@@ -11,7 +11,7 @@ from bdops.cli.on_hosts import folded, require_logins
 from bdops.cli.session import Session
 from bdops.core.model import Instance
 from bdops.core.shell import quote
-from bdops.core.shown import shown
+from bdops.core.shown import sanitize
 from bdops.errors import BdopsError, ConfigError, UsageError
 from bdops.hosts.login import login_argv
 from bdops.hosts.logs import LogSource, follow_log, log_source, service_source
@@ -20,23 +20,23 @@ from bdops.hosts.ssh_command import command_line
 from bdops.inventory.selectors import select_cluster_hosts
 
 
-def pool_for(session: Session, instance: Instance) -> SshPool:
+def ssh_pool(session: Session, instance: Instance) -> SshPool:
     """Connections in the instance's cluster: a jump host is named there, and another cluster may have that name too."""
     return SshPool(next(c.hosts for c in session.inventory().clusters if c.name == instance.cluster))
 
 
-def source_of(session: Session, pool: SshPool, instance: Instance, *, of_service: bool = False) -> LogSource:
+def open_log_source(session: Session, pool: SshPool, instance: Instance, *, of_service: bool = False) -> LogSource:
     """Where its log is read. Raises what `log_source` does."""
     return service_source(instance) if of_service else log_source(pool, instance, timeout_s=session.timeout_s)
 
 
 def safe_line(line: str) -> str:
     """A line of a log without secrets, and without codes that a terminal would obey."""
-    return shown(line.removesuffix("\r"), lines=True)
+    return sanitize(line.removesuffix("\r"), lines=True)
 
 
 @contextmanager
-def following(
+def follow_logs(
     session: Session,
     instance: Instance,
     count: int,
@@ -49,7 +49,7 @@ def following(
 
     def follow() -> None:
         try:
-            source = source_of(session, pool, instance, of_service=of_service)
+            source = open_log_source(session, pool, instance, of_service=of_service)
             tell(source)
             follow_log(pool, source, count, lambda line: tell(safe_line(line)), timeout_s=session.timeout_s)
         except Exception as e:
@@ -58,7 +58,7 @@ def following(
             if not is_over.is_set():
                 tell(e)
 
-    with pool_for(session, instance) as pool:
+    with ssh_pool(session, instance) as pool:
         threading.Thread(target=follow, name=f"log of {instance.name}", daemon=True).start()
         try:
             yield

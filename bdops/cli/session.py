@@ -17,7 +17,7 @@ from bdops.errors import BdopsError, ConfigError, ExitCode, UsageError
 if TYPE_CHECKING:
     from bdops.core.model import Deployment
     from bdops.core.result import Report
-    from bdops.core.review import Figures, Review
+    from bdops.core.review import Review, SavedReport
     from bdops.inventory.origins import LoadedInventory
     from bdops.inventory.selectors import Selection
     from bdops.jobs.launch import Site
@@ -62,7 +62,7 @@ class Session:
     """What a planner has found, for the plan of the job that comes of it."""
     loss: str | None = None
     """The warning before data is given up, for the plan."""
-    shown: list[tuple[str, Figures]] = field(default_factory=list)
+    shown: list[tuple[str, SavedReport]] = field(default_factory=list)
     """With `--html`: the reports so far, each with its status."""
     written: set[str] = field(default_factory=set)
     """Which of `html` and `plan` were written."""
@@ -227,21 +227,21 @@ class Session:
 
     def say(self, text: str) -> None:
         """Talk: one line on stderr."""
-        from bdops.core.shown import shown
-        from bdops.render.page import Page
+        from bdops.core.shown import sanitize
+        from bdops.render.page import TextWriter
 
-        Page(sys.stderr).line(shown(text, lines=True))
+        TextWriter(sys.stderr).line(sanitize(text, lines=True))
         sys.stderr.flush()
 
     def doing(self, what: str | None) -> None:
         """Say on the terminal's last line what takes time now. None: say nothing there, a person is to type."""
-        from bdops.render.status import line_of
+        from bdops.render.status import get_status_line
 
-        if line := line_of(sys.stderr):
+        if line := get_status_line(sys.stderr):
             line.doing(what)
 
 
-def session_of(ctx: typer.Context) -> Session:
+def get_session(ctx: typer.Context) -> Session:
     """The session of this run, for a command's function."""
     from bdops.render.streams import redact_standard_streams
 

@@ -17,14 +17,14 @@ from bdops.jobs.planning import READ_TIMEOUT_S
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
-    from bdops.core.actor import Actor, KeptFile
+    from bdops.core.actor import AccessFile, Driver
     from bdops.core.model import Cluster, Deployment
 
-    MakeActor = Callable[[Session, Cluster], Actor[Any]]
+    MakeActor = Callable[[Session, Cluster], Driver[Any]]
 
 
 @contextmanager
-def opened_site(
+def open_site(
     session: Session, cluster: str, components: Sequence[str], more: Mapping[str, MakeActor] = MappingProxyType({})
 ) -> Iterator[Site]:
     """The cluster with the actors of some of its components, and the connections; all closed at the end.
@@ -49,8 +49,8 @@ def opened_site(
         stack.enter_context(using_timeout(timeout_s))
         pool = stack.enter_context(SshPool(found.hosts, min_timeout_s=timeout_s or 0.0))
 
-        def actor(name: str) -> Actor[Any]:
-            make = component_of(name).actor
+        def actor(name: str) -> Driver[Any]:
+            make = component_of(name).driver
             if make is None:
                 hint = "give its COMPONENT an `actor`, or name it in READ_ONLY: docs/adding-a-component.md"
                 raise UsageError(f"{name} has no actor", hint=hint)
@@ -58,17 +58,17 @@ def opened_site(
             made = make(target, pool)
             stack.callback(made.close)
             made.neighbours = [d for d in found.deployments if d.component != name]
-            made.meet(partial(_kept_files, made.neighbours))
+            made.set_access_file_reader(partial(_kept_files, made.neighbours))
             return made
 
         actors = {name: more[name](session, found) if name in more else actor(name) for name in components}
         # A playbook may only look, and leaves no trace in the systems unless no host can keep its lease.
         everybody = any(name in more for name in components) and not lease_hosts(found.hosts)
         keepers = tuple(actor(name) for name in deployments if name not in READ_ONLY) if everybody else ()
-        yield Site(cluster=found, actors=actors, pool=pool, alone=session.alone, keepers=keepers)
+        yield Site(cluster=found, drivers=actors, pool=pool, alone=session.alone, keepers=keepers)
 
 
-def _kept_files(deployments: Sequence[Deployment], timeout_s: float) -> list[KeptFile]:
+def _kept_files(deployments: Sequence[Deployment], timeout_s: float) -> list[AccessFile]:
     from bdops.registry import component
 
     return [file for d in deployments if (ask := component(d.component).kept_files) for file in ask(d, timeout_s)]

@@ -14,9 +14,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from bdops.cli.application import App
-from bdops.cli.options import SelectorArgument, parse_time, value_of
-from bdops.cli.rolling import AcceptRisk, accepted_risks, carry_out
-from bdops.cli.session import Session, session_of
+from bdops.cli.options import SelectorArgument, parse_option, parse_time
+from bdops.cli.rolling import AcceptRisk, accepted_risks, plan_and_run
+from bdops.cli.session import Session, get_session
 from bdops.errors import ExitCode, UsageError
 
 if TYPE_CHECKING:
@@ -24,8 +24,8 @@ if TYPE_CHECKING:
     from bdops.core.plan import Target
     from bdops.core.result import Report
     from bdops.jobs.launch import Site
-    from bdops.snapshots.planning import Occasion, Proposal
-    from bdops.snapshots.record import Vault
+    from bdops.snapshots.planning import Proposal, RequestInfo
+    from bdops.snapshots.record import Repository
 
 Name = Annotated[str | None, typer.Option("--name", help="Its name (default: cluster and time).")]
 Destination = Annotated[
@@ -60,36 +60,36 @@ class Snapshots:
     def deployment(self) -> Deployment:
         return self.session.deployment(self.component, self.selector)
 
-    def occasion(self) -> Occasion:
+    def occasion(self) -> RequestInfo:
         """Who asks, why, and that it is now."""
         from bdops.core.redaction import redact
-        from bdops.jobs.launch import who
-        from bdops.snapshots.planning import Occasion
+        from bdops.jobs.launch import process_identity
+        from bdops.snapshots.planning import RequestInfo
 
         reason = self.session.reason
-        return Occasion(who(), reason and redact(reason), datetime.now(UTC))
+        return RequestInfo(process_identity(), reason and redact(reason), datetime.now(UTC))
 
     @contextmanager
     def site(self) -> Iterator[Site]:
         """The cluster, with the component's actor."""
-        from bdops.cli.site import opened_site
+        from bdops.cli.site import open_site
 
-        with opened_site(self.session, self.deployment.cluster, [self.component]) as site:
+        with open_site(self.session, self.deployment.cluster, [self.component]) as site:
             yield site
 
     @contextmanager
     def opened(self) -> Iterator[Any]:
         """The component's vault, for what changes nothing."""
         with self.site() as site:
-            yield self.vault_of(site.actors[self.component])
+            yield self.open_repository(site.drivers[self.component])
 
     def show(self, report: Callable[[Any], Report]) -> None:
         """Show what `report` makes of the vault."""
         with self.opened() as vault:
             self.session.show(report(vault))
 
-    def vault_of(self, actor: Any) -> Any:
-        return actor.vault(self.destination)
+    def open_repository(self, driver: Any) -> Any:
+        return driver.vault(self.destination)
 
     def change(
         self,
@@ -101,8 +101,8 @@ class Snapshots:
     ) -> None:
         """Carry out what `plan` makes of the vault."""
 
-        def of_actor(actor: Any, state: Any) -> Proposal:
-            return plan(self.vault_of(actor))
+        def of_actor(driver: Any, state: Any) -> Proposal:
+            return plan(self.open_repository(driver))
 
         self.carry_out(verb, of_actor, detailed_exitcode=detailed_exitcode, accepted=accepted)
 
@@ -119,15 +119,15 @@ class Snapshots:
         """Carry out, as a job, what `plan` makes of the actor and the cluster's state. `nameless`: see
         jobs.planning.Part. `site`: the cluster, where it is open already."""
 
-        def targets(actor: Any, state: Any, names: Collection[str]) -> Sequence[Target]:
-            found = plan(actor, state)
+        def targets(driver: Any, state: Any, names: Collection[str]) -> Sequence[Target]:
+            found = plan(driver, state)
             for note in found.notes:
                 self.session.say(f"note: {note}")
             if found.replaces:
                 type_name(self.session, self.deployment.cluster, found.replaces)
             return found.targets
 
-        carry_out(
+        plan_and_run(
             self.session,
             self.component,
             self.selector,
@@ -195,14 +195,14 @@ def snapshots_app(
         from bdops.snapshots.planning import named, of_age
         from bdops.snapshots.reports import records_report
 
-        def report(vault: Vault) -> Report:
+        def report(vault: Repository) -> Report:
             now, records = datetime.now(UTC), vault.records()
             if if_none and not records:
                 for line in f"{vault.destination} lists nothing: {if_none(vault.destination)}".splitlines():
-                    session_of(ctx).say(line)
+                    get_session(ctx).say(line)
             return records_report(of_age(named(records, match), now, older_than, newer_than), now, vault.destination)
 
-        Snapshots(session_of(ctx), component, selector, destination).show(report)
+        Snapshots(get_session(ctx), component, selector, destination).show(report)
 
     @verbs.command(
         reads=True,
@@ -217,7 +217,7 @@ def snapshots_app(
         from bdops.snapshots.reports import record_report
         from bdops.snapshots.targets import find_record
 
-        snapshots = Snapshots(session_of(ctx), component, selector, destination)
+        snapshots = Snapshots(get_session(ctx), component, selector, destination)
         snapshots.show(lambda vault: record_report(find_record(vault.records(), snapshot)))
 
     @verbs.command(
@@ -260,18 +260,18 @@ def snapshots_app(
         selector: SelectorArgument = None,
         destination: Destination = None,
     ) -> None:
-        from bdops.cli.review import offer
+        from bdops.cli.review import present_plan
         from bdops.snapshots.confirmation import UNCONFIRMED
         from bdops.snapshots.planning import plan_prune
         from bdops.snapshots.reports import pruning_report
         from bdops.snapshots.retention import parse_keep
 
-        rule = value_of("--keep", keep, parse_keep, hint="--keep '24h 7d 4w 12m'")
-        session = session_of(ctx)
+        rule = parse_option("--keep", keep, parse_keep, hint="--keep '24h 7d 4w 12m'")
+        session = get_session(ctx)
         accepted = accepted_risks([component], accept_risk)
         snapshots = Snapshots(session, component, selector, destination)
         with snapshots.site() as site:
-            vault: Vault = snapshots.vault_of(site.actors[component])
+            vault: Repository = snapshots.open_repository(site.drivers[component])
             found = plan_prune(
                 vault,
                 site.cluster.name,
@@ -285,10 +285,10 @@ def snapshots_app(
 
             def delete() -> None:
                 snapshots.carry_out(
-                    "prune", lambda actor, state: found.proposal(vault.destination), site=site, accepted=accepted
+                    "prune", lambda driver, state: found.proposal(vault.destination), site=site, accepted=accepted
                 )
 
-            offer(session, pruning_report(found), delete if found.going else None)
+            present_plan(session, pruning_report(found), delete if found.going else None)
 
     @verbs.command(
         help="Keep a snapshot whatever the rules say, until it is released."
@@ -300,13 +300,13 @@ def snapshots_app(
         selector: SelectorArgument = None,
         destination: Destination = None,
     ) -> None:
-        from bdops.snapshots.planning import holding
+        from bdops.snapshots.planning import plan_hold
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         if not session.reason:
             raise UsageError("why is it held?", hint="--reason 'audit 2026'")
         snapshots = Snapshots(session, component, selector, destination)
-        snapshots.change("hold", lambda vault: holding(vault, snapshot, snapshots.occasion().reason))
+        snapshots.change("hold", lambda vault: plan_hold(vault, snapshot, snapshots.occasion().reason))
 
     @verbs.command(help=f"Release a snapshot from its holds.\n\nExample: bdops {component} {word} release nightly-1")
     def release(
@@ -315,9 +315,9 @@ def snapshots_app(
         selector: SelectorArgument = None,
         destination: Destination = None,
     ) -> None:
-        from bdops.snapshots.planning import holding
+        from bdops.snapshots.planning import plan_hold
 
-        snapshots = Snapshots(session_of(ctx), component, selector, destination)
-        snapshots.change("release", lambda vault: holding(vault, snapshot, None))
+        snapshots = Snapshots(get_session(ctx), component, selector, destination)
+        snapshots.change("release", lambda vault: plan_hold(vault, snapshot, None))
 
     return verbs

@@ -11,25 +11,25 @@ from typing import TYPE_CHECKING
 from bdops.errors import ConfigError
 
 if TYPE_CHECKING:
-    from bdops.snapshots.arguments import ServerDrill
+    from bdops.snapshots.arguments import TempServerArgs
     from bdops.snapshots.record import SnapshotRecord
 
 HOMES = "`kafka_home`, `zookeeper_home`, `hadoop_home` or Hive's `class_path` in the inventory: an unpacked server"
 
 
-def server_for(component: str, home: str | None) -> Callable[[SnapshotRecord], ServerDrill]:
+def temp_server_factory(component: str, home: str | None) -> Callable[[SnapshotRecord], TempServerArgs]:
     """A function that gives the server of a drill what it needs: Java, jars (of `home`, else of the lab), a folder.
 
     That raises ConfigError when there is no Java, or no jar.
     """
 
-    def server(record: SnapshotRecord) -> ServerDrill:
+    def server(record: SnapshotRecord) -> TempServerArgs:
         from bdops.folders import state_dir
         from bdops.lab.java import require
-        from bdops.snapshots.arguments import ServerDrill
+        from bdops.snapshots.arguments import TempServerArgs
 
         folder = f"{component}-{record.id[:40]}-{datetime.now(UTC):%Y%m%d%H%M%S}-{secrets.token_hex(3)}"
-        return ServerDrill(
+        return TempServerArgs(
             id=record.id,
             destination=record.destination,
             java=require(),
@@ -48,10 +48,10 @@ def _jar_folders(component: str, home: str | None) -> list[Path]:
             raise ConfigError(f"there are no jars in {root}, its lib, its libs or its share/hadoop", hint=HOMES)
         return found
     from bdops.folders import cache_dir
-    from bdops.lab.jars import folder_of
+    from bdops.lab.jars import cache_directory
     from bdops.lab.recipes import release
 
-    folder = folder_of(component, release(component).artifacts, cache_dir())
+    folder = cache_directory(component, release(component).artifacts, cache_dir())
     if not folder.is_dir():
         raise ConfigError(
             "a drill runs a server on this machine, and there are no jars of it",

@@ -12,19 +12,27 @@ from bdops.cli.session import Session
 from bdops.core.changes import Series, sample_of
 from bdops.core.component import Observation
 from bdops.core.model import Cluster, Deployment, Instance
-from bdops.core.timeline import Happening, Timeline, longest_gap, merged, of_checks, of_dated, of_difference
-from bdops.core.traces import PROCESS, Dated, differences
-from bdops.core.units import listed
+from bdops.core.timeline import (
+    Timeline,
+    TimelineEvent,
+    check_events,
+    dated_events,
+    difference_events,
+    longest_gap,
+    merge_events,
+)
+from bdops.core.traces import PROCESS, StartTime, differences
+from bdops.core.units import format_list
 from bdops.errors import BdopsError, ConfigError
 from bdops.folders import state_dir
 from bdops.history.store import History
 from bdops.hosts.processes import ServiceProcess
 from bdops.hosts.service_acts import read_all_processes, service_of
 from bdops.hosts.ssh import SshPool
-from bdops.jobs.happenings import of_job
+from bdops.jobs.happenings import job_events
 from bdops.jobs.journal import read_journal
 from bdops.jobs.store import Job, JobStore
-from bdops.readings.survey import Subject, observation
+from bdops.readings.survey import Subject, observe
 
 Unknown = dict[str, list[str]]
 """Sentences about what is not known, each with the subjects or instances that it is true of."""
@@ -44,31 +52,33 @@ def timeline(session: Session, selector: str | None, since: datetime, now: datet
     # Whole components: findings about some instances alone would read as if the others had got well.
     subjects = [replace(s, names=frozenset()) for s in subjects_of(session, None, selector)]
     labels = {s.label for s in subjects}
-    seen = observation(subjects, timeout_s=session.timeout_s, now=now, in_hand=in_hand)
+    seen = observe(subjects, timeout_s=session.timeout_s, now=now, in_hand=in_hand)
     unknown: Unknown = {}
-    noticed: list[Happening] = []
+    noticed: list[TimelineEvent] = []
     try:
         history = opened_history()
         for subject in subjects:
             noticed += _recorded(history, subject.label, seen, since, unknown)
     except BdopsError as e:
         unknown[e.message + (f"; {e.hint}" if e.hint else "")] = []
-    dated = [of_dated(label, d) for label, (c, state) in seen.states.items() for d in c.traces.dated(state)]
+    dated = [dated_events(label, d) for label, (c, state) in seen.states.items() for d in c.changes.dated(state)]
     told = {h.objects[0]: h for h in dated if h.kind == PROCESS}
     dated = [h for h in dated if h.kind != PROCESS]
     for cluster in session.inventory().clusters:
         mine = [s.target for s in subjects if s.cluster == cluster.name and isinstance(s.target, Deployment)]
         dated += _starts(cluster, mine, told, unknown)
     by_jobs = _of_jobs(JobStore(state_dir()).jobs(), labels, since, unknown)
-    found = merged(by_jobs, dated, (h for h in noticed if h.subject in labels))
+    found = merge_events(by_jobs, dated, (h for h in noticed if h.subject in labels))
     for subject in subjects:
         _add_limits(subject, seen, unknown)
-    sentences = [f"{listed(dict.fromkeys(of))}: {text}" if of else text for text, of in unknown.items()]
+    sentences = [f"{format_list(dict.fromkeys(of))}: {text}" if of else text for text, of in unknown.items()]
     sentences += [text.format(folder=state_dir()) for text in ALWAYS_UNKNOWN]
     return Timeline(since=since, happenings=tuple(h for h in found if h.at >= since), unknown=tuple(sentences))
 
 
-def _recorded(history: History, label: str, seen: Observation, since: datetime, unknown: Unknown) -> list[Happening]:
+def _recorded(
+    history: History, label: str, seen: Observation, since: datetime, unknown: Unknown
+) -> list[TimelineEvent]:
     """What recorded runs noticed, with this run as the last of them."""
     now = seen.survey.taken_at
     series = history.series({label}, since)
@@ -87,17 +97,17 @@ def _recorded(history: History, label: str, seen: Observation, since: datetime, 
     found = list(history.differences(label, since))
     if label in seen.states:
         component, state = seen.states[label]
-        before, traits = history.seen(label), tuple(component.traces.traits(state))
+        before, traits = history.seen(label), tuple(component.changes.traits(state))
         found += differences(before, traits, now)
         first_at = min((s.first_at for s in before), default=now)
         if traits and first_at > max(since, runs[0]):
             unknown.setdefault(f"only checks were recorded before {_time(first_at)}", []).append(label)
-    return [*of_checks(whole), *(of_difference(label, d) for d in found)]
+    return [*check_events(whole), *(difference_events(label, d) for d in found)]
 
 
 def _starts(
-    cluster: Cluster, deployments: Sequence[Deployment], told: Mapping[str, Happening], unknown: Unknown
-) -> Iterator[Happening]:
+    cluster: Cluster, deployments: Sequence[Deployment], told: Mapping[str, TimelineEvent], unknown: Unknown
+) -> Iterator[TimelineEvent]:
     """When each process began, by its host. Where that does not tell, by what the server has `told`."""
     instances = [i for d in deployments for i in d.instances]
     with SshPool(cluster.hosts) as pool:
@@ -106,7 +116,7 @@ def _starts(
         answer, subject = found.get(instance.name), f"{instance.cluster}/{instance.component}"
         if isinstance(answer, ServiceProcess) and answer.process:
             at = answer.process.started_at.replace(microsecond=0)
-            yield of_dated(subject, Dated(PROCESS, instance.name, at))
+            yield dated_events(subject, StartTime(PROCESS, instance.name, at))
         elif instance.name in told:
             yield told[instance.name]
         elif answer is None:
@@ -125,9 +135,9 @@ def _has_service(instance: Instance) -> bool:
     return True
 
 
-def _of_jobs(jobs: Sequence[Job], labels: Collection[str], since: datetime, unknown: Unknown) -> list[Happening]:
+def _of_jobs(jobs: Sequence[Job], labels: Collection[str], since: datetime, unknown: Unknown) -> list[TimelineEvent]:
     """Of the jobs on these subjects, and of the jobs that are steps of them. A playbook's may be about any."""
-    found: list[Happening] = []
+    found: list[TimelineEvent] = []
     for job in jobs:
         try:
             if job.journal_path.stat().st_mtime < since.timestamp():
@@ -142,7 +152,7 @@ def _of_jobs(jobs: Sequence[Job], labels: Collection[str], since: datetime, unkn
         if not about.isdisjoint(labels):
             # Whether it runs is told by taking its lock: only where the journal has no end.
             is_running = bool(events) and events[-1]["event"] not in ("done", "paused", "aborted") and job.is_running()
-            mine = of_job(job.id, plan, events, is_running=is_running)
+            mine = job_events(job.id, plan, events, is_running=is_running)
             found += [h for h in mine if h.subject in labels or h.subject == plan.cluster]
             found += _of_jobs(job.children(), labels, since, unknown)
     return found
@@ -153,7 +163,7 @@ def _add_limits(subject: Subject, seen: Observation, unknown: Unknown) -> None:
     if subject.label not in seen.states or seen.states[subject.label][1].unread:
         text = "not all could be read now, so the newest changes may be missing. `bdops check` says why"
         unknown.setdefault(text, []).append(subject.label)
-    if blind := subject.component.traces.blind:
+    if blind := subject.component.changes.blind:
         unknown.setdefault(blind, []).append(subject.label)
 
 

@@ -14,10 +14,20 @@ from bdops.core.changes import Series
 from bdops.core.checks import STEP, CheckResult, Severity
 from bdops.core.component import Observation
 from bdops.core.conclusion import Survey
-from bdops.core.log_evidence import Logged
+from bdops.core.log_evidence import LogEvidence
 from bdops.core.shell import command
 from bdops.core.uses import unread_notes, used_by
-from bdops.core.why import Causes, Explained, Problem, Work, host_of, matching, problems_of, unseen_notes, with_logs
+from bdops.core.why import (
+    CauseGraph,
+    Explanation,
+    Problem,
+    Work,
+    find_problems,
+    host_of,
+    matching,
+    unseen_notes,
+    with_logs,
+)
 from bdops.errors import BdopsError, UsageError
 from bdops.registry import causation
 from bdops.render.summary import cause_words
@@ -36,8 +46,8 @@ class Answer:
     """
 
     survey: Survey
-    explained: tuple[Explained, ...]
-    logged: tuple[Logged, ...]
+    explained: tuple[Explanation, ...]
+    logged: tuple[LogEvidence, ...]
     notes: tuple[str, ...]
     read: tuple[str, ...]
     unread: Mapping[str, str]
@@ -52,7 +62,7 @@ def answer(
     seen, only_used = (_saved(session, states), []) if states else _live(session, target)
     survey, results = seen.survey, seen.survey.results
     links = causation({r.subject for r in results})
-    causes = Causes.in_survey(survey, links, history=() if states else _history(results))
+    causes = CauseGraph.in_survey(survey, links, history=() if states else _history(results))
     meant = _meant(causes, target, but=only_used)
     work = _work(seen, target) if target and not meant else []
     meant = meant or [p for p in causes.problems if any(_is_about(p, subject, one) for subject, one in work)]
@@ -108,14 +118,14 @@ def _history(results: Sequence[CheckResult]) -> Sequence[Series]:
     """Return what `check --record` has recorded about the subjects with findings. It shows when each finding began."""
     from bdops.cli.check_history import opened_history
 
-    subjects = {problem.subject for problem in problems_of(results)}
+    subjects = {problem.subject for problem in find_problems(results)}
     try:
         return opened_history().series(subjects, datetime.now(UTC) - HISTORY) if subjects else ()
     except BdopsError:  # A diagnosis is most needed when a disk is full or a file is damaged.
         return ()
 
 
-def _meant(causes: Causes, target: str | None, *, but: Sequence[str]) -> Sequence[Problem]:
+def _meant(causes: CauseGraph, target: str | None, *, but: Sequence[str]) -> Sequence[Problem]:
     """The problems that a word means. Those of clusters that are only used count where it means no others."""
     problems = [p for p in causes.problems if p.cluster not in but]
     return (matching(problems, target) or matching(causes.problems, target)) if target else problems
@@ -144,7 +154,7 @@ def _of_work(work: Sequence[tuple[str, Work]], results: Sequence[CheckResult]) -
     return notes
 
 
-def _without_told_step(look: str, explained: Sequence[Explained]) -> str:
+def _without_told_step(look: str, explained: Sequence[Explanation]) -> str:
     """Its step is left out if a hint above has each of its sentences."""
     said, _, step = look.partition(STEP)
     hints = (hint for one in explained for hint in one.shown_hints)
@@ -225,7 +235,7 @@ def _live(session: Session, target: str | None) -> tuple[Observation, list[str]]
     """Everything of the clusters is checked, and of those that they use; these are named too."""
 
     from bdops.cli.checking import subjects_of
-    from bdops.readings.survey import observation
+    from bdops.readings.survey import observe
 
     cluster = (target or "").partition("/")[0]
     clusters = {c.name: c for c in session.inventory().clusters}
@@ -236,7 +246,7 @@ def _live(session: Session, target: str | None) -> tuple[Observation, list[str]]
     for name in used:
         if clusters[name].deployments:
             subjects += subjects_of(replace(session, cluster=name), None, None)
-    return observation(subjects, timeout_s=session.timeout_s, now=datetime.now(UTC)), used
+    return observe(subjects, timeout_s=session.timeout_s, now=datetime.now(UTC)), used
 
 
 def _require_known(session: Session, target: str, seen: Observation, *, live: bool) -> None:

@@ -14,21 +14,21 @@ from bdops.core.cause import BY_LOG
 from bdops.core.component import Observation
 from bdops.core.log_evidence import (
     RECENT_S,
-    LogEnd,
-    Logged,
-    brought,
-    of_one_that_is_down,
-    of_one_that_runs,
+    LogEvidence,
+    LogTail,
+    new_log_lines,
+    running_server_evidence,
+    stopped_server_evidence,
     was_stopped,
     without_error,
 )
-from bdops.core.log_messages import LogMessages, as_written
+from bdops.core.log_messages import LogRules, as_written
 from bdops.core.log_search import Tail, blocks
 from bdops.core.model import Instance
-from bdops.core.native_stacks import native_threads_in, without_a_standstill
+from bdops.core.native_stacks import describe_no_stall, parse_native_threads
 from bdops.core.shell import command
-from bdops.core.units import format_duration, listed, plural
-from bdops.core.why import Explained, Problem, blamed_in, host_of
+from bdops.core.units import format_duration, format_list, plural
+from bdops.core.why import Explanation, Problem, blamed_in, host_of
 from bdops.errors import UsageError
 from bdops.readings.log_file import read_log_lines
 from bdops.registry import component
@@ -43,7 +43,7 @@ BY_HAND = "`--log [INSTANCE=]FILE` takes one by hand"
 class Looked:
     """What logs have told, which were `read`, and why each of the others was not. `notes` say that to people."""
 
-    logged: tuple[Logged, ...] = ()
+    logged: tuple[LogEvidence, ...] = ()
     read: tuple[str, ...] = ()
     unread: Mapping[str, str] = field(default_factory=dict)
     notes: tuple[str, ...] = ()
@@ -64,22 +64,22 @@ def by_hand(given: Sequence[str], seen: Observation) -> Looked:
         is_file = os.path.exists(text)  # noqa: PTH110 (that of Path raises, as in a folder that may not be read)
         whose, _, file = ("", "", text) if is_file or "=" not in text else text.partition("=")
         server, system = _owner(whose, file, seen)
-        log = LogEnd(server=server, system=system, lines=tuple(as_written(_lines_of(file), _messages(system))))
-        logged = tuple(brought(log, _messages(system)))
+        log = LogTail(server=server, system=system, lines=tuple(as_written(_lines_of(file), _messages(system))))
+        logged = tuple(new_log_lines(log, _messages(system)))
         looked += Looked(logged=logged, read=(server,), notes=() if logged else (_without_message(file, log),))
     return looked
 
 
-def _without_message(file: str, log: LogEnd) -> str:
-    if stacks := native_threads_in(log.lines):
-        return f"{file}: {without_a_standstill(stacks)}"
+def _without_message(file: str, log: LogTail) -> str:
+    if stacks := parse_native_threads(log.lines):
+        return f"{file}: {describe_no_stall(stacks)}"
     return f"in {file} bdops finds no error since the last start, and no harm that it knows"
 
 
 def from_hosts(
     session: Session,
     seen: Observation,
-    explained: Sequence[Explained],
+    explained: Sequence[Explanation],
     *,
     problems: Sequence[Problem],
     meant: Collection[str],
@@ -89,7 +89,7 @@ def from_hosts(
 
     `problems` are all that the checks have found. The logs of `but` are at hand already.
     """
-    from bdops.readings.recent_logs import SERVERS, read_ends
+    from bdops.readings.recent_logs import SERVERS, read_log_tails
 
     clusters = session.inventory().clusters
     blamed = blamed_in(explained)
@@ -108,8 +108,8 @@ def from_hosts(
     asked = [i for i in wanted if i.name not in unread]
     unread |= {i.name: f"{SERVERS} are read at the most; `bdops why INSTANCE` reads another" for i in asked[SERVERS:]}
     session.doing("reading logs")
-    ends = read_ends(asked[:SERVERS], {c.name: c.hosts for c in clusters}, timeout_s=session.timeout_s)
-    logs: list[LogEnd] = [ends.values[i.name] for i in asked if i.name in ends.values]
+    ends = read_log_tails(asked[:SERVERS], {c.name: c.hosts for c in clusters}, timeout_s=session.timeout_s)
+    logs: list[LogTail] = [ends.values[i.name] for i in asked if i.name in ends.values]
     logged = [one for log in logs for one in _told_by(log, serving, blamed)]
     logged = [one for one in logged if not (one.means and one.means in told.get(one.servers[0], ""))]
     unread |= ends.unread
@@ -140,23 +140,25 @@ def _kind(instance: Instance) -> tuple[object, ...]:
     return instance.cluster, instance.component, instance.roles
 
 
-def _told_by(log: LogEnd, serving: Mapping[str, bool | None], blamed: Collection[str]) -> list[Logged]:
+def _told_by(log: LogTail, serving: Mapping[str, bool | None], blamed: Collection[str]) -> list[LogEvidence]:
     known = _messages(log.system)
     subject = "/".join(log.server.split("/")[:2])
     others = (does for name, does in serving.items() if name.startswith(f"{subject}/") and name != log.server)
-    lately = partial(of_one_that_runs, log, known, is_blamed=log.server in blamed, others_run=False not in others)
+    lately = partial(
+        running_server_evidence, log, known, is_blamed=log.server in blamed, others_run=False not in others
+    )
     if serving.get(log.server) is not False:
         return lately(serves=True)
     # One that does not serve may run all the same, and say all the time why.
-    found = of_one_that_is_down(log, known) or ([] if was_stopped(log, known) else lately(serves=False))
+    found = stopped_server_evidence(log, known) or ([] if was_stopped(log, known) else lately(serves=False))
     return found or (without_error(log, known) if log.server in blamed else [])
 
 
-def _notes(logs: Sequence[LogEnd], unread: Mapping[str, str]) -> tuple[str, ...]:
+def _notes(logs: Sequence[LogTail], unread: Mapping[str, str]) -> tuple[str, ...]:
     by_reason: dict[str, list[str]] = {}
     for name, reason in unread.items():
         by_reason.setdefault(reason, []).append(name)
-    notes = [f"logs not read of {listed(names, 3)}: {reason}" for reason, names in by_reason.items()]
+    notes = [f"logs not read of {format_list(names, 3)}: {reason}" for reason, names in by_reason.items()]
     if notes:
         notes[-1] += f". {BY_HAND}"
     read = f"logs read: the end of {plural(len(logs), 'log')}, {format_duration(RECENT_S)} back at the most"
@@ -177,7 +179,7 @@ def _owner(whose: str, file: str, seen: Observation) -> tuple[str, str]:
     if len(found) == 1 or whose in servers:
         return (whose, servers[whose]) if whose in servers else (found[0], servers[found[0]])
     said = f"{whose} names {plural(len(found), 'server')}" if whose else f"whose log is {label}?"
-    names = listed(sorted({one.name for one in systems.values()}))
+    names = format_list(sorted({one.name for one in systems.values()}))
     option = command("--log", f"{found[0] if found else 'NAME'}={file}")
     hint = f"name a server or its system ({names}): {option}"
     raise UsageError(said, hint=hint)
@@ -194,7 +196,7 @@ def _lines_of(file: str) -> Iterable[str]:
         raise UsageError(f"cannot read {file}: {e.strerror}", hint="--log takes FILE, or INSTANCE=FILE") from e
 
 
-def _messages(system: str) -> LogMessages:
+def _messages(system: str) -> LogRules:
     known = component(system).messages
     assert known is not None
     return known

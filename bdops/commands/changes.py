@@ -11,7 +11,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 
 app = App(help="What changed, on one time line: checks, jobs, settings, restarts.")
 
@@ -34,7 +34,7 @@ def changes(
     from bdops.cli.timeline import timeline
     from bdops.render.timeline import timeline_lines, timeline_report
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     now = datetime.now(UTC)
     begin = parse_since(since, now)
     session.doing("reading the servers, the recorded runs and the jobs")

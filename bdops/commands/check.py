@@ -15,7 +15,7 @@ from bdops.cli.options import (
     StatesOption,
     TextfileOption,
 )
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 
 app = App(help="Check everything, or what a selector names; a monitoring plugin.")
 
@@ -38,4 +38,4 @@ def check(
     from bdops.cli.check_history import Recording
 
     recording = Recording(record, since, only_changes, tuple(notify or ()))
-    check_and_show(session_of(ctx), None, selector, states, textfile, recording)
+    check_and_show(get_session(ctx), None, selector, states, textfile, recording)

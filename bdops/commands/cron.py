@@ -12,7 +12,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import parse_time
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.errors import ConfigError, UsageError
 
 if TYPE_CHECKING:
@@ -83,7 +83,7 @@ def print_(
     from bdops.core.crontab import block
     from bdops.core.result import Report
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     job = _job(session, command, name, every, at, limit, jitter)
     if session.output == "table":
         print(block(job.name, job.line()), end="")
@@ -110,7 +110,7 @@ def install(
     from bdops.core.crontab import free_name, with_block
     from bdops.hosts.crontab import read_crontab
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     job = _job(session, command, name, every, at, limit, jitter)
     before = read_crontab()
     with _readable_blocks():
@@ -137,7 +137,7 @@ def remove(ctx: typer.Context, name: NameOption = "check") -> None:
             f"the crontab has no block {name!r} of bdops",
             hint=f"it has: {', '.join(found)}" if found else "it has none at all",
         )
-    _change(session_of(ctx), before, without_block(before, name), "removed", {"name": name})
+    _change(get_session(ctx), before, without_block(before, name), "removed", {"name": name})
 
 
 @contextmanager
@@ -177,9 +177,9 @@ def _change(session: Session, before: str, after: str, word: str, facts: dict[st
 def _shown(text: str) -> list[str]:
     """Return the lines for a diff: other people's lines may have secrets, control characters and any encoding."""
     from bdops.core.redaction import redact
-    from bdops.core.shown import shown
+    from bdops.core.shown import sanitize
 
-    return [shown(redact(line)) for line in text.removesuffix("\n").split("\n")] if text else []
+    return [sanitize(redact(line)) for line in text.removesuffix("\n").split("\n")] if text else []
 
 
 def _facts(job: CronJob) -> dict[str, object]:

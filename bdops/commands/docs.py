@@ -10,7 +10,7 @@ from typing import Annotated
 import typer
 
 from bdops.cli.application import App
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.core.result import Column, Report, Table
 from bdops.errors import UsageError
 from bdops.shipped import shipped_examples, shipped_pages
@@ -34,7 +34,7 @@ def docs(
 
     pages, examples = shipped_pages(), shipped_examples()
     if topic is None:
-        session_of(ctx).show(_contents(pages, examples))
+        get_session(ctx).show(_contents(pages, examples))
     elif file := examples.get(topic) or examples.get(f"docs/{topic}"):  # The pages link to a schema by its name alone.
         print(_read(file), end="")
     else:

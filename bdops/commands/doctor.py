@@ -9,14 +9,14 @@ import typer
 
 from bdops.cli.application import App, OwnCommandGroup
 from bdops.cli.options import SelectorArgument
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.core.shell import quote
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
     from bdops.core.result import Report
     from bdops.jobs.launch import Site
-    from bdops.jobs.remains import Remains
+    from bdops.jobs.remains import StaleState
 
 app = App(cls=OwnCommandGroup, help="Find and remove what jobs, or anyone, left behind.")
 
@@ -40,12 +40,12 @@ def doctor(
     Example: bdops doctor --fix --dry-run
     """
     from bdops.cli.changes import store
-    from bdops.cli.site import opened_site
+    from bdops.cli.site import open_site
     from bdops.errors import ExitCode, UsageError
-    from bdops.jobs.remains import FOREIGN_SETTING, read_remains
+    from bdops.jobs.remains import FOREIGN_SETTING, find_stale_state
     from bdops.registry import READ_ONLY
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     if unknown := set(accept_risk or ()) - {FOREIGN_SETTING}:
         raise UsageError(f"--accept-risk {min(unknown)}: the only rule of this command is {FOREIGN_SETTING}")
     selections = session.selections(None, selector)
@@ -53,8 +53,8 @@ def doctor(
     if len(clusters) != 1:
         raise UsageError(f"this command takes one cluster at a time, and these match: {', '.join(clusters)}")
     components = [s.deployment.component for s in selections if s.deployment.cluster == clusters[0]]
-    with opened_site(session, clusters[0], components) as site:
-        remains = read_remains(site, store())
+    with open_site(session, clusters[0], components) as site:
+        remains = find_stale_state(site, store())
         session.show(report(remains, clusters[0]))
         for name in sorted(READ_ONLY.intersection(components)):
             session.say(f"{clusters[0]}/{name} was left out: `bdops {quote(name)} doctor` looks at it")
@@ -64,12 +64,12 @@ def doctor(
         session.exit_code = ExitCode.CONFIG if remains.unread else pending
 
 
-def _fix(session: Session, site: Site, shown: Remains, *, accepted: bool) -> Remains:
+def _fix(session: Session, site: Site, shown: StaleState, *, accepted: bool) -> StaleState:
     """Ask, remove what was shown and is still unused, and return what is left. Raises BdopsError."""
     from bdops.cli.changes import confirm, store
     from bdops.errors import BdopsError, Refused
     from bdops.folders import private_folder, state_dir
-    from bdops.jobs.remains import FOREIGN_SETTING, read_remains, remove, save_settings
+    from bdops.jobs.remains import FOREIGN_SETTING, find_stale_state, remove, save_settings
 
     _require_no_job(shown)
     # A person at the prompt consents to these very settings. `--yes` was typed without seeing them.
@@ -79,7 +79,7 @@ def _fix(session: Session, site: Site, shown: Remains, *, accepted: bool) -> Rem
     for x in allowed:
         session.say(f"bdops did not set this, and will remove it: {x.component} {x.object}: {x.key} = {x.value}")
     confirm(session, f"Remove {len(allowed)} settings and {len(folders)} directories of ended actions?")
-    now = read_remains(site, store())
+    now = find_stale_state(site, store())
     _require_no_job(now)
     chosen = [x for x in now.fixable if x in allowed]
     if chosen:
@@ -100,12 +100,12 @@ def _fix(session: Session, site: Site, shown: Remains, *, accepted: bool) -> Rem
         )
     return replace(
         now,
-        leftovers=tuple(x for x in now.leftovers if x not in chosen),
+        stale_settings=tuple(x for x in now.stale_settings if x not in chosen),
         acts=tuple(act for act in now.acts if act not in removable),
     )
 
 
-def _require_no_job(remains: Remains) -> None:
+def _require_no_job(remains: StaleState) -> None:
     from bdops.jobs.lease import LeaseHeld
 
     if live := remains.live_lease:
@@ -128,7 +128,7 @@ def connect(ctx: typer.Context, selector: SelectorArgument = None) -> None:
     from bdops.errors import ExitCode
     from bdops.render.doors import show_doors, summary
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     found = visits(session, selector)
     shut = any(visit.state == "shut" for visit in found)
     if session.output == "table" and not session.columns:
@@ -141,12 +141,12 @@ def connect(ctx: typer.Context, selector: SelectorArgument = None) -> None:
     session.exit_code = ExitCode.UNREACHABLE if shut else ExitCode.OK
 
 
-def report(remains: Remains, cluster: str) -> Report:
+def report(remains: StaleState, cluster: str) -> Report:
     """One row per thing that was found, with the way to put it right."""
     from bdops.core.result import Column, Report, Table
 
     rows: list[dict[str, Any]] = []
-    for x in (*remains.leftovers, *remains.tunings):
+    for x in (*remains.stale_settings, *remains.tunings):
         job, kept = (by.get((x.component, x.object, x.key)) for by in (remains.lent, remains.kept))
         remedy = "bdops doctor --fix" if x.fixable else "by hand: it may be meant"
         if job:

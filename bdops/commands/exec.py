@@ -11,10 +11,10 @@ import typer
 from bdops.cli import on_hosts
 from bdops.cli.application import App
 from bdops.cli.options import parse_time
-from bdops.cli.session import Session, session_of
+from bdops.cli.session import Session, get_session
 
 if TYPE_CHECKING:
-    from bdops.hosts.fanout import HostResult, Interrupted, Recipient
+    from bdops.hosts.fanout import FanOutTarget, HostResult, Interrupted
     from bdops.hosts.outcomes import Completed
     from bdops.hosts.ssh import SshPool
 
@@ -53,7 +53,7 @@ def exec_(
     from bdops.core.redaction import Verbatim, redact_config
     from bdops.hosts.fanout import Interrupted, exit_code
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     batches = on_hosts.batches_of(session, selector, serial=serial, batch=batch)
     count = sum(len(each) for each in batches)
     argv = ["sudo", "-n", "--", *command] if sudo else command
@@ -64,7 +64,7 @@ def exec_(
     limit = min(most, max(least, _ALL_OUTPUT_BYTES // count))
     timeout_s = on_hosts.deadline_s(session, own_timeout_s, DEFAULT_TIMEOUT_S)
 
-    def work(pool: SshPool, target: Recipient) -> Completed:
+    def work(pool: SshPool, target: FanOutTarget) -> Completed:
         done = pool.run(target.host, argv, timeout_s=timeout_s, max_output_bytes=limit)
         output = Verbatim if raw else redact_config
         return replace(done, stdout=output(done.stdout), stderr=output(done.stderr))
@@ -93,7 +93,7 @@ def _tell_interrupted(session: Session, e: Interrupted) -> None:
     e.data = {"hosts": [_row(result) for result in e.results], "running": list(e.running)}
 
 
-def _show_batches(session: Session, batches: Sequence[Sequence[Recipient]], argv: Sequence[str]) -> None:
+def _show_batches(session: Session, batches: Sequence[Sequence[FanOutTarget]], argv: Sequence[str]) -> None:
     from bdops.core.result import Column, Report, Table
     from bdops.core.shell import command
 

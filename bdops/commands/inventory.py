@@ -10,12 +10,12 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.registry import COMPONENTS
 
 if TYPE_CHECKING:
     from bdops.core.discovery import Discovery
-    from bdops.inventory.discovered import Named
+    from bdops.inventory.discovered import SeedAddress
 
 app = App(help="Validate and explain the inventory.")
 
@@ -31,7 +31,7 @@ def validate(ctx: typer.Context) -> None:
     from bdops.cli.checking import require_checks_exist
     from bdops.inventory.reports import validate_report
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     inventory = session.inventory()
     require_checks_exist(inventory)
     session.show(validate_report(inventory, datetime.now(UTC)))
@@ -47,10 +47,10 @@ def show(ctx: typer.Context, selector: SelectorArgument = None) -> None:
     from bdops.registry import component
 
     def in_force(name: str, settings: object) -> object:
-        shown = component(name).in_force
+        shown = component(name).effective_settings
         return shown(settings) if shown else settings
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(show_report(session.inventory(), selector, session.cluster, in_force))
 
 
@@ -66,7 +66,7 @@ def hosts(
     """
     from bdops.inventory.reports import hosts_report
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(hosts_report(session.inventory(), selector, session.cluster, fold))
 
 
@@ -81,7 +81,7 @@ def explain(
     """
     from bdops.inventory.reports import explain_report
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(explain_report(session.inventory().origins, " ".join(key)))
 
 
@@ -104,7 +104,7 @@ def import_ansible(
     from bdops.core.redaction import Verbatim
     from bdops.inventory.ansible import import_inventory
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     text, notes = import_inventory(file, name)
     for note in notes:
         session.say(note)
@@ -125,17 +125,17 @@ def init(
     Example: bdops inventory init --kafka kafka1:9092 --zk zk1:2181 > inventory.yaml
     """
     from bdops.errors import UsageError
-    from bdops.inventory.discovered import Named, inventory_text, require_valid
-    from bdops.inventory.given import given_settings
+    from bdops.inventory.discovered import SeedAddress, inventory_text, require_valid
+    from bdops.inventory.given import parse_cli_settings
     from bdops.inventory.ranges import NAME
 
-    session = session_of(ctx)
-    named = [Named.of(component, text) for component, text in servers.items() if text]
+    session = get_session(ctx)
+    named = [SeedAddress.of(component, text) for component, text in servers.items() if text]
     if not named:
         raise UsageError("which server is to be asked?", hint="bdops inventory init --kafka HOST:9092")
     if not NAME.fullmatch(name):
         raise UsageError(f"--name {name}: expected letters, digits, dots, dashes and underscores")
-    given = given_settings(setting or ())
+    given = parse_cli_settings(setting or ())
     found = {}
     for one in named:
         session.say(f"asking {one.host}")
@@ -146,17 +146,17 @@ def init(
     require_valid(text, found)
 
 
-def _asked(named: Named, given: dict[str, Any], *, timeout_s: float) -> Discovery:
+def _asked(named: SeedAddress, given: dict[str, Any], *, timeout_s: float) -> Discovery:
     """The cluster of a server. Raises what asking it does, with the words that would be right where that is known."""
     from bdops.cli.first_contact import advice, from_here
     from bdops.errors import Unreachable
-    from bdops.inventory.discovered import asked, discovered, entrance_of
+    from bdops.inventory.discovered import discover_from_seed, entrance_of, seed_instance
 
     key = entrance_of(named.component).port
     try:
-        return from_here(named, discovered(named, given, timeout_s=timeout_s), key)
+        return from_here(named, discover_from_seed(named, given, timeout_s=timeout_s), key)
     except Unreachable as e:
-        e.hint = advice(named, asked(named, given), key, e.hint)
+        e.hint = advice(named, seed_instance(named, given), key, e.hint)
         raise
 
 

@@ -14,7 +14,7 @@ import typer
 from bdops.cli import rolling
 from bdops.cli.application import App
 from bdops.cli.options import parse_throttle
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.core.shell import quote
 from bdops.errors import BdopsError
 
@@ -59,7 +59,7 @@ def list_jobs(
         Column("job"), Column("status"), Column("command", minor=True), Column("cluster", minor=True),
         Column("done"), Column("made_at"), Column("by", wide=True), Column("borrowed", wide=True), Column("why"),
     )  # fmt: skip
-    session_of(ctx).show(Report(tables=(Table(name="jobs", columns=columns, rows=rows, empty="no jobs"),)))
+    get_session(ctx).show(Report(tables=(Table(name="jobs", columns=columns, rows=rows, empty="no jobs"),)))
 
 
 def _row(job: Job) -> dict[str, Any]:
@@ -95,7 +95,7 @@ def show(ctx: typer.Context, job: JobArgument = None) -> None:
     found = store().look_up(job)
     status, state = _status(found)
     plan = found.plan()
-    session = session_of(ctx)
+    session = get_session(ctx)
     if session.html:
         from bdops.cli.pages import write_job_page
 
@@ -123,7 +123,7 @@ def _tables(plan: Plan, state: JobState) -> tuple[Table, ...]:
         for s in wave
     ]
     loans = [
-        {"object": x.borrowed.object, "key": x.borrowed.key, "previous": x.borrowed.previous, "restored": x.restored}
+        {"object": x.override.object, "key": x.override.key, "previous": x.override.previous, "restored": x.restored}
         for x in state.loans.values()
     ]
     columns = (
@@ -148,7 +148,7 @@ def follow(ctx: typer.Context, job: JobArgument = None) -> None:
     from bdops.render.jobs import Indented, JobProgress
 
     found = store().look_up(job, "follow")
-    session = session_of(ctx)
+    session = get_session(ctx)
     progress = JobProgress(found.plan(), (), verbose=session.verbose)
     followed = {found.id: (found, progress)}
     seen: dict[str, int] = {}
@@ -190,20 +190,20 @@ def start(
     Example: bdops jobs start plan.json --digest 3f9a1c07be52
     """
     from bdops.cli.changes import confirm_by_name, run_planned, store
-    from bdops.commands.playbook import site_of
+    from bdops.commands.playbook import playbook_site
     from bdops.errors import UsageError
     from bdops.jobs.executor import Limits
     from bdops.jobs.planning import Planned
     from bdops.jobs.saved import UNCHECKED, require_own_risks, review_of, startable, still_holding, taken_over
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     risks = set(accept_risk or ())
     require_own_risks(risks)
     if session.plan_path:
         raise UsageError("this plan is saved already", hint="leave --plan-out out")
     saved = startable(file, digest, store(), risks, datetime.now(UTC))
-    limits = Limits(stop_after=stop_after, within_s=rolling.window_s(session, within, between))
-    with site_of(session, _with_inventory_of(session, saved)) as site:
+    limits = Limits(stop_after=stop_after, within_s=rolling.window_seconds(session, within, between))
+    with playbook_site(session, _with_inventory_of(session, saved)) as site:
         plan = still_holding(saved, site, unchecked=UNCHECKED in risks)
         session.say(f"the plan of {saved.made_at} by {saved.by} still holds; its digest: {saved.digest}")
         plan = taken_over(plan, saved, reason=session.reason, inventory=str(session.inventory().source))
@@ -225,28 +225,28 @@ def resume(
 
     Example: bdops jobs resume
     """
-    from bdops.cli.changes import run_and_conclude, store, tell_what_ends
-    from bdops.commands.playbook import site_of
+    from bdops.cli.changes import run_and_report, store, warn_expiring_tickets
+    from bdops.commands.playbook import playbook_site
     from bdops.core.loss import LOSS_RULES
     from bdops.errors import UsageError
     from bdops.jobs.executor import Limits
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     found = store().find(job, "resume")
     state = found.state()
     if state.is_over:
         raise UsageError(f"job {found.id} is {state.status}: there is nothing to resume")
     plan = _with_inventory_of(session, found.plan())
-    within_s = rolling.window_s(session, within, between)
+    within_s = rolling.window_seconds(session, within, between)
     if within_s is not None and "playbook" in plan.components:
         raise UsageError("a window is not for a playbook: how long its steps take is not known", hint="--stop-after")
     if "playbook" in plan.components and set(accept_risk or ()) - LOSS_RULES.keys():
         raise UsageError("--accept-risk is not for a playbook", hint="accept_risk of the step, in the playbook's file")
     accepted = rolling.accepted_risks([name for name in plan.components if name != "playbook"], accept_risk)
     limits = Limits(stop_after=stop_after, within_s=within_s, accepted=accepted)
-    with site_of(session, plan) as site:
-        tell_what_ends(session, site, plan, state)
-        run_and_conclude(session, found, site, limits)
+    with playbook_site(session, plan) as site:
+        warn_expiring_tickets(session, site, plan, state)
+        run_and_report(session, found, site, limits)
 
 
 @app.command(at_once=True)
@@ -277,7 +277,7 @@ def throttle(
     if not moving:
         raise UsageError(f"job {found.id} moves nothing that could be throttled")
     moving[0].leave_wish("throttle", rate)
-    session_of(ctx).show(Report(summary=f"asked for: {rate}", facts={"job": found.id}))
+    get_session(ctx).show(Report(summary=f"asked for: {rate}", facts={"job": found.id}))
 
 
 @app.command(at_once=True)
@@ -286,7 +286,7 @@ def abort(ctx: typer.Context, job: JobArgument = None) -> None:
 
     Example: bdops jobs abort
     """
-    _close_job(session_of(ctx), job)
+    _close_job(get_session(ctx), job)
 
 
 @app.command()
@@ -295,15 +295,15 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
 
     A restart has nothing else to take back. Example: bdops jobs undo 20261201-180000-kafka-stop
     """
-    from bdops.cli.changes import confirm, plan_for, run_planned, store
-    from bdops.commands.playbook import site_of
+    from bdops.cli.changes import build_plan, confirm, run_planned, store
+    from bdops.commands.playbook import playbook_site
     from bdops.core.result import Report
     from bdops.errors import Refused, UsageError
     from bdops.jobs.executor import Limits
     from bdops.jobs.store import UNDOES
     from bdops.jobs.undoing import undoing_parts
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     found = store().find(job, "undo")
     if "playbook" in found.plan().components:
         hint = (
@@ -317,10 +317,10 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
         confirm(session, f"Job {found.id} is open. Close it, so that it cannot be resumed, and plan its undo?")
         _close_job(session, found.id, quiet=True)
     plan = _with_inventory_of(session, found.plan())
-    with site_of(session, plan) as site:
+    with playbook_site(session, plan) as site:
         staying: list[Target] = []
         parts = undoing_parts(plan, found.state(), site, staying.append)
-        planned = plan_for(session, site, f"undo {plan.command}", parts, {"accepted": accepted})
+        planned = build_plan(session, site, f"undo {plan.command}", parts, {"accepted": accepted})
         left = [f"not taken back: {one.name}: {one.note}" for one in staying]
         if left and not planned.plan.steps:
             raise Refused(
@@ -365,8 +365,8 @@ def _with_inventory_of(session: Session, plan: Plan) -> Plan:
 
 
 def _close_job(session: Session, name: str | None, *, quiet: bool = False) -> None:
-    from bdops.cli.changes import conclude, store
-    from bdops.commands.playbook import site_of
+    from bdops.cli.changes import report_outcome, store
+    from bdops.commands.playbook import playbook_site
     from bdops.errors import UsageError
     from bdops.jobs.launch import Listener, abort_job
     from bdops.render.jobs import JobProgress
@@ -376,10 +376,10 @@ def _close_job(session: Session, name: str | None, *, quiet: bool = False) -> No
     if state.is_over:
         raise UsageError(f"job {found.id} is {state.status} already")
     plan = _with_inventory_of(session, found.plan())
-    with site_of(session, plan) as site:
+    with playbook_site(session, plan) as site:
         progress = JobProgress(plan, (), verbose=session.verbose, tells_why=False)
         listener = Listener(event=progress.event, waiting=progress.waiting, say=progress.say)
         with closing(progress):
             outcome = abort_job(found, site, listener)
     if not quiet or outcome.error:
-        conclude(session, found, outcome, "aborted")
+        report_outcome(session, found, outcome, "aborted")

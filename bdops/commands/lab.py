@@ -7,7 +7,7 @@ from typing import Annotated
 import typer
 
 from bdops.cli.application import App
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.core.shell import command
 
 app = App(help="Real clusters of real servers on this machine.")
@@ -51,7 +51,7 @@ def up(
     """
     from bdops.lab import operations, reports
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(reports.up(operations.up(name, components or [], secure=secure, kerberos=kerberos, say=session.say)))
 
 
@@ -67,8 +67,8 @@ def down(
     """
     from bdops.lab import operations, reports, store
 
-    session = session_of(ctx)
-    name = name or store.usual_name()
+    session = get_session(ctx)
+    name = name or store.default_name()
     session.show(reports.down(name, operations.down(name, destroy=destroy, say=session.say), destroy))
 
 
@@ -83,7 +83,7 @@ def status(
     """
     from bdops.lab import reports, status
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(reports.status(status.labs(name, timeout_s=session.timeout_s), one=name is not None))
 
 
@@ -100,8 +100,8 @@ def load(
     """
     from bdops.lab import operations, reports, store
 
-    session = session_of(ctx)
-    name = name or store.usual_name()
+    session = get_session(ctx)
+    name = name or store.default_name()
     session.show(reports.load(operations.load(name, components or [], factor, say=session.say)))
 
 
@@ -122,14 +122,14 @@ def fault(
     from bdops.lab import faults, reports, store
     from bdops.lab.lab import Lab
 
-    session = session_of(ctx)
-    name = name or store.usual_name()
+    session = get_session(ctx)
+    name = name or store.default_name()
     if list_all:
         session.show(reports.faults(faults.known(), faults.active(name)))
     elif heal:
         session.show(reports.healed(faults.heal(Lab.open(name, session.say), fault_name, target)))
     elif fault_name:
-        session.show(reports.broken(faults.break_it(Lab.open(name, session.say), fault_name, target)))
+        session.show(reports.broken(faults.inject(Lab.open(name, session.say), fault_name, target)))
     else:
         raise UsageError("which fault?", hint="bdops lab fault --list")
 
@@ -139,8 +139,12 @@ def _signal_command(verb: str, text: str) -> None:
     def act(ctx: typer.Context, instances: Instances, name: Name = None) -> None:
         from bdops.lab import operations, reports, store
 
-        session = session_of(ctx)
-        session.show(reports.acted(verb, operations.act(name or store.usual_name(), verb, instances, say=session.say)))
+        session = get_session(ctx)
+        session.show(
+            reports.acted(
+                verb, operations.control_programs(name or store.default_name(), verb, instances, say=session.say)
+            )
+        )
 
 
 for _verb, _text in (

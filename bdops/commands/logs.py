@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from bdops.cli.application import App
-from bdops.cli.session import Session, session_of
+from bdops.cli.session import Session, get_session
 from bdops.core.shell import command
 from bdops.errors import BdopsError, UsageError
 
@@ -48,7 +48,7 @@ def logs(
     """
     from bdops.inventory.selectors import select
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     instances = select(session.inventory(), selector, cluster=session.cluster)
     if len(instances) > MAX_SERVERS:
         raise UsageError(
@@ -83,13 +83,13 @@ def _tell_failure(session: Session, error: Exception, servers: int) -> BdopsErro
 def _show(session: Session, instances: Sequence[Instance], count: int, of_service: bool) -> list[BdopsError]:
     from concurrent.futures import ThreadPoolExecutor
 
-    from bdops.cli.server_access import pool_for, safe_line, source_of
+    from bdops.cli.server_access import open_log_source, safe_line, ssh_pool
     from bdops.core.result import Column, Report, Table
     from bdops.hosts.logs import last_lines
 
     def read(instance: Instance) -> dict[str, Any]:
-        with pool_for(session, instance) as pool:
-            source = source_of(session, pool, instance, of_service=of_service)
+        with ssh_pool(session, instance) as pool:
+            source = open_log_source(session, pool, instance, of_service=of_service)
             found = last_lines(pool, source, count, timeout_s=session.timeout_s)
         return {"source": str(source), "lines": [safe_line(line) for line in found], "error": None}
 
@@ -117,7 +117,7 @@ def _follow(session: Session, instances: Sequence[Instance], count: int, of_serv
     """Returns when no log can be followed any more, or at Ctrl-C: that is how this ends, and no error."""
     from functools import partial
 
-    from bdops.cli.server_access import following
+    from bdops.cli.server_access import follow_logs
 
     session.doing(None)  # silence is what a quiet log looks like
     waiting: Queue[tuple[str, Any]] = Queue(WAITING_LINES)
@@ -126,7 +126,7 @@ def _follow(session: Session, instances: Sequence[Instance], count: int, of_serv
     with ExitStack() as stack, suppress(KeyboardInterrupt):
         for i in instances:
             tell = partial(lambda name, what: waiting.put((name, what)), i.name)
-            stack.enter_context(following(session, i, count, tell, of_service=of_service))
+            stack.enter_context(follow_logs(session, i, count, tell, of_service=of_service))
         while len(errors) < len(instances):
             if waiting.empty():
                 sys.stdout.flush()

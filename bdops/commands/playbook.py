@@ -16,16 +16,16 @@ from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from bdops.cli.site import opened_site
+from bdops.cli.site import open_site
 from bdops.commands import operations
 from bdops.core.checks import Severity
 from bdops.core.playbook_step import PlaybookArguments, Wait
 from bdops.core.redaction import redact, redact_config, redact_data
 from bdops.errors import BdopsError, ExitCode, OperationFailed
-from bdops.files import replacing
+from bdops.files import atomic_replace
 from bdops.jobs.launch import Listener, Site
 from bdops.jobs.planning import Planned
-from bdops.jobs.playbook import Found, PlaybookActor
+from bdops.jobs.playbook import Found, PlaybookDriver
 from bdops.playbooks.planning import readable, ready
 from bdops.render.jobs import Indented, JobProgress
 
@@ -37,15 +37,15 @@ if TYPE_CHECKING:
 ASK_AGAIN_S = 0.3
 
 
-def actor_of(session: Session, cluster: Cluster) -> PlaybookActor:
+def playbook_driver(session: Session, cluster: Cluster) -> PlaybookDriver:
     """The actor of a playbook's job on a cluster."""
     session.cluster = cluster.name
-    return PlaybookActor(cluster.name, Commands(session))
+    return PlaybookDriver(cluster.name, Commands(session))
 
 
-def site_of(session: Session, plan: Plan) -> AbstractContextManager[Site]:
+def playbook_site(session: Session, plan: Plan) -> AbstractContextManager[Site]:
     """What a job needs to go on, a playbook's too. Raises what `opened_site` raises."""
-    return opened_site(session, plan.cluster, plan.components, {"playbook": actor_of})
+    return open_site(session, plan.cluster, plan.components, {"playbook": playbook_driver})
 
 
 class Commands:
@@ -74,7 +74,7 @@ class Commands:
         return Found(exit_code=int(session.exit_code), data=redact_data(data), summary=redact(summary))
 
     def site(self, plan: Plan) -> AbstractContextManager[Site]:
-        return opened_site(self._session, plan.cluster, plan.components)
+        return open_site(self._session, plan.cluster, plan.components)
 
     def listener(self, plan: Plan, waiting: Callable[[str], None]) -> Listener:
         progress = JobProgress(plan, (), Indented(), verbose=self._session.verbose, tells_why=False)
@@ -120,7 +120,7 @@ class Commands:
         target = folder / f"{name}.tar.gz"
         try:
             folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-            with replacing(target) as file, tarfile.open(fileobj=file, mode="w:gz") as tar:
+            with atomic_replace(target) as file, tarfile.open(fileobj=file, mode="w:gz") as tar:
                 for member, text in _files(results):
                     _add(tar, f"{name}/{member}", text)
         except OSError as e:

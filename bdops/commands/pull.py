@@ -9,11 +9,11 @@ import typer
 
 from bdops.cli import on_hosts
 from bdops.cli.application import App
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.commands.push import DEFAULT_TIMEOUT_S, DeadlineOption
 
 if TYPE_CHECKING:
-    from bdops.hosts.fanout import Recipient
+    from bdops.hosts.fanout import FanOutTarget
     from bdops.hosts.files import Copied
     from bdops.hosts.ssh import SshPool
 
@@ -35,11 +35,11 @@ def pull(
     """
     from bdops.hosts.files import pull as pull_file
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     batches = on_hosts.batches_of(session, selector)
     timeout_s = on_hosts.deadline_s(session, own_timeout_s, DEFAULT_TIMEOUT_S)
 
-    def work(pool: SshPool, target: Recipient) -> Copied:
+    def work(pool: SshPool, target: FanOutTarget) -> Copied:
         return pull_file(pool, target.host, remote, folder / target.name, timeout_s=timeout_s)
 
     results = on_hosts.run_on_hosts(session, batches, work, parallel=parallel)

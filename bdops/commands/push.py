@@ -11,11 +11,11 @@ import typer
 from bdops.cli import on_hosts
 from bdops.cli.application import App
 from bdops.cli.options import parse_time
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.errors import UsageError
 
 if TYPE_CHECKING:
-    from bdops.hosts.fanout import Recipient
+    from bdops.hosts.fanout import FanOutTarget
     from bdops.hosts.files import Copied
     from bdops.hosts.ssh import SshPool
 
@@ -57,7 +57,7 @@ def push(
     from bdops.hosts.files import local_file
     from bdops.hosts.files import push as push_file
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     bits = _mode(mode)
     if not remote.startswith("/"):
         raise UsageError(f"the target {remote!r} is not an absolute path")
@@ -67,7 +67,7 @@ def push(
 
     copy = partial(push_file, source=source, target=remote, mode=bits, timeout_s=timeout_s)
 
-    def compare(pool: SshPool, target: Recipient) -> Copied:
+    def compare(pool: SshPool, target: FanOutTarget) -> Copied:
         return copy(pool, target.host, dry_run=True)
 
     compared = on_hosts.run_on_hosts(session, batches, compare, parallel=parallel, keep_going=True)
@@ -80,7 +80,7 @@ def push(
         session.say(line)
     confirm(session, f"Change the file on {plural(changes, 'host')}?")
 
-    def work(pool: SshPool, target: Recipient) -> Copied:
+    def work(pool: SshPool, target: FanOutTarget) -> Copied:
         result = planned[target.name]
         if result.error:
             raise result.error

@@ -12,18 +12,18 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Literal, get_args
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.cli.doors import doors_of
 from bdops.cli.session import Session
 from bdops.core import shell
 from bdops.core.model import Cluster, Deployment, Host
 from bdops.core.plan import Plan, Step
 from bdops.core.playbook_step import PlaybookArguments
-from bdops.core.shown import shown
-from bdops.core.units import listed
+from bdops.core.shown import sanitize
+from bdops.core.units import format_list
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, StateUnknown, UsageError
 from bdops.hosts import rights
-from bdops.hosts.ssh import SshPool, turns_s
+from bdops.hosts.ssh import SshPool, queue_time_s
 from bdops.inventory.selectors import select, select_hosts
 from bdops.jobs.lease import lease_hosts
 from bdops.readings.reading import read_all
@@ -78,12 +78,12 @@ def trials(session: Session, cluster: Cluster, plan: Plan, pool: SshPool) -> lis
     # One after the other in each place: threads that load one client library from two ends can block each other.
     turns = {need.where: threading.Lock() for need in needs.values()}
     tasks = {key: partial(_tried, need.attempt, turns[need.where]) for key, need in needs.items()}
-    found = read_all(tasks, timeout_s=3 * timeout_s + turns_s(len(tasks), timeout_s), at_once=32)
+    found = read_all(tasks, timeout_s=3 * timeout_s + queue_time_s(len(tasks), timeout_s), at_once=32)
     return [
         Trial(
             need.where,
             tuple(step.name for step in wanted_by.get(key, ())) or ("the job's lease",),
-            any(not arguments_of(step, PlaybookArguments).go_on for step in wanted_by.get(key, ()))
+            any(not step_arguments(step, PlaybookArguments).go_on for step in wanted_by.get(key, ()))
             or key not in wanted_by,
             *(found.values.get(key) or ("not known", found.unread[key], None)),
         )
@@ -99,13 +99,13 @@ def lines_of(tried: Sequence[Trial]) -> list[str]:
             same.setdefault((trial.outcome, trial.said), []).append(trial)
     lines = []
     for (outcome, said), group in same.items():
-        lines.append(f"{outcome}: {listed(dict.fromkeys(t.where for t in group), 4)}: {said}")
-        steps = listed(dict.fromkeys(step for t in group for step in t.steps), 3)
+        lines.append(f"{outcome}: {format_list(dict.fromkeys(t.where for t in group), 4)}: {said}")
+        steps = format_list(dict.fromkeys(step for t in group for step in t.steps), 3)
         lines.append(f"  needed for: {steps}" + ("" if any(t.stops for t in group) else " (the playbook would go on)"))
         lines += [f"  hint: {group[0].hint}"] if group[0].hint else []
     counts = Counter(trial.outcome for trial in tried)
     lines.append(f"logins and rights: {', '.join(f'{counts[o]} {o}' for o in get_args(Outcome) if counts[o])}")
-    return [shown(line) for line in lines]
+    return [sanitize(line) for line in lines]
 
 
 def _tried(attempt: Callable[[], str | None], turn: threading.Lock) -> tuple[Outcome, str, str | None]:
@@ -119,7 +119,7 @@ def _tried(attempt: Callable[[], str | None], turn: threading.Lock) -> tuple[Out
 
 
 def _needs_of(session: Session, cluster: Cluster, step: Step, pool: SshPool) -> Iterator[_Need]:
-    args = arguments_of(step, PlaybookArguments)
+    args = step_arguments(step, PlaybookArguments)
     timeout_s = session.timeout_s
     name, _, command = (args.do or "").partition(" ")
     verb = (args.do or "").rpartition(" ")[2]
@@ -163,7 +163,7 @@ def _needs_of(session: Session, cluster: Cluster, step: Step, pool: SshPool) -> 
 
 
 def _right(deployment: Deployment, command: str, timeout_s: float) -> Iterator[_Need]:
-    if ask := component(deployment.component).missing_right:
+    if ask := component(deployment.component).missing_permission:
         yield _Need(deployment.name, command, partial(ask, deployment, command, timeout_s))
 
 
@@ -187,7 +187,7 @@ def _missing_login(deployment: Deployment, timeout_s: float) -> None:
     """
     kinds = {instance.roles: instance for instance in reversed(deployment.instances)}
     doors = {str(n): door for n, door in enumerate(door for i in kinds.values() for door in doors_of(i))}
-    tasks = {n: partial(_error_of, door.enter, timeout_s) for n, door in doors.items() if door.enter}
+    tasks = {n: partial(_error_of, door.probe, timeout_s) for n, door in doors.items() if door.probe}
     errors: dict[str, BdopsError | None] = dict(read_all(tasks, timeout_s=timeout_s + 1).values)
     is_in = not tasks or None in errors.values()
     for n, error in errors.items():
@@ -197,9 +197,9 @@ def _missing_login(deployment: Deployment, timeout_s: float) -> None:
         raise next(filter(None, errors.values()), StateUnknown("no server answered"))
 
 
-def _error_of(enter: Callable[[float], str], timeout_s: float) -> BdopsError | None:
+def _error_of(probe: Callable[[float], str], timeout_s: float) -> BdopsError | None:
     try:
-        enter(timeout_s)
+        probe(timeout_s)
     except BdopsError as e:
         return e
     return None

@@ -10,7 +10,7 @@ import typer
 
 from bdops.cli import rolling
 from bdops.cli.application import App, Command
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.errors import BdopsError, ExitCode, Refused, UsageError
 
 if TYPE_CHECKING:
@@ -77,16 +77,16 @@ def run(
 
     Example: bdops run nightly -e keep='7d 4w' --dry-run
     """
-    session = session_of(ctx)
+    session = get_session(ctx)
     if playbook is None:
         if extra or session.yes or session.dry_run:
             raise UsageError("which playbook?", hint="`bdops run` alone lists them")
         session.show(_catalogue())
         return
-    from bdops.cli.changes import confirm, run_and_conclude, store
-    from bdops.cli.site import opened_site
+    from bdops.cli.changes import confirm, run_and_report, store
+    from bdops.cli.site import open_site
     from bdops.commands.operations import operations
-    from bdops.commands.playbook import actor_of
+    from bdops.commands.playbook import playbook_driver
     from bdops.jobs.executor import Limits
     from bdops.playbooks.planning import first_questions, parameters_of, targets_of
 
@@ -95,8 +95,8 @@ def run(
     cluster = _one_cluster(session)
     targets = tuple(map(_found_again, targets_of(book, parameters, _surroundings(session, cluster), operations())))
     _require_no_secret(targets, accept_risk or ())
-    with opened_site(session, cluster.name, ["playbook"], {"playbook": actor_of}) as site:
-        actor: Any = site.actors["playbook"]
+    with open_site(session, cluster.name, ["playbook"], {"playbook": playbook_driver}) as site:
+        actor: Any = site.drivers["playbook"]
         planned, previews = _planned(session, site, book, targets)
         if session.dry_run:
             _rehearse(session, site, planned, previews, detailed_exitcode=detailed_exitcode)
@@ -105,7 +105,7 @@ def run(
         questions = actor.operations.answered = first_questions(planned.plan.steps)
         confirm(session, _one_question(questions))
         job = store().create(planned.plan)
-        run_and_conclude(session, job, site, Limits())
+        run_and_report(session, job, site, Limits())
 
 
 def _require_no_secret(targets: Sequence[Target], accepted: Sequence[str]) -> None:
@@ -132,12 +132,14 @@ def _planned(
     session: Session, site: Site, book: Playbook, targets: tuple[Target, ...]
 ) -> tuple[Planned, list[tuple[Step, Planned]]]:
     """The playbook's plan, and those of its operations as they would be now."""
-    from bdops.cli.changes import plan_for
+    from bdops.cli.changes import build_plan
     from bdops.jobs.planning import Part
 
-    actor: Any = site.actors["playbook"]
-    part = Part(component="playbook", actor=actor, instances=(), names=(), targets=lambda actor, state, names: targets)
-    planned = plan_for(session, site, f"run {book.name}", [part], {})
+    actor: Any = site.drivers["playbook"]
+    part = Part(
+        component="playbook", driver=actor, instances=(), names=(), targets=lambda driver, state, names: targets
+    )
+    planned = build_plan(session, site, f"run {book.name}", [part], {})
     session.say(f"inventory: {session.inventory().source}; cluster: {site.cluster.name}")
     _require_known_checks(planned, site.cluster)
     previews = _previews(session, actor.operations, planned)
@@ -148,7 +150,7 @@ def _with_review(session: Session, site: Site, planned: Planned, previews: list[
     """The playbook's plan, with the consequences, losses, waits and accepted risks of its operations."""
     from dataclasses import replace
 
-    from bdops.cli.review import reviewed
+    from bdops.cli.review import add_review
     from bdops.core.review import Review
     from bdops.jobs.planning import Planned
 
@@ -156,17 +158,17 @@ def _with_review(session: Session, site: Site, planned: Planned, previews: list[
     waits, accepted = (r for _, p in previews for r in p.waits), (r for _, p in previews for r in p.accepted)
     losses = tuple(replace(entry, step=s.id, action="operation") for s, p in previews for entry in p.plan.losses)
     planned = Planned(plan=replace(planned.plan, losses=losses), waits=tuple(waits), accepted=tuple(accepted))
-    return replace(planned, plan=reviewed(session, planned, site))
+    return replace(planned, plan=add_review(session, planned, site))
 
 
 def _rehearse(
     session: Session, site: Site, planned: Planned, previews: list[tuple[Step, Planned]], *, detailed_exitcode: bool
 ) -> None:
     """The dry run: try the logins and rights, show all, and set the exit code."""
-    from bdops.cli.review import hand_out
+    from bdops.cli.review import write_plan_files
     from bdops.commands.rehearsal import trials
 
-    hand_out(session, planned.plan)
+    write_plan_files(session, planned.plan)
     tried = trials(session, site.cluster, planned.plan, site.pool)
     _show(session, planned, previews, tried)
     session.exit_code = ExitCode.CHANGES_PENDING if detailed_exitcode else ExitCode.OK
@@ -202,10 +204,10 @@ def _found_again(target: Target) -> Target:
     """The step with its folder of this machine as it is from anywhere: a resume may come from another one."""
     from dataclasses import replace
 
-    from bdops.arguments import arguments_of
+    from bdops.arguments import step_arguments
     from bdops.core.playbook_step import PlaybookArguments
 
-    told = arguments_of(target, PlaybookArguments)
+    told = step_arguments(target, PlaybookArguments)
     if not told.archive or "archive" in told.left:
         return target
     return replace(target, args={**target.args, "archive": str(Path(told.archive).expanduser().absolute())})
@@ -260,12 +262,12 @@ def _require_known_checks(planned: Planned, cluster: Cluster) -> None:
     """Raise ConfigError for a wait for checks that the cluster does not have: it would wait in vain."""
     from fnmatch import fnmatchcase
 
-    from bdops.arguments import arguments_of
+    from bdops.arguments import step_arguments
     from bdops.core.playbook_step import PlaybookArguments
     from bdops.errors import ConfigError
     from bdops.registry import component
 
-    waits = [arguments_of(s, PlaybookArguments) for s in planned.plan.steps if s.acts == ("wait-for",)]
+    waits = [step_arguments(s, PlaybookArguments) for s in planned.plan.steps if s.acts == ("wait-for",)]
     if not any(told.wait and told.wait.codes for told in waits):
         return
     known = [c.code for name in ("host", *(d.component for d in cluster.deployments)) for c in component(name).checks]
@@ -301,12 +303,12 @@ def _require_something(session: Session, told: PlaybookArguments) -> None:
 
 def _previews(session: Session, commands: Commands, planned: Planned) -> list[tuple[Step, Planned]]:
     """The plan of every operation as it is now. Raises what speaks against one, with the step it is of."""
-    from bdops.arguments import arguments_of
+    from bdops.arguments import step_arguments
     from bdops.core.playbook_step import PlaybookArguments
 
     found: list[tuple[Step, Planned]] = []
     for step in planned.plan.steps:
-        told = arguments_of(step, PlaybookArguments)
+        told = step_arguments(step, PlaybookArguments)
         if step.acts == ("skip",):
             continue
         taken: list[Planned] = []

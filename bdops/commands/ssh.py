@@ -11,7 +11,7 @@ from typing import Annotated
 import typer
 
 from bdops.cli.application import App
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 
 app = App(help="Open a shell on a host.")
 
@@ -33,7 +33,7 @@ def ssh(
     """
     from bdops.cli.server_access import login_command
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     wants_terminal = command and sys.stdin.isatty() and sys.stdout.isatty()
     argv = login_command(session, host, command or (), *(("-t",) if wants_terminal else ()))
     if only_print or session.dry_run:

@@ -18,7 +18,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument, StatesOption, parse_time
-from bdops.cli.session import Session, session_of
+from bdops.cli.session import Session, get_session
 from bdops.errors import BdopsError, Unreachable, UsageError
 
 if TYPE_CHECKING:
@@ -56,9 +56,9 @@ def watch(
     Example: bdops watch prod --every 5s
     """
     from bdops.cli.checking import in_hand, saved_observation, subjects_of
-    from bdops.readings.survey import observation
+    from bdops.readings.survey import observe
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     if session.output != "table":
         raise UsageError("watch is for people", hint="for programs: bdops check -o json")
     if states and selector:
@@ -68,7 +68,7 @@ def watch(
     def check() -> Observation:
         if states:
             return saved_observation(states)
-        return observation(subjects, timeout_s=session.timeout_s, now=datetime.now(UTC), in_hand=in_hand)
+        return observe(subjects, timeout_s=session.timeout_s, now=datetime.now(UTC), in_hand=in_hand)
 
     # A file that is no state is an error of the command, and not a line on the screen.
     watcher = _Watcher(check, max(every_s, 1.0), last=check() if states else None)
@@ -166,11 +166,11 @@ def _on_screen(session: Session, watcher: _Watcher, count: int | None) -> None:
 def _follow(
     session: Session, server: str, of_service: bool, tell: Callable[[object], None]
 ) -> AbstractContextManager[None]:
-    from bdops.cli.server_access import following
+    from bdops.cli.server_access import follow_logs
     from bdops.inventory.selectors import select
 
     instance = select(session.inventory(), server)[0]
-    return following(session, instance, LOG_LINES, tell, of_service=of_service)
+    return follow_logs(session, instance, LOG_LINES, tell, of_service=of_service)
 
 
 def _log_in(session: Session, server: str) -> None:

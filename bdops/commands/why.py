@@ -10,7 +10,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import StatesOption
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.errors import UsageError
 
 OUTPUTS = ("table", "json", "yaml")
@@ -49,7 +49,7 @@ def why(
     from bdops.cli.why import answer
     from bdops.render.why import why_report, write_why
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     if session.output not in OUTPUTS:
         raise UsageError(f"-o {session.output} is not for this", hint=f"choose one of {', '.join(OUTPUTS)}")
     found = answer(session, target, states=states or (), logs=logs or (), no_logs=no_logs)

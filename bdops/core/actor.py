@@ -12,7 +12,7 @@ from datetime import UTC, datetime
 from types import MappingProxyType
 from typing import Any, Protocol, TypeVar
 
-from bdops.core.board import Board
+from bdops.core.board import JobMarker
 from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Effect
 from bdops.core.model import Deployment, Instance
@@ -56,7 +56,7 @@ def pending(what: str) -> Progress:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Borrowed:
+class Override:
     """A setting that a job has changed and will put back. `previous` None: it was not set.
 
     `object` and `key` are the component's (`cluster`, `persistent/cluster.routing.allocation.enable`).
@@ -70,7 +70,7 @@ class Borrowed:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Leftover:
+class StaleSetting:
     """A temporary setting that somebody left behind, for `bdops doctor`. `harm`: what it does while it is there.
 
     `fixable`: `clear` can remove it without hurting anything. `tuning`: people set it for good too, so it is no
@@ -87,7 +87,7 @@ class Leftover:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class KeptFile:
+class AccessFile:
     """A file by which a server lets others in or shuts them out. Without `path` it has not told: `error` says why."""
 
     server: Instance
@@ -107,7 +107,7 @@ class Ticket:
     remedy: str
 
 
-class ActContext(Protocol):
+class ActionContext(Protocol):
     """What an act may ask of the engine."""
 
     @property
@@ -116,7 +116,7 @@ class ActContext(Protocol):
         ...
 
     @property
-    def act_id(self) -> str:
+    def action_id(self) -> str:
         """The act's name on its host, the same in a resume that adopts it."""
         ...
 
@@ -134,7 +134,7 @@ class ActContext(Protocol):
         """1 when the act is begun for the first time. With more, a former run may have done it, or a part of it."""
         ...
 
-    def former_step(self, act: str) -> Step | None:
+    def previous_step(self, act: str) -> Step | None:
         """The job's step that a former run began this act in. What it saw or saved may be days old."""
         ...
 
@@ -150,7 +150,7 @@ class ActContext(Protocol):
         """Tell the operator what is being waited for; nothing of it goes to the journal."""
         ...
 
-    def wish(self, name: str) -> str | None:
+    def get_request(self, name: str) -> str | None:
         """What the operator has asked of the running job since (`bdops jobs throttle`), by its name."""
         ...
 
@@ -158,16 +158,16 @@ class ActContext(Protocol):
         """Tell the operator and the journal."""
         ...
 
-    def borrow(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
+    def record_override(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
         """Write down that a setting is about to change, before it does. Of several steps that borrow the same the
         first one's `previous` is kept, and it is given back when the last of them gives it back."""
         ...
 
-    def borrowed(self, object: str, key: str) -> Borrowed | None:
+    def override(self, object: str, key: str) -> Override | None:
         """This job's open entry of a setting."""
         ...
 
-    def has_set(self, object: str, key: str) -> bool:
+    def has_override(self, object: str, key: str) -> bool:
         """Whether this job has changed a setting and not put it back, also where it is to stay."""
         ...
 
@@ -175,21 +175,21 @@ class ActContext(Protocol):
         """The setting is what was asked for, and stays: nobody puts it back any more."""
         ...
 
-    def give_back(self, object: str, key: str) -> None:
+    def release_override(self, object: str, key: str) -> None:
         """This step needs it no more. When no other does either, the engine calls `restore` and notes it."""
         ...
 
 
 @dataclass(frozen=True, slots=True)
-class Act:
+class Action:
     """One of a component's own acts, beside those of the service manager."""
 
-    perform: Callable[[Step, ActContext], None]
+    perform: Callable[[Step, ActionContext], None]
     """Carries it out. It must be safe to do again: a killed job repeats it. Raises BdopsError; the job then pauses."""
     progress: Callable[[Any, Step, Mapping[str, Any]], Progress] | None = None
     """Whether it has had its effect, by a fresh state and the baseline. It is asked before the act too: what is done
     already is not done again. None: nothing shows it."""
-    each_run: bool = False
+    once_per_run: bool = False
     """A state alone does not tell: each run of a job does it once, and only then asks `progress`. Always so without."""
     abandon: Callable[[Step], str | None] | None = None
     """The job is closed with the step half done: cancels what is still going on of it. Returns what stands of it, where
@@ -199,27 +199,27 @@ class Act:
     with its whole time. Asked when it is repeated, and last thing before its step takes the server down."""
 
 
-ActTable = Mapping[str, Callable[[], Act]]
+ActionTable = Mapping[str, Callable[[], Action]]
 """How each act of a step is made, by its name. Only the one that is asked for is: making it may open a connection."""
 
 GateTable = Mapping[str, Callable[[], tuple[Reason, ...]]]
 """How the gate of a step without an instance is asked, by the name of the act that it guards."""
 
 
-def gate_of(step: Step, gates: GateTable) -> Callable[[], tuple[Reason, ...]] | None:
+def find_gate(step: Step, gates: GateTable) -> Callable[[], tuple[Reason, ...]] | None:
     """The first gate of the table that guards an act of this step."""
     return next((gate for act, gate in gates.items() if act in step.acts), None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class NextStart:
+class StartupCheck:
     """What a server's files show: the `fault` that its next start would fail on, or why they are `unchecked`."""
 
     fault: str | None = None
     unchecked: str | None = None
 
 
-class Actor(Protocol[S]):
+class Driver(Protocol[S]):
     """One deployment's side of a job. Made by the component's `actor(deployment, pool)`; used from several threads."""
 
     component: str
@@ -229,7 +229,7 @@ class Actor(Protocol[S]):
     neighbours: Sequence[Deployment]
     """The cluster's other deployments. The site sets them."""
 
-    def meet(self, kept_files: Callable[[float], Sequence[KeptFile]]) -> None:
+    def set_access_file_reader(self, kept_files: Callable[[float], Sequence[AccessFile]]) -> None:
         """Before all else: how to ask, within so many seconds, for the files of the cluster's other systems."""
         ...
 
@@ -237,7 +237,7 @@ class Actor(Protocol[S]):
         """A fresh state with all that the methods below look at. Never raises for servers that do not answer."""
         ...
 
-    def read_for(self, acts: Collection[str]) -> None:
+    def limit_reads(self, acts: Collection[str]) -> None:
         """From now on `read` may leave out what a job of only these acts does not need.
 
         A saved plan is held against a reading of the same extent as the one that it was made from.
@@ -271,7 +271,7 @@ class Actor(Protocol[S]):
         """The instances of the inventory that do not serve, or of which that is not known, each with why."""
         ...
 
-    def taken_for_down(self, state: S) -> Collection[str]:
+    def presumed_down(self, state: S) -> Collection[str]:
         """The instances that the gate lets go only because their port does not answer.
 
         The plan refuses those whose process runs: the port in the inventory may be wrong. A system with an id of its
@@ -279,7 +279,7 @@ class Actor(Protocol[S]):
         """
         ...
 
-    def next_starts(self, instances: Collection[str]) -> Mapping[str, NextStart]:
+    def check_startup(self, instances: Collection[str]) -> Mapping[str, StartupCheck]:
         """By a fresh look at their hosts. For systems with too many hosts to have their files in each state."""
         ...
 
@@ -295,18 +295,18 @@ class Actor(Protocol[S]):
         """What clients will notice, in words with numbers: elections, failovers, what goes without redundancy."""
         ...
 
-    def back(self, state: S, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: S, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         """Whether the step's instance is whole again after its `restart` or `start`.
 
         The engine itself sees that its process is a new one.
         """
         ...
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         """Every action of the component, by name. Building the table does no I/O and does not read the step."""
         ...
 
-    def act(self, step: Step, name: str) -> Act:
+    def act(self, step: Step, name: str) -> Action:
         """One of `actions`."""
         ...
 
@@ -332,22 +332,22 @@ class Actor(Protocol[S]):
         """
         ...
 
-    def restore(self, borrowed: Borrowed) -> str | None:
+    def restore(self, override: Override) -> str | None:
         """Put a borrowed setting back to its previous value; when it is that already, do nothing. Raises BdopsError.
 
         Returns why there is nothing to put back any more, where what the setting was of is gone for good.
         """
         ...
 
-    def leftovers(self, state: S) -> tuple[Leftover, ...]:
+    def stale_settings(self, state: S) -> tuple[StaleSetting, ...]:
         """Settings of the kind that jobs borrow which are in force now, whoever set them."""
         ...
 
-    def clear(self, leftover: Leftover) -> None:
+    def clear(self, leftover: StaleSetting) -> None:
         """Remove a leftover: the setting goes back to its default. Raises BdopsError."""
         ...
 
-    def board(self) -> Board | None:
+    def job_marker(self) -> JobMarker | None:
         """Where the system itself tells who has the cluster in hand; None where it has no place for that."""
         ...
 
@@ -360,7 +360,7 @@ class Actor(Protocol[S]):
         ...
 
 
-class BaseActor:
+class BaseDriver:
     """The defaults of an actor. What can only be restarted writes `read`, `gate`, `down` and `back`.
 
     It has no act beside the service manager's, no leader, no baseline; it borrows nothing and leaves nothing behind.
@@ -371,13 +371,13 @@ class BaseActor:
     way_back: Mapping[str, str] = MappingProxyType({})
     neighbours: Sequence[Deployment] = ()
 
-    def read_for(self, acts: Collection[str]) -> None:
+    def limit_reads(self, acts: Collection[str]) -> None:
         return None
 
     def focus(self, instances: Collection[str]) -> None:
         return None
 
-    def meet(self, kept_files: Callable[[float], Sequence[KeptFile]]) -> None:
+    def set_access_file_reader(self, kept_files: Callable[[float], Sequence[AccessFile]]) -> None:
         return None
 
     def identity(self, state: Any) -> str | None:
@@ -390,10 +390,10 @@ class BaseActor:
     def emptied(self, state: Any, instances: Collection[str]) -> Any:
         return state
 
-    def taken_for_down(self, state: Any) -> Collection[str]:
+    def presumed_down(self, state: Any) -> Collection[str]:
         return ()
 
-    def next_starts(self, instances: Collection[str]) -> Mapping[str, NextStart]:
+    def check_startup(self, instances: Collection[str]) -> Mapping[str, StartupCheck]:
         return {}
 
     def leads(self, state: Any, instance: str) -> bool | None:
@@ -406,10 +406,10 @@ class BaseActor:
     def consequences(self, state: Any, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return ()
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         return {}
 
-    def act(self, step: Step, name: str) -> Act:
+    def act(self, step: Step, name: str) -> Action:
         return self.actions(step)[name]()
 
     def effects(self) -> Mapping[str, Effect]:
@@ -424,16 +424,16 @@ class BaseActor:
     def outdated(self, state: Any, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
         return {}
 
-    def restore(self, borrowed: Borrowed) -> str | None:
-        raise AssertionError(f"{self.component} lends nothing, and {borrowed.key} is no setting of it")
+    def restore(self, override: Override) -> str | None:
+        raise AssertionError(f"{self.component} lends nothing, and {override.key} is no setting of it")
 
-    def leftovers(self, state: Any) -> tuple[Leftover, ...]:
+    def stale_settings(self, state: Any) -> tuple[StaleSetting, ...]:
         return ()
 
-    def clear(self, leftover: Leftover) -> None:
+    def clear(self, leftover: StaleSetting) -> None:
         raise AssertionError(f"{self.component} leaves nothing, and {leftover.key} is no setting of it")
 
-    def board(self) -> Board | None:
+    def job_marker(self) -> JobMarker | None:
         return None
 
     def ticket(self) -> Ticket | None:
@@ -444,7 +444,7 @@ class BaseActor:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Nothing:
+class EmptyState:
     """What an actor reads whose steps look at nothing of the cluster, at a moment (UTC)."""
 
     cluster: str
@@ -452,20 +452,20 @@ class Nothing:
     unread: Mapping[str, str] = field(default_factory=dict)
 
 
-class StatelessActor(BaseActor):
+class StatelessDriver(BaseDriver):
     """For steps that look at nothing of the cluster: a command on a host, a playbook."""
 
     def __init__(self, cluster: str) -> None:
         self.cluster_name = cluster
 
-    def read(self, *, timeout_s: float) -> Nothing:
-        return Nothing(cluster=self.cluster_name, taken_at=datetime.now(UTC))
+    def read(self, *, timeout_s: float) -> EmptyState:
+        return EmptyState(cluster=self.cluster_name, taken_at=datetime.now(UTC))
 
-    def gate(self, state: Nothing, baseline: Mapping[str, Any]) -> GateFacts:
+    def gate(self, state: EmptyState, baseline: Mapping[str, Any]) -> GateFacts:
         return GateFacts(names=frozenset())
 
-    def down(self, state: Nothing) -> Mapping[str, str]:
+    def down(self, state: EmptyState) -> Mapping[str, str]:
         return {}
 
-    def back(self, state: Nothing, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: EmptyState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         return DONE

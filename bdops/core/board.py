@@ -8,7 +8,7 @@ from typing import Protocol
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Owner:
+class LeaseOwner:
     """Who holds a lease: the job, what it does, and the person, machine and process that carries it out."""
 
     job: str
@@ -19,15 +19,15 @@ class Owner:
         return json.dumps(asdict(self))
 
     @classmethod
-    def parse(cls, text: str) -> Owner:
+    def parse(cls, text: str) -> LeaseOwner:
         """Raises ValueError or TypeError for what is no owner."""
         return cls(**json.loads(text))
 
 
-class Board(Protocol):
+class JobMarker(Protocol):
     """One cluster's board. What is posted goes by itself within a minute when the process that posted it has died."""
 
-    def post(self, owner: Owner, *, must: bool) -> Owner | None:
+    def post(self, owner: LeaseOwner, *, must: bool) -> LeaseOwner | None:
         """Post this owner, or renew it. Returns who is there instead; None when it is this one.
 
         The same job may take its own place again at once. `must`: the lease depends on it; otherwise it is for
@@ -35,7 +35,7 @@ class Board(Protocol):
         """
         ...
 
-    def holder(self) -> Owner | None:
+    def holder(self) -> LeaseOwner | None:
         """Who is on the board. Changes nothing. Raises BdopsError."""
         ...
 

@@ -228,13 +228,13 @@ def run_checks(
     return tuple(results)
 
 
-def needed_readings(checks: Iterable[Check[Any]], overrides: Mapping[str, CheckOverride]) -> frozenset[str]:
+def required_fields(checks: Iterable[Check[Any]], overrides: Mapping[str, CheckOverride]) -> frozenset[str]:
     """The readings that the checks which are on need: a reader asks the servers for nothing else."""
     on = (c for c in checks if (overrides[c.code].enabled if c.code in overrides else c.on))
     return frozenset(name for check in on for name in (*check.needs, *check.uses))
 
 
-def limits_of(check: Check[Any], override: CheckOverride | None) -> dict[str, Threshold]:
+def effective_thresholds(check: Check[Any], override: CheckOverride | None) -> dict[str, Threshold]:
     """The check's thresholds with the inventory's values in place of the defaults.
 
     A pair that the inventory gives without a name (under "") is the check's only threshold's.
@@ -265,7 +265,7 @@ def _run_one(check: Check[Any], state: State, subject: str, override: CheckOverr
             hint=_hint_of_unknown(check.code, subject, state, [state.unread.get(n, ABSENT) for n in absent]),
         )
     try:
-        verdict = check.judge(state, limits_of(check, override))
+        verdict = check.judge(state, effective_thresholds(check, override))
     except Exception as e:
         return CheckResult(
             code=check.code,
@@ -348,10 +348,10 @@ def _mute(result: CheckResult, mutes: list[Mute]) -> CheckResult:
         mute = next((m for m in mine if m.object == "*" or fnmatchcase(finding.object, m.object)), None)
         return MutedFinding(finding=finding, reason=mute.reason, until=mute.until) if mute else None
 
-    return set_aside(result, muted) if mine else result
+    return mute_findings(result, muted) if mine else result
 
 
-def set_aside(result: CheckResult, pick: Callable[[Finding], MutedFinding | None]) -> CheckResult:
+def mute_findings(result: CheckResult, pick: Callable[[Finding], MutedFinding | None]) -> CheckResult:
     """The result without the findings that `pick` silences: they are shown, and do not count."""
     if result.severity is Severity.OK:
         return result

@@ -6,16 +6,16 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Generic, Protocol, TypeVar
 
-from bdops.core.actor import Actor, KeptFile
+from bdops.core.actor import AccessFile, Driver
 from bdops.core.checks import Check, State
-from bdops.core.conclusion import Silence, Survey
-from bdops.core.discovery import Entrance
-from bdops.core.door import Doors
+from bdops.core.conclusion import Outage, Survey
+from bdops.core.discovery import Discoverer
+from bdops.core.door import Endpoints
 from bdops.core.gate import GateFacts
 from bdops.core.listing import Listing
-from bdops.core.log_messages import LogMessages
+from bdops.core.log_messages import LogRules
 from bdops.core.model import Deployment
-from bdops.core.traces import Traces
+from bdops.core.traces import ChangeTracking
 from bdops.core.why import Causation, Work
 
 StateT = TypeVar("StateT", bound=State)
@@ -101,24 +101,24 @@ class Component(Generic[StateT]):
     read_state: ReadState[StateT]
     serving: Callable[[StateT], Mapping[str, bool | None]]
     causation: Causation = field(default_factory=Causation)
-    silence: Callable[[StateT], Silence | None] | None = None
-    stands_on: tuple[str, ...] = ()
+    silence: Callable[[StateT], Outage | None] | None = None
+    depends_on: tuple[str, ...] = ()
     gate: Callable[[StateT], GateFacts] | None = None
     gate_rules: Mapping[str, str] = field(default_factory=dict)
     gate_readings: frozenset[str] = frozenset()
     candidate_readings: Callable[[Collection[str]], frozenset[str]] | None = None
-    actor: Callable[[Deployment, Any], Actor[Any]] | None = None
-    messages: LogMessages | None = None
-    entrance: Entrance | None = None
-    doors: Doors | None = None
+    driver: Callable[[Deployment, Any], Driver[Any]] | None = None
+    messages: LogRules | None = None
+    discoverer: Discoverer | None = None
+    endpoints: Endpoints | None = None
     lists: tuple[Listing[StateT], ...] = ()
-    traces: Traces[StateT] = field(default_factory=Traces)
-    missing_right: Callable[[Deployment, str, float], str | None] | None = None
-    kept_files: Callable[[Deployment, float], Sequence[KeptFile]] | None = None
+    changes: ChangeTracking[StateT] = field(default_factory=ChangeTracking)
+    missing_permission: Callable[[Deployment, str, float], str | None] | None = None
+    kept_files: Callable[[Deployment, float], Sequence[AccessFile]] | None = None
     file_sizes: Callable[[Deployment, str, float], Mapping[str, int]] | None = None
     read_file: Callable[[Deployment, str], Iterable[bytes]] | None = None
     work: Callable[[StateT, str], Sequence[Work]] = lambda state, word: ()
-    in_force: Callable[[Any], Any] | None = None
+    effective_settings: Callable[[Any], Any] | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,14 +11,14 @@ from bdops.core.checks import CheckResult, Severity, worst
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Silence:
+class Outage:
     """No server of a system answers. `errors` says why, by server; `codes` are the checks that say no more than so."""
 
     errors: Mapping[str, str]
     codes: tuple[str, ...]
 
     @classmethod
-    def of(cls, errors: Mapping[str, str | None], *codes: str) -> Silence | None:
+    def of(cls, errors: Mapping[str, str | None], *codes: str) -> Outage | None:
         """None unless there are servers, and each has a reason why it was not reached."""
         silent = {name: error for name, error in errors.items() if error}
         return cls(errors=silent, codes=codes) if silent and len(silent) == len(errors) else None
@@ -38,11 +38,11 @@ class Survey:
     """By cluster, the other clusters that it uses."""
     causes_elsewhere: tuple[str, ...] = ()
     """In words, the findings that have their cause in a cluster that theirs uses."""
-    silent: Mapping[str, Silence] = field(default_factory=dict)
+    silent: Mapping[str, Outage] = field(default_factory=dict)
     """By subject, where several were asked and no system answers; else empty."""
 
 
-def conclude(results: Iterable[CheckResult], where: Mapping[str, Place], taken_at: datetime) -> Survey:
+def summarize_results(results: Iterable[CheckResult], where: Mapping[str, Place], taken_at: datetime) -> Survey:
     """Sum up results. `where` says on which host and rack each instance is.
 
     A run without any check is UNKNOWN: nothing was looked at.

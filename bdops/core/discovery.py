@@ -8,22 +8,24 @@ from typing import Any
 
 from bdops.core.model import Instance
 
-EVERYWHERE = frozenset({"0.0.0.0", "::", "0:0:0:0:0:0:0:0"})
+WILDCARD_ADDRESSES = frozenset({"0.0.0.0", "::", "0:0:0:0:0:0:0:0"})
 """Where a server listens, and nobody can be reached."""
-AT_HOME = frozenset({"localhost", "localhost.localdomain", "127.0.0.1", "127.0.1.1", "::1", "0:0:0:0:0:0:0:1"})
+LOOPBACK_ADDRESSES = frozenset(
+    {"localhost", "localhost.localdomain", "127.0.0.1", "127.0.1.1", "::1", "0:0:0:0:0:0:0:1"}
+)
 """What each machine calls itself; Debian's /etc/hosts has its name at 127.0.1.1."""
 
 
-def place_of(told: Iterable[str], asked: str) -> str:
+def reachable_address(told: Iterable[str], asked: str) -> str:
     """The address by which a server is reached from here: the first one told that leads there from other machines.
 
     Who tells none is on the host that was `asked`. Pure.
     """
-    return next((t for t in told if t and t not in EVERYWHERE | AT_HOME), asked)
+    return next((t for t in told if t and t not in WILDCARD_ADDRESSES | LOOPBACK_ADDRESSES), asked)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class FoundServer:
+class DiscoveredServer:
     """One server: where it is, which roles it plays, and its own settings, in the words of the inventory."""
 
     address: str
@@ -36,13 +38,13 @@ class FoundServer:
 class Discovery:
     """All servers of a cluster, as one of them tells. `notes` say what it did not."""
 
-    servers: Sequence[FoundServer]
+    servers: Sequence[DiscoveredServer]
     settings: Mapping[str, Any] = field(default_factory=dict)
     notes: Sequence[str] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Entrance:
+class Discoverer:
     """How a cluster is found by one of its servers.
 
     ask: with that server as an instance, and so many seconds. Raises BdopsError when it does not tell.

@@ -10,12 +10,12 @@ from typing import Literal
 
 from bdops.core.model import Instance, Tls
 
-WEB_QUESTION = b"GET / HTTP/1.0\r\nHost: bdops\r\n\r\n"
+HTTP_PROBE = b"GET / HTTP/1.0\r\nHost: bdops\r\n\r\n"
 """What most ports are known by: many that speak no HTTP have an answer to it all the same."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Sign:
+class Signature:
     """How a port is known, whatever the inventory takes it for.
 
     `answer` is a regular expression, found in the first bytes that come back when `ask` is sent. `system` is for
@@ -31,11 +31,11 @@ class Sign:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Door:
+class Endpoint:
     """One port of a server, and how bdops goes in there."""
 
     name: str
-    enter: Callable[[float], str] | None = None
+    probe: Callable[[float], str] | None = None
     """Goes in as the other commands do, within so many seconds, and returns what is there in a few words. Raises
     BdopsError. None: it is enough that something listens."""
     address: str | None = None
@@ -43,7 +43,7 @@ class Door:
     port: int | None = None
     system: str | None = None
     """Of the `Sign` that the port must have."""
-    is_web: bool = False
+    is_http: bool = False
     """Whether HTTP is spoken there: a web server that shows no sign may then be the right one."""
     login: str | None = None
     """Who bdops is there, for people."""
@@ -57,21 +57,21 @@ class Door:
     """The inventory's line for a port that speaks TLS."""
     without_tls: str = "tls: null"
     """And for one that does not."""
-    mend: Callable[[str, bool, float], str | None] | None = None
+    suggest_fix: Callable[[str, bool, float], str | None] | None = None
     """The line for a port of the right system that does not let us in: by the error's code, and by whether the port
     speaks TLS, within so many seconds. None: it knows of no such line."""
-    no_such_door: str | None = None
+    disable_setting: str | None = None
     """The line where there is none on purpose."""
     shared: bool = False
     """One for all servers, such as a KDC."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Doors:
+class Endpoints:
     """The doors of a component's servers, and the signs of all of its ports."""
 
-    of: Callable[[Instance], Sequence[Door]]
-    signs: Sequence[Sign] = ()
+    of: Callable[[Instance], Sequence[Endpoint]]
+    signatures: Sequence[Signature] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,7 +89,7 @@ class Certificate:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Visit:
+class ProbeResult:
     """What came of one door."""
 
     subject: str

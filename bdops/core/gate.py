@@ -18,7 +18,7 @@ from functools import cached_property
 from itertools import chain
 from typing import TYPE_CHECKING
 
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 if TYPE_CHECKING:
     from bdops.core.checks import State
@@ -183,7 +183,7 @@ class Pool:
                 return self.verdict, f"{self._amount(needed)} of work would need another place, and {room}"
             unknown += usage.unknown_free - leaving
         if unknown:
-            return Permission.UNKNOWN, f"load or capacity is not told of {listed(sorted(unknown), 4)}"
+            return Permission.UNKNOWN, f"load or capacity is not told of {format_list(sorted(unknown), 4)}"
         return None
 
     def _amount(self, number: Fraction) -> str:
@@ -275,7 +275,7 @@ class Reason:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Answer:
+class GateResult:
     """A gate's answer about `candidates` going down together. `accepted` are reasons that the operator overrode."""
 
     candidates: tuple[str, ...]
@@ -287,7 +287,7 @@ class Answer:
         return worst_verdict(r.verdict for r in self.reasons)
 
 
-def unread(state: State, needed: Iterable[str], rule: str) -> Reason | None:
+def unknown_reason(state: State, needed: Iterable[str], rule: str) -> Reason | None:
     """That readings are missing without which the gate of a move cannot tell; None: all are there."""
     missing = tuple(name for name in needed if getattr(state, name) is None)
     why = "; ".join(f"{name}: {state.unread.get(name, 'not read')}" for name in missing)
@@ -296,7 +296,7 @@ def unread(state: State, needed: Iterable[str], rule: str) -> Reason | None:
 
 def describe(reason: Reason) -> str:
     """`KAFKA_MIN_ISR: 3 objects (orders-1, orders-2, ...): 2 of 3 in sync, min ISR 2`."""
-    return ": ".join(filter(None, (reason.rule, listed(reason.objects, 4), reason.harm)))
+    return ": ".join(filter(None, (reason.rule, format_list(reason.objects, 4), reason.harm)))
 
 
 def worst_verdict(verdicts: Iterable[Permission]) -> Permission:
@@ -304,9 +304,9 @@ def worst_verdict(verdicts: Iterable[Permission]) -> Permission:
     return max(verdicts, key=lambda v: v.rank, default=Permission.OK)
 
 
-def judge(
+def evaluate(
     facts: GateFacts, candidates: Collection[str], accepted: Collection[str] = (), *, in_flight: Collection[str] = ()
-) -> Answer:
+) -> GateResult:
     """May all `candidates` (instance names) be down at the same time, besides what is down already?
 
     `in_flight` are those of them that are being restarted: that they are silent or recovering is no news, and
@@ -342,16 +342,16 @@ def judge(
                     acceptable=pool.acceptable,
                 )
             )
-    return answer(sorted(chosen), reasons, accepted)
+    return gate_result(sorted(chosen), reasons, accepted)
 
 
-def answer(candidates: Iterable[str], reasons: Iterable[Reason], accepted: Collection[str]) -> Answer:
+def gate_result(candidates: Iterable[str], reasons: Iterable[Reason], accepted: Collection[str]) -> GateResult:
     """The reasons, but for those that the operator overrides by their rules (`accepted`); only acceptable ones are."""
     against: list[Reason] = []
     overridden: list[Reason] = []
     for reason in reasons:
         (overridden if reason.acceptable and reason.rule in accepted else against).append(reason)
-    return Answer(candidates=tuple(candidates), reasons=tuple(against), accepted=tuple(overridden))
+    return GateResult(candidates=tuple(candidates), reasons=tuple(against), accepted=tuple(overridden))
 
 
 def _strangers(facts: GateFacts, chosen: frozenset[str]) -> Iterable[Reason]:

@@ -6,11 +6,11 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
 
-from bdops.core.checks import CheckResult, Finding, MutedFinding, set_aside
+from bdops.core.checks import CheckResult, Finding, MutedFinding, mute_findings
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class InHand:
+class PlannedWork:
     """Instances that a job has taken down or is bringing back, and settings that it has borrowed.
 
     `settings` are their names. `until`: when the job should have finished with all of it at the latest.
@@ -37,7 +37,9 @@ class InHand:
         return finding.object.rpartition(" ")[2] in self.settings
 
 
-def without_planned(results: Iterable[CheckResult], jobs: Iterable[InHand], now: datetime) -> tuple[CheckResult, ...]:
+def mute_planned_work(
+    results: Iterable[CheckResult], jobs: Iterable[PlannedWork], now: datetime
+) -> tuple[CheckResult, ...]:
     """Set aside what running jobs explain, as a mute of the inventory would."""
     current = [job for job in jobs if now < job.until]
 
@@ -45,4 +47,4 @@ def without_planned(results: Iterable[CheckResult], jobs: Iterable[InHand], now:
         job = next((j for j in current if j.explains(finding)), None)
         return MutedFinding(finding=finding, reason=job.words, until=job.until) if job else None
 
-    return tuple(set_aside(result, planned) for result in results) if current else tuple(results)
+    return tuple(mute_findings(result, planned) for result in results) if current else tuple(results)

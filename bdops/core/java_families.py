@@ -9,7 +9,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bdops.core.java_traces import Thrown, calls_of
+from bdops.core.java_traces import ThrownException, trace_frames
 
 
 @dataclass(frozen=True, slots=True)
@@ -378,7 +378,7 @@ KINDS: tuple[tuple[str, str], ...] = (
 )
 
 
-def reading_of(trace: Sequence[Thrown], *, system: str = "") -> tuple[str, ...]:
+def reading_of(trace: Sequence[ThrownException], *, system: str = "") -> tuple[str, ...]:
     """Sentences about a trace of a server of this system: whose code it is, what it means, and where to look.
 
     None where neither its calls nor its class say anything.
@@ -398,9 +398,9 @@ def meaning_of(text: str) -> str:
     return next((means for pattern, means in KINDS if re.search(pattern, text)), "")
 
 
-def thrower_of(trace: Sequence[Thrown], system: str) -> tuple[str, str]:
+def thrower_of(trace: Sequence[ThrownException], system: str) -> tuple[str, str]:
     """Whose code threw the deepest cause, and the look at that."""
-    calls = [*dict.fromkeys(calls_of(trace))][:_CALLS]
+    calls = [*dict.fromkeys(trace_frames(trace))][:_CALLS]
     for name in (*calls, *dict.fromkeys(one.kind for one in reversed(trace))):
         library = None if _is_generated(name) else _library(name)
         where = f" ({'.'.join(name.split('.')[-2:])})" if name in calls else ""

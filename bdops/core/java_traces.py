@@ -16,7 +16,7 @@ _MORE_LINES = 4
 
 
 @dataclass(frozen=True, slots=True)
-class Thrown:
+class ThrownException:
     """One exception of a trace. `text` is its line without `Caused by`, `frames` its calls, the innermost first."""
 
     text: str
@@ -33,12 +33,12 @@ class Thrown:
         return bool(self.kind) and self.text.removesuffix(": null").rstrip(": ").endswith(self.kind)
 
 
-def thrown_in(lines: Iterable[str]) -> list[Thrown]:
+def parse_trace(lines: Iterable[str]) -> list[ThrownException]:
     """What these lines of one entry have thrown: the outermost first, the deepest cause last.
 
     What was suppressed beside it, while cleaning up, is left out.
     """
-    found: list[Thrown] = []
+    found: list[ThrownException] = []
     below: dict[int, list[str]] = {}
     suppressed_at: int | None = None
     more = 0
@@ -72,12 +72,12 @@ def _without_python_frames(lines: Iterable[str]) -> Iterator[str]:
             yield line
 
 
-def _of_one_line(part: str) -> Thrown:
+def _of_one_line(part: str) -> ThrownException:
     text = part[: first.start()] if (first := _FRAME.search(part)) else part
-    return Thrown(text.strip(), tuple(call for call, _ in _FRAME.findall(part)))
+    return ThrownException(text.strip(), tuple(call for call, _ in _FRAME.findall(part)))
 
 
-def calls_of(trace: Sequence[Thrown]) -> list[str]:
+def trace_frames(trace: Sequence[ThrownException]) -> list[str]:
     """The calls that led to the deepest cause, the innermost first. Those that a wrapper shares are in that."""
     calls = [call for one in reversed(trace) for call in one.frames]
     # These throw for their callers, in whichever package.

@@ -6,28 +6,32 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
-from bdops.core.log_messages import UNKNOWN, LogMessages, ServerLog, Trouble, reading, why_ended
-from bdops.core.units import listed, plural
+from bdops.core.log_messages import UNKNOWN, LogRule, LogRules, ServerLog, find_exit_cause, interpret_unknown_error
+from bdops.core.units import format_list, plural
 
 Logs = Sequence[ServerLog]
-Told = Mapping[str, tuple[Trouble, str]]
+LogCause = Mapping[str, tuple[LogRule, str]]
 """What is wrong with servers by their own logs, each by its name, with the line that tells it."""
 
 
-def hint_by_logs(logs: Logs | None, known: LogMessages, down: Collection[str]) -> str | None:
+def hint_from_logs(logs: Logs | None, known: LogRules, down: Collection[str]) -> str | None:
     """What to do about the first of these servers whose log tells why it ended, and about others with the same."""
-    return advice_by_logs(
-        {log.name: found for log in logs or () if log.name in down and (found := why_ended(log.lines or (), known))},
+    return advice_from_logs(
+        {
+            log.name: found
+            for log in logs or ()
+            if log.name in down and (found := find_exit_cause(log.lines or (), known))
+        },
         known,
     )
 
 
-def advice_by_logs(told: Told, known: LogMessages | None = None) -> str | None:
+def advice_from_logs(told: LogCause, known: LogRules | None = None) -> str | None:
     """What to do about the first of these servers, and about others with the same; None for none."""
     return next(_addressed(told, known), None)
 
 
-def advice_for_each(told: Told, known: LogMessages | None = None) -> str:
+def advice_for_each(told: LogCause, known: LogRules | None = None) -> str:
     """What to do about each of these servers: a line for those with the same advice."""
     return "\n".join(_addressed(told, known))
 
@@ -39,31 +43,35 @@ def hint_about(hint: str, servers: Collection[str], *, logged: Collection[str]) 
     foreign = {line: names for line, names in lines if own and names <= known - own}
     kept = [line for line, _ in lines if line not in foreign]
     if foreign and not any(names <= known and names & own for _, names in lines):
-        others = listed(sorted(set().union(*foreign.values())))
+        others = format_list(sorted(set().union(*foreign.values())))
         kept.insert(0, f"read its own log: bdops has found a cause only in that of {others}, and it may be another one")
     return "\n".join(kept)
 
 
-def _addressed(told: Told, known: LogMessages | None) -> Iterator[str]:
+def _addressed(told: LogCause, known: LogRules | None) -> Iterator[str]:
     names: dict[str, list[str]] = {}
     for name, (trouble, line) in told.items():
-        read = reading(line, known, system=trouble.system).sentences if trouble.key == UNKNOWN or trouble.wraps else ()
+        read = (
+            interpret_unknown_error(line, known, system=trouble.system).sentences
+            if trouble.key == UNKNOWN or trouble.wraps
+            else ()
+        )
         for advice in (trouble.advice, *read):
             names.setdefault(advice, []).append(_short(name))
     return (f"{', '.join(servers)}: {advice}" for advice, servers in names.items())
 
 
-def log_finding(name: str, severity: Severity, trouble: Trouble, line: str) -> Finding:
+def log_finding(name: str, severity: Severity, trouble: LogRule, line: str) -> Finding:
     """What the log of one server tells."""
     return Finding(_short(name), severity, f"{trouble.means}: `{line}`", (name,))
 
 
 def log_check(
     code: str,
-    known: LogMessages,
+    known: LogRules,
     severity: Severity = Severity.CRITICAL,
     *,
-    running: Callable[[Any], Mapping[str, tuple[Trouble, str] | None]] = lambda state: {},
+    running: Callable[[Any], Mapping[str, tuple[LogRule, str] | None]] = lambda state: {},
     uses: tuple[str, ...] = (),
 ) -> Check[Any]:
     """A check of the state's `logs`. It is left out where there are none: nothing is down, or no host may be asked.
@@ -78,7 +86,7 @@ def log_check(
         if not read:
             return None
         out = running(state)
-        why = {log.name: out[log.name] if log.name in out else why_ended(log.lines or (), known) for log in read}
+        why = {log.name: out[log.name] if log.name in out else find_exit_cause(log.lines or (), known) for log in read}
         told = {name: found for name, found in why.items() if found}
         ways = ("out of the cluster" if name in out else "down" for name in told or why)
         how = " or ".join(sorted(set(ways)))

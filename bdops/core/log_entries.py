@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from itertools import pairwise
 
-from bdops.core.java_traces import Thrown, calls_of, thrown_in
-from bdops.core.log_text import shortened
+from bdops.core.java_traces import ThrownException, parse_trace, trace_frames
+from bdops.core.log_text import shorten_line
 
 EXCEPTION = r"(?:Caused by: )?[\w.$]*(?:Exception|Error)"
 """How a line begins that says what was thrown."""
@@ -79,37 +79,37 @@ class Entry:
         return self.level.startswith("W")
 
     @property
-    def trace(self) -> list[Thrown]:
+    def trace(self) -> list[ThrownException]:
         """What was thrown below its line, else in it."""
-        below = thrown_in(self.lines[1:])
-        return below or thrown_in(self.lines)
+        below = parse_trace(self.lines[1:])
+        return below or parse_trace(self.lines)
 
     @property
     def shown(self) -> str:
         """Its line, and the deepest cause. One that says nothing comes with its place, and with what wraps it."""
-        first, trace = shortened(self.lines[0]), self.trace
+        first, trace = shorten_line(self.lines[0]), self.trace
         if not trace:
-            return " ".join(map(shortened, self.lines[:2])).strip() if first.endswith(":") else first
+            return " ".join(map(shorten_line, self.lines[:2])).strip() if first.endswith(":") else first
         told = [one for one in trace if not one.is_bare][-1:] if trace[-1].is_bare else []
         parts = [first]
         for one in (*told, trace[-1]):
-            text = shortened(one.text)
+            text = shorten_line(one.text)
             if text.startswith(parts[-1]) or (parts == [first] and one.text.startswith(self.lines[0].strip())):
                 parts[-1] = text
             elif not parts[-1].endswith((text, text.replace(": ", " ", 1))):
                 parts.append(text)
-        calls = [call for call in calls_of(trace) if not call.startswith(("java.", "jdk.", "sun."))]
-        return " ".join(parts) + (f" at {shortened(calls[0])}" if calls and trace[-1].is_bare else "")
+        calls = [call for call in trace_frames(trace) if not call.startswith(("java.", "jdk.", "sun."))]
+        return " ".join(parts) + (f" at {shorten_line(calls[0])}" if calls and trace[-1].is_bare else "")
 
     @property
     def gist(self) -> str:
         """Equal for entries that differ in their numbers, ids, paths and threads alone."""
         trace = self.trace
         text = trace[-1].text if trace and not trace[-1].is_bare else self.shown
-        return re.sub(r"\[[^]]*\]|\S*[\d/]\S*", "", shortened(text))
+        return re.sub(r"\[[^]]*\]|\S*[\d/]\S*", "", shorten_line(text))
 
 
-def entries_of(lines: Iterable[str]) -> list[Entry]:
+def parse_entries(lines: Iterable[str]) -> list[Entry]:
     """Of plain lines. What a thread ends with counts as an error, and so does an exception before any entry.
 
     So does a last warning that says that the process exits.
@@ -126,7 +126,7 @@ def entries_of(lines: Iterable[str]) -> list[Entry]:
             entries.append(Entry(level[0], [line]))
         elif entries:
             entries[-1].lines.append(line)
-        elif before or re.match(EXCEPTION, line) or thrown_in([line]):
+        elif before or re.match(EXCEPTION, line) or parse_trace([line]):
             before.append(line)
     if entries and entries[-1].is_warning and _ENDS.search(entries[-1].lines[0]):
         entries[-1] = Entry("ERROR", entries[-1].lines)
@@ -176,7 +176,7 @@ def longest_pause(entries: Sequence[Entry]) -> tuple[float, Entry] | None:
     return max(pauses, key=lambda pause: pause[0], default=None)
 
 
-def time_of(line: str) -> str | None:
+def parse_time(line: str) -> str | None:
     """Return the time of an entry's first line, as the log has it."""
     found = _STAMP.search(line[:_STAMP_WITHIN])
     return found[0].lstrip("FEWI") if found and _stamp(line) else None

@@ -14,22 +14,22 @@ from bdops.core.log_messages import (
     LAST_WORDS,
     NOT_THE_CAUSE,
     UNKNOWN,
-    LogMessages,
-    Trouble,
-    all_told,
-    beneath,
+    LogRule,
+    LogRules,
     entries_since_start,
-    error_of,
+    error_text,
     explain,
     failures_in,
+    find_exit_cause,
+    interpret_unknown_error,
     is_foreign,
-    reading,
-    runs,
-    telling,
-    why_ended,
+    match_all,
+    relevant_log_lines,
+    resolve_wrapped_error,
+    split_runs,
 )
-from bdops.core.log_text import plain, shortened
-from bdops.core.thread_dumps import threads_in, troubles_in
+from bdops.core.log_text import plain, shorten_line
+from bdops.core.thread_dumps import find_thread_problems, parse_threads
 
 RECENT_S = 30 * 60
 """What a server that runs wrote before is taken to be over."""
@@ -53,7 +53,7 @@ _OF_JVM = re.compile(r"java\.lang\.\w+Error$")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class LogEnd:
+class LogTail:
     """The last lines of a server's log. `server` is the instance's name, or the file's where nobody says whose it is.
 
     quiet_s: how long ago the last line was written; None where that is not told.
@@ -66,7 +66,7 @@ class LogEnd:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Logged:
+class LogEvidence:
     """What the logs of `servers` say, so many `times` in all. `means` is None for an error that bdops does not know.
 
     `line` is the newest of the first server, `age_s` that of the newest of all; None where it is not told.
@@ -82,7 +82,7 @@ class Logged:
     age_s: float | None = None
 
 
-def brought(log: LogEnd, known: LogMessages) -> list[Logged]:
+def new_log_lines(log: LogTail, known: LogRules) -> list[LogEvidence]:
     """All that a log tells which somebody gave by hand; if that is nothing, its warnings or any exception."""
     told = [one for one in explain(log.lines, known) if not _is_harmless(one[0], known)]
     entries = entries_since_start(log.lines, known)
@@ -91,15 +91,15 @@ def brought(log: LogEnd, known: LogMessages) -> list[Logged]:
     for rest in ([e for e in entries if e.trace], [e for e in entries if e.is_warning], failures_in(entries, known)):
         found = found or _unknown(log, known, every, rest, 1)
     dump = log.lines if is_foreign(log.lines, known) else ()
-    stuck = troubles_in(dump, threads_in(dump), known.troubles().get("waits", ()))
+    stuck = find_thread_problems(dump, parse_threads(dump), known.troubles().get("waits", ()))
     found += [_known(log, *one) for one in (*stuck, *known.slow_steps(log.lines))]
     error = bare_error(log.lines)
     return found or _unknown(log, known, every, [error] if error else [], 1)
 
 
-def of_one_that_is_down(log: LogEnd, known: LogMessages) -> list[Logged]:
+def stopped_server_evidence(log: LogTail, known: LogRules) -> list[LogEvidence]:
     """Why a server has ended, else the error among its last words. Nothing of one that was told to stop."""
-    ended = why_ended(telling(log.lines, known), known)
+    ended = find_exit_cause(relevant_log_lines(log.lines, known), known)
     entries = entries_since_start(log.lines, known)[-LAST_WORDS:]
     errors = [] if was_stopped(log, known) else [entry for entry in entries if entry.is_error]
     unknown = _unknown(log, known, (*known.ends, *known.others), errors, 1)
@@ -107,12 +107,12 @@ def of_one_that_is_down(log: LogEnd, known: LogMessages) -> list[Logged]:
     return [replace(one, age_s=log.quiet_s) for one in found[:1]]
 
 
-def was_stopped(log: LogEnd, known: LogMessages) -> bool:
+def was_stopped(log: LogTail, known: LogRules) -> bool:
     """Whether it has said since its last start that it was told to stop."""
-    return bool(known.stopped) and any(known.stopped in line for line in runs(log.lines, known)[-1])
+    return bool(known.stopped) and any(known.stopped in line for line in split_runs(log.lines, known)[-1])
 
 
-def without_error(log: LogEnd, known: LogMessages) -> list[Logged]:
+def without_error(log: LogTail, known: LogRules) -> list[LogEvidence]:
     """That the log of a server that does not serve ends without an error: nobody need read it for one."""
     entries = entries_since_start(log.lines, known)[-LAST_WORDS:]
     if was_stopped(log, known):
@@ -122,12 +122,14 @@ def without_error(log: LogEnd, known: LogMessages) -> list[Logged]:
     else:
         return []
     line = entries[-1].shown if entries else ""
-    return [Logged(servers=(log.server,), means=means, line=line, times=1, hint=hint, gist=means, age_s=log.quiet_s)]
+    return [
+        LogEvidence(servers=(log.server,), means=means, line=line, times=1, hint=hint, gist=means, age_s=log.quiet_s)
+    ]
 
 
-def of_one_that_runs(
-    log: LogEnd, known: LogMessages, *, is_blamed: bool, serves: bool, others_run: bool
-) -> list[Logged]:
+def running_server_evidence(
+    log: LogTail, known: LogRules, *, is_blamed: bool, serves: bool, others_run: bool
+) -> list[LogEvidence]:
     """What a server has logged lately. Of one that a finding blames, one error is enough.
 
     serves: then what it said while it started is over, unless it goes on saying so.
@@ -139,8 +141,8 @@ def of_one_that_runs(
     # Most of what ends a process has advice for one that has ended. This one has not.
     ends = tuple(one for one in known.ends if one.may_run_on)
     found = [
-        _known(log, trouble, times, shortened(line, trouble.marks), age_of.get(line))
-        for trouble, times, line in all_told(lines, known, ends=ends)
+        _known(log, trouble, times, shorten_line(line, trouble.marks), age_of.get(line))
+        for trouble, times, line in match_all(lines, known, ends=ends)
         if times >= trouble.times and not _is_harmless(trouble, known) and not _is_vague(trouble, known)
         if not trouble.others_run or (others_run and age_of.get(line, 0) <= STILL_S)
     ]
@@ -153,7 +155,7 @@ def of_one_that_runs(
     ]
     started_s = min((age for line, age in recent if known.start and known.start in line), default=None)
 
-    def counts(one: Logged) -> bool:
+    def counts(one: LogEvidence) -> bool:
         if started_s is None or one.age_s is None or started_s - one.age_s > STARTING_S:
             return True
         if not serves:
@@ -163,9 +165,9 @@ def of_one_that_runs(
     return [*[*filter(counts, found)][:KNOWN], *[*filter(counts, unknown)][:UNKNOWN_ONES]]
 
 
-def together(logged: Sequence[Logged]) -> tuple[Logged, ...]:
+def merge_evidence(logged: Sequence[LogEvidence]) -> tuple[LogEvidence, ...]:
     """Those that say the same as one. Known messages come first."""
-    alike: dict[str, list[Logged]] = {}
+    alike: dict[str, list[LogEvidence]] = {}
     for one in sorted(logged, key=lambda one: one.means is None):
         alike.setdefault(one.gist, []).append(one)
     return tuple(
@@ -180,24 +182,24 @@ def together(logged: Sequence[Logged]) -> tuple[Logged, ...]:
 
 
 def _with_unknown(
-    log: LogEnd,
-    known: LogMessages,
-    told: Sequence[tuple[Trouble, int, str]],
-    unknown: Sequence[Logged],
+    log: LogTail,
+    known: LogRules,
+    told: Sequence[tuple[LogRule, int, str]],
+    unknown: Sequence[LogEvidence],
     entries: Sequence[Entry] = (),
-) -> list[Logged]:
+) -> list[LogEvidence]:
     """A message that fits many causes counts only where there is no error that says more."""
     sure = [one for one in told if not unknown or not _is_vague(one[0], known)]
     found = []
     for one, times, line in sure[:KNOWN]:
-        said = _known(log, beneath(one, error_of(one, line, entries), known), times, line)
+        said = _known(log, resolve_wrapped_error(one, error_text(one, line, entries), known), times, line)
         is_family = one in known.troubles().get("vague", ())
         found.append(replace(said, hint=f"{said.hint}\n{NOT_THE_CAUSE}") if is_family else said)
     return [*found, *unknown]
 
 
-def _known(log: LogEnd, trouble: Trouble, times: int, line: str, age_s: float | None = None) -> Logged:
-    return Logged(
+def _known(log: LogTail, trouble: LogRule, times: int, line: str, age_s: float | None = None) -> LogEvidence:
+    return LogEvidence(
         servers=(log.server,),
         means=trouble.means,
         line=line,
@@ -209,13 +211,13 @@ def _known(log: LogEnd, trouble: Trouble, times: int, line: str, age_s: float | 
 
 
 def _unknown(
-    log: LogEnd,
-    known: LogMessages,
-    troubles: Sequence[Trouble],
+    log: LogTail,
+    known: LogRules,
+    troubles: Sequence[LogRule],
     entries: Sequence[Entry],
     at_least: int,
     age_of: dict[str, float] | None = None,
-) -> list[Logged]:
+) -> list[LogEvidence]:
     """The entries that come so often and that none of the troubles tells: the gravest, then the most frequent."""
     sure = [trouble for trouble in troubles if not _is_vague(trouble, known)]
     families = known.troubles().get("vague", ())
@@ -229,13 +231,13 @@ def _unknown(
         family = next((trouble for trouble in families if any(map(trouble.lines_in, texts))), None)
         read: tuple[str, ...] = ()
         if family and family.wraps:
-            family = beneath(family, newest.text, known)
+            family = resolve_wrapped_error(family, newest.text, known)
         else:
-            read = reading(newest.text, known, system=log.system).sentences
+            read = interpret_unknown_error(newest.text, known, system=log.system).sentences
         advice = (*([family.hint] if family else []), *read)
         advice = (*advice, NOT_THE_CAUSE) if family else advice
         found.append(
-            Logged(
+            LogEvidence(
                 servers=(log.server,),
                 means=family.means if family else None,
                 line=newest.shown,
@@ -265,9 +267,9 @@ def _is_grave(entry: Entry) -> bool:
     return entry.level in FATAL or (entry.is_error and any(_OF_JVM.match(one.kind) for one in entry.trace))
 
 
-def _is_harmless(trouble: Trouble, known: LogMessages) -> bool:
+def _is_harmless(trouble: LogRule, known: LogRules) -> bool:
     return trouble in known.troubles().get("harmless", ()) or trouble.advice.startswith("No harm")
 
 
-def _is_vague(trouble: Trouble, known: LogMessages) -> bool:
+def _is_vague(trouble: LogRule, known: LogRules) -> bool:
     return (trouble.key == UNKNOWN and trouble in known.ends) or trouble in known.troubles().get("vague", ())

@@ -12,15 +12,15 @@ from itertools import chain, islice
 from typing import TYPE_CHECKING, ClassVar
 
 from bdops.core.java_causes import cause_in
-from bdops.core.log_entries import ERROR, FATAL, LEVEL, Entry, entries_of
+from bdops.core.log_entries import ERROR, FATAL, LEVEL, Entry, parse_entries
 from bdops.core.log_filter import relevant_lines
 from bdops.core.log_tally import Tally, rule_set, with_script_output
-from bdops.core.log_text import CLASS_SHARING, plain, respelled, shortened, unwrapped
+from bdops.core.log_text import CLASS_SHARING, plain, respelled, shorten_line, unwrapped
 
 if TYPE_CHECKING:
-    from bdops.core.java_traces import Thrown
+    from bdops.core.java_traces import ThrownException
     from bdops.core.log_search import BuildMatcher
-    from bdops.core.parts import Parts, Reading
+    from bdops.core.parts import Interpretation, SubsystemTable
 
 MORE_FILES = (
     "set `LimitNOFILE` of its service to twice what it has (`grep 'open files' /proc/PID/limits`), 100000 at least "
@@ -65,7 +65,7 @@ _HINT_CHARS = 200
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Trouble:
+class LogRule:
     """Something that a log tells.
 
     marks: texts that its lines have in them, for the host to look for; `pattern` tells it from others with these.
@@ -117,7 +117,7 @@ class Trouble:
     def lines_in(self, text: str) -> list[str]:
         """The lines that tell it, oldest first."""
         for reset in (self.over, *self.unless_followed_by):
-            text = since(text, reset)
+            text = lines_since(text, reset)
         # To look for a text takes a hundredth of the time that a pattern does, and most are not there.
         if not any(mark in text for mark in self.marks):
             return []
@@ -137,7 +137,7 @@ class Trouble:
         return (m.start(next(filter(m.group, pattern.groupindex), 0)) for m in matches)
 
 
-STOPPED = Trouble(
+STOPPED = LogRule(
     means="it was told to stop, and did not crash",
     marks=("status=143",),
     # A host tells marked lines alone, without the start that came after the stop.
@@ -151,7 +151,7 @@ STOPPED = Trouble(
 )
 """What systemd writes when any Java server is stopped."""
 
-HOST_FILES = Trouble(
+HOST_FILES = LogRule(
     means="its host has as many files open as the kernel allows",
     marks=("Too many open files in system",),
     advice=(
@@ -162,7 +162,7 @@ HOST_FILES = Trouble(
 )
 """ENFILE of open(2). Its words begin with those of EMFILE, the limit of one process, so it must be tried first."""
 
-CONNTRACK = Trouble(
+CONNTRACK = LogRule(
     means="its host tracks as many connections as it may, and drops packets",
     marks=("conntrack: table full",),
     advice=(
@@ -173,7 +173,7 @@ CONNTRACK = Trouble(
 )
 """The kernel's line in `dmesg`, which people paste beside a server's errors."""
 
-FULL_COLLECTIONS = Trouble(
+FULL_COLLECTIONS = LogRule(
     means="its heap ran full, and Java stopped it for a full collection",
     marks=("Full GC (", "Pause Full ("),
     pattern=r"(?:Full GC|Pause Full) \((?:Allocation Failure|Ergonomics|G1 Compaction Pause|G1 Evacuation Pause)\)",
@@ -186,7 +186,7 @@ FULL_COLLECTIONS = Trouble(
 )
 """In the log of Java's garbage collector. Not those that a full metaspace, `jmap` or System.gc() has asked for."""
 
-CGROUPS = Trouble(
+CGROUPS = LogRule(
     means="its Java cannot read the limits of its container",
     marks=("CgroupInfo", "CgroupV2Subsystem", "CgroupController"),
     advice=(
@@ -196,7 +196,7 @@ CGROUPS = Trouble(
 )
 """It ends the thread that first uses JMX. The exception may have no text: then only its stack tells."""
 
-TINY_HEAP = Trouble(
+TINY_HEAP = LogRule(
     means="its Java is given too small a heap to start",
     marks=("Too small initial heap", "Too small maximum heap"),
     advice=(
@@ -208,7 +208,7 @@ TINY_HEAP = Trouble(
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class LogMessages:
+class LogRules:
     """What bdops knows of one system's logs.
 
     troubles: what they can tell, by kind, read when it is asked for. `ends` has why a process ends, the surest first;
@@ -229,7 +229,7 @@ class LogMessages:
     preface: a pattern of what ends a client's words before those of the server. A search is better without them.
     """
 
-    troubles: Callable[[], Mapping[str, tuple[Trouble, ...]]]
+    troubles: Callable[[], Mapping[str, tuple[LogRule, ...]]]
     build_matcher: BuildMatcher
     start: str = ""
     failed: str = ""
@@ -238,20 +238,20 @@ class LogMessages:
     joined: str = ""
     stopped: str = ""
     place: str = ""
-    parts: Callable[[], Parts] | None = None
+    parts: Callable[[], SubsystemTable] | None = None
     progress: str = ""
-    slow_steps: Callable[[Sequence[str]], list[tuple[Trouble, int, str]]] = lambda lines: []
+    slow_steps: Callable[[Sequence[str]], list[tuple[LogRule, int, str]]] = lambda lines: []
     neighbours: tuple[str, ...] = ()
     cautions: tuple[tuple[str, str], ...] = ()
     preface: str = ""
 
     @property
-    def ends(self) -> tuple[Trouble, ...]:
+    def ends(self) -> tuple[LogRule, ...]:
         """Why a process ends."""
         return self.troubles()["ends"]
 
     @property
-    def others(self) -> tuple[Trouble, ...]:
+    def others(self) -> tuple[LogRule, ...]:
         """All else that a log tells."""
         lists = (found for kind, found in self.troubles().items() if kind not in ("ends", "waits"))
         return tuple(chain.from_iterable(lists))
@@ -271,28 +271,28 @@ class ServerLog:
     error: str | None = None
 
 
-def reading(
-    error: str, known: LogMessages | None, *, system: str = "", trace: Sequence[Thrown] | None = None
-) -> Reading:
+def interpret_unknown_error(
+    error: str, known: LogRules | None, *, system: str = "", trace: Sequence[ThrownException] | None = None
+) -> Interpretation:
     """What an error tells by itself. `trace`: what was thrown, where that is known better than from its text."""
     from bdops.core import parts  # Checks of healthy servers need none of it.
 
     return parts.read(error, known.parts(), trace) if known and known.parts else parts.read_any(error, system)
 
 
-def beneath(trouble: Trouble, error: str, known: LogMessages) -> Trouble:
+def resolve_wrapped_error(trouble: LogRule, error: str, known: LogRules) -> LogRule:
     """A wrapper with what the error in it tells; any other trouble with the cautions for that error."""
     if not trouble.wraps:
         first = [said for pattern, said in known.cautions if re.search(pattern, error)]
         return replace(trouble, advice=". ".join((*first, trouble.advice))) if first else trouble
-    read = reading(error, known)
+    read = interpret_unknown_error(error, known)
     advice = ". ".join(read.beneath(trouble.marks, trouble.advice))
     if advice == trouble.advice:
         return trouble
     return replace(trouble, means=read.means or trouble.means, advice=advice, key=READ)
 
 
-def error_of(trouble: Trouble, line: str, entries: Sequence[Entry]) -> str:
+def error_text(trouble: LogRule, line: str, entries: Sequence[Entry]) -> str:
     """The newest entry with a trouble's line, and the stack that its thread has logged just before if it has none."""
     at = next((n for n in reversed(range(len(entries))) if trouble.lines_in(entries[n].text)), None)
     if at is None:
@@ -305,31 +305,31 @@ def error_of(trouble: Trouble, line: str, entries: Sequence[Entry]) -> str:
     return entry.text if stack is entry else "\n".join((entry.text, *stack.lines[1:]))
 
 
-def since(text: str, mark: str) -> str:
+def lines_since(text: str, mark: str) -> str:
     """The text from where the mark is there last; all of it where it is not."""
     return text[max(0, text.rfind(mark)) :] if mark else text
 
 
-def recognise(lines: Iterable[str], troubles: Sequence[Trouble]) -> tuple[Trouble, str] | None:
+def find_rule(lines: Iterable[str], troubles: Sequence[LogRule]) -> tuple[LogRule, str] | None:
     """The first of these troubles that the lines tell, with the newest line that does; None for none."""
     text = "\n".join(lines)
     for trouble in troubles:
         if len(told := trouble.lines_in(text)) >= trouble.times:
             if trouble.key == UNKNOWN and (cause := cause_in(told[-1], system=trouble.system)):
                 named = replace(trouble, means=cause.means, advice=cause.advice, key="")
-                return named, shortened(told[-1], cause.marks)
-            if trouble.frame and (frame := re.search(trouble.frame, since(text, told[-1]))):
+                return named, shorten_line(told[-1], cause.marks)
+            if trouble.frame and (frame := re.search(trouble.frame, lines_since(text, told[-1]))):
                 trouble = replace(trouble, means=f"{trouble.means}, in {frame[1]}")
-            return trouble, shortened(told[-1], trouble.marks)
+            return trouble, shorten_line(told[-1], trouble.marks)
     return None
 
 
-def trouble_of(error: str, known: LogMessages) -> Trouble | None:
+def match_entry(error: str, known: LogRules) -> LogRule | None:
     """What the error of a job or an application means, by the list `of_work`; None for an unknown one."""
     return next((trouble for trouble in known.troubles().get("of_work", ()) if trouble.lines_in(error)), None)
 
 
-def told_by(error: str, known: LogMessages) -> Trouble | None:
+def match_error(error: str, known: LogRules) -> LogRule | None:
     """What an error means that a server has passed on, by all lists: it may be one from another server's log."""
     vague = known.troubles().get("vague", ())
     others, ends, families = (_with_marks(error, rules, known) for rules in (known.others, known.ends, vague))
@@ -337,31 +337,31 @@ def told_by(error: str, known: LogMessages) -> Trouble | None:
     return next((trouble for trouble in every if trouble.lines_in(error)), None)
 
 
-def _with_marks(text: str, troubles: Iterable[Trouble], known: LogMessages) -> list[Trouble]:
+def _with_marks(text: str, troubles: Iterable[LogRule], known: LogRules) -> list[LogRule]:
     """Return the troubles that have a mark in the text."""
     marks = rule_set(known).line_search.texts_in(text)
     return [trouble for trouble in troubles if not marks.isdisjoint(trouble.marks)]
 
 
-def meaning(error: str, known: LogMessages) -> Trouble | None:
+def describe_error(error: str, known: LogRules) -> LogRule | None:
     """The same with what is beneath a wrapper, or what an unknown error tells by itself: as in a log."""
-    if trouble := told_by(error, known):
-        return beneath(trouble, error, known)
-    read = reading(error, known)
+    if trouble := match_error(error, known):
+        return resolve_wrapped_error(trouble, error, known)
+    read = interpret_unknown_error(error, known)
     means = read.means or "an error that bdops does not know"
-    return Trouble(marks=(), means=means, advice=". ".join(read.said), key=READ) if read.is_placed else None
+    return LogRule(marks=(), means=means, advice=". ".join(read.said), key=READ) if read.is_placed else None
 
 
-def with_advice(hint: str, errors: Iterable[tuple[str, str]], known: LogMessages) -> str:
+def with_advice(hint: str, errors: Iterable[tuple[str, str]], known: LogRules) -> str:
     """A hint, and a line for each of these errors that is known, after its name. No advice comes twice."""
     named: dict[str, str] = {}
     for name, error in errors:
-        if trouble := trouble_of(error, known):
+        if trouble := match_entry(error, known):
             named.setdefault(trouble.advice, name)
     return "\n".join((hint, *(f"{name}: {advice}" for advice, name in named.items() if advice != hint)))
 
 
-def as_written(lines: Iterable[str], known: LogMessages) -> Iterable[str]:
+def as_written(lines: Iterable[str], known: LogRules) -> Iterable[str]:
     """The lines of a given file. A short paste is unwrapped, if that shows a new message and hides no cause.
 
     One that shows no message at all may have been typed again: it gets the quotes and capitals of the server.
@@ -383,7 +383,7 @@ def as_written(lines: Iterable[str], known: LogMessages) -> Iterable[str]:
     return few
 
 
-def explain(lines: Iterable[str], known: LogMessages) -> Iterator[tuple[Trouble, int, str]]:
+def explain(lines: Iterable[str], known: LogRules) -> Iterator[tuple[LogRule, int, str]]:
     """All that a log tells since the server's last start: what, how often, and the newest line that does.
 
     Of what ends a process the surest alone, as the other lines are about the same. Each line counts once. In an excerpt
@@ -391,8 +391,8 @@ def explain(lines: Iterable[str], known: LogMessages) -> Iterator[tuple[Trouble,
     """
     left = iter(lines)
     few = list(islice(left, _EXCERPT + 1))
-    told = all_told(chain(few, left), known, ends=known.ends)
-    found = [(trouble, times, shortened(line, trouble.marks)) for trouble, times, line in told]
+    told = match_all(chain(few, left), known, ends=known.ends)
+    found = [(trouble, times, shorten_line(line, trouble.marks)) for trouble, times, line in told]
     is_excerpt = len(few) <= _EXCERPT
     often = [said for said in found if said[1] >= (min(said[0].times, 2) if is_excerpt else said[0].times)]
     harmless = known.troubles().get("harmless", ())
@@ -401,38 +401,38 @@ def explain(lines: Iterable[str], known: LogMessages) -> Iterator[tuple[Trouble,
     yield from often
 
 
-def all_told(
-    lines: Iterable[str], known: LogMessages, *, ends: Sequence[Trouble] = ()
-) -> Iterator[tuple[Trouble, int, str]]:
+def match_all(
+    lines: Iterable[str], known: LogRules, *, ends: Sequence[LogRule] = ()
+) -> Iterator[tuple[LogRule, int, str]]:
     """Yield each trouble since the last start with its count and its last line: the surest of `ends`, then the others.
 
     An error counts once, by its deepest matching line.
     """
-    tally = Tally(telling(lines, known), known)
+    tally = Tally(relevant_log_lines(lines, known), known)
     end = _newest_end(tally.text, list(filter(tally.has_matches, ends)), known)
     for trouble, count in tally.assign((*([end[0]] if end else []), *known.others)):
         yield trouble, count.lines, count.last
 
 
-def _newest_end(text: str, ends: Sequence[Trouble], known: LogMessages) -> tuple[Trouble, str] | None:
+def _newest_end(text: str, ends: Sequence[LogRule], known: LogRules) -> tuple[LogRule, str] | None:
     launches = [found.start() for found in re.finditer(re.escape(known.launched), text)] if known.launched else []
     tails = (text[at:].split("\n") for at in (*reversed(launches[-_FEW:]), 0))
-    return next(filter(None, (recognise(tail, ends) for tail in tails)), None)
+    return next(filter(None, (find_rule(tail, ends) for tail in tails)), None)
 
 
-def _since_start(lines: list[str], known: LogMessages) -> list[str]:
+def _since_start(lines: list[str], known: LogRules) -> list[str]:
     """The lines of the last run, with what its script wrote before it."""
     first = max((n for n, line in enumerate(lines) if known.start and known.start in line), default=0)
     return lines[with_script_output(lines, first, known) :]
 
 
-def is_known(entry: Entry, known: LogMessages) -> bool:
+def is_known(entry: Entry, known: LogRules) -> bool:
     """Whether any message that bdops knows is in an entry."""
     text = entry.text
     return any(trouble.lines_in(text) for trouble in _with_marks(text, (*known.ends, *known.others), known))
 
 
-def chief_of(entries: Sequence[Entry]) -> tuple[Entry, int] | None:
+def most_relevant_entry(entries: Sequence[Entry]) -> tuple[Entry, int] | None:
     """The last of these entries with an exception, else the most frequent one; and how often it comes."""
     alike: dict[str, list[Entry]] = {}
     for one in reversed([one for one in entries if one.trace] or entries):
@@ -441,22 +441,22 @@ def chief_of(entries: Sequence[Entry]) -> tuple[Entry, int] | None:
     return (chief[0], len(chief)) if chief else None
 
 
-def entries_since_start(lines: Iterable[str], known: LogMessages) -> list[Entry]:
+def entries_since_start(lines: Iterable[str], known: LogRules) -> list[Entry]:
     """The entries of a server's last run."""
-    entries = entries_of(_since_start([line for raw in lines for line in plain(raw)], known))
+    entries = parse_entries(_since_start([line for raw in lines for line in plain(raw)], known))
     return [replace(one, level=ERROR[0]) if _is_of_failed_work(one, known) else one for one in entries]
 
 
-def _is_of_failed_work(entry: Entry, known: LogMessages) -> bool:
+def _is_of_failed_work(entry: Entry, known: LogRules) -> bool:
     return bool(known.failed and not entry.is_error and re.match(known.failed, entry.text) and entry.trace)
 
 
-def failures_in(entries: Sequence[Entry], known: LogMessages) -> list[Entry]:
+def failures_in(entries: Sequence[Entry], known: LogRules) -> list[Entry]:
     """Those that tell of failed work, also without an exception."""
     return [entry for entry in entries if known.failed and re.match(known.failed, entry.text)]
 
 
-def gravest(entries: Sequence[Entry]) -> tuple[Entry, int] | None:
+def most_severe(entries: Sequence[Entry]) -> tuple[Entry, int] | None:
     """A FATAL entry among the last ones, else the last error of either level, and how many entries follow it.
 
     An error that only says that the server gives up yields to one with an exception right before it.
@@ -469,13 +469,13 @@ def gravest(entries: Sequence[Entry]) -> tuple[Entry, int] | None:
     return None
 
 
-def is_foreign(lines: Iterable[str], known: LogMessages) -> bool:
+def is_foreign(lines: Iterable[str], known: LogRules) -> bool:
     """Is there text, and no sign that a server logged it: no level, and not its start?"""
     text = [line for raw in lines for line in plain(raw) if line.strip()]
     return bool(text) and not any(LEVEL.search(line) or (known.start and known.start in line) for line in text)
 
 
-def runs(lines: Iterable[str], known: LogMessages) -> list[list[str]]:
+def split_runs(lines: Iterable[str], known: LogRules) -> list[list[str]]:
     """The lines from each start of the server to the next, the last run last; one run where no start is seen."""
     found: list[list[str]] = [[]]
     for line in lines:
@@ -485,25 +485,25 @@ def runs(lines: Iterable[str], known: LogMessages) -> list[list[str]]:
     return found
 
 
-def why_ended(lines: Iterable[str], known: LogMessages) -> tuple[Trouble, str] | None:
+def find_exit_cause(lines: Iterable[str], known: LogRules) -> tuple[LogRule, str] | None:
     """Why a server that is down ended, with the line that tells it; None where it does not.
 
     Of one that was told to stop only its service's journal tells: what it wrote before is not why it ended.
     One that is started again and again may just have begun anew: then the run before tells. What was wrong before it
     served last is over.
     """
-    for before, run in enumerate(reversed(runs(lines, known)[-2:])):
+    for before, run in enumerate(reversed(split_runs(lines, known)[-2:])):
         # What is over with a start is over in the run before.
         ends = [t for t in known.ends if not before or (t.over != known.start and t is not STOPPED)]
         if known.stopped and any(known.stopped in line for line in run):
-            return None if before else recognise(run, (STOPPED,))
-        if found := _newest_end(since("\n".join(run), known.joined), ends, known):
+            return None if before else find_rule(run, (STOPPED,))
+        if found := _newest_end(lines_since("\n".join(run), known.joined), ends, known):
             return found
         if known.joined and any(known.joined in line for line in run):
             return None
     return None
 
 
-def telling(lines: Iterable[str], known: LogMessages) -> Iterator[str]:
+def relevant_log_lines(lines: Iterable[str], known: LogRules) -> Iterator[str]:
     """Return the lines of a log that contain a known text, each with its exception and causes."""
     return relevant_lines(lines, rule_set(known).line_search)

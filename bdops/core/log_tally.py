@@ -24,7 +24,7 @@ from bdops.core.log_entries import DEEPEST, EXCEPTION, THROWN
 from bdops.core.log_search import TextSearch, blocks, count_chars, line_indexes
 
 if TYPE_CHECKING:
-    from bdops.core.log_messages import LogMessages, Trouble
+    from bdops.core.log_messages import LogRule, LogRules
 
 WINDOW_CHARS = 4 << 20
 SMALL_WINDOW_LINES = 2000
@@ -50,7 +50,7 @@ class Reach(Enum):
     DISTANT = auto()
 
 
-def reach_of(rule: Trouble) -> Reach:
+def reach_of(rule: LogRule) -> Reach:
     """Return how far a rule's pattern can look, judged by its source."""
     source = rule.pattern + rule.within
     rest = source.replace(THROWN, "").replace(DEEPEST, "")
@@ -64,7 +64,7 @@ def reach_of(rule: Trouble) -> Reach:
 class RuleSet:
     """The rules of one system, prepared for searching. Rules that match the same lines share an index."""
 
-    def __init__(self, known: LogMessages) -> None:
+    def __init__(self, known: LogRules) -> None:
         self.known = known
         self.rules = list({_identity(rule): rule for rule in (*known.ends, *known.others)}.values())
         self._indexes = {_identity(rule): index for index, rule in enumerate(self.rules)}
@@ -83,20 +83,20 @@ class RuleSet:
         texts = chain(self._texts, *(rule.unless_followed_by for rule in self.rules))
         return TextSearch(texts, self.known.build_matcher)
 
-    def index(self, rule: Trouble) -> int:
+    def index(self, rule: LogRule) -> int:
         return self._indexes[_identity(rule)]
 
-    def resets(self, rule: Trouble) -> tuple[str, ...]:
+    def resets(self, rule: LogRule) -> tuple[str, ...]:
         """Return the texts after which the earlier matches of a rule no longer count."""
         return (rule.over, *rule.unless_followed_by, self.known.joined if rule.others_run else "")
 
 
-def _identity(rule: Trouble) -> tuple[object, ...]:
+def _identity(rule: LogRule) -> tuple[object, ...]:
     return rule.marks, rule.pattern, rule.within, rule.over, rule.unless_followed_by, rule.others_run
 
 
 @cache
-def rule_set(known: LogMessages) -> RuleSet:
+def rule_set(known: LogRules) -> RuleSet:
     """Return the prepared rules of a system."""
     return RuleSet(known)
 
@@ -146,10 +146,10 @@ class _Window:
         known = self._rules.known
         return with_script_output(self.lines, max(0, self.last_line_with(known.start)), known)
 
-    def _marked(self, rule: Trouble) -> list[int]:
+    def _marked(self, rule: LogRule) -> list[int]:
         return sorted(set(chain.from_iterable(self._by_text.get(mark, ()) for mark in rule.marks)))
 
-    def _match(self, rule: Trouble) -> list[int]:
+    def _match(self, rule: LogRule) -> list[int]:
         resets = self._rules.resets(rule)
         first = max(self.run_start, self.last_line_with(*resets))
         first_text = self.lines[first][max((0, *map(self.lines[first].rfind, filter(None, resets)))) :]
@@ -166,12 +166,12 @@ class _Window:
         scope = sorted({*scope, *self._last_of_each_text}) if reach is Reach.DISTANT else scope
         return self._match_together(rule, scope[bisect_left(scope, first) :], {first: first_text})
 
-    def _match_together(self, rule: Trouble, scope: Sequence[int], replaced: Mapping[int, str]) -> list[int]:
+    def _match_together(self, rule: LogRule, scope: Sequence[int], replaced: Mapping[int, str]) -> list[int]:
         """Apply a pattern to some lines as one text."""
         texts = list(map(replaced.get, scope, map(self.lines.__getitem__, scope)))
         return [scope[line] for line in _matching_lines(rule, texts)]
 
-    def _match_apart(self, rule: Trouble, marked: list[int], first: int) -> list[int]:
+    def _match_apart(self, rule: LogRule, marked: list[int], first: int) -> list[int]:
         """Apply a pattern once to each distinct entry that has a mark."""
         lines = self.lines if _depends_on_digits(rule) else self._lines_with_zeros
         bounds = self._entry_starts
@@ -225,17 +225,17 @@ class _Window:
         return {line for lines in self._by_text.values() for line in lines[-KEPT_PER_TEXT:]}
 
 
-def _matching_lines(rule: Trouble, lines: Sequence[str]) -> list[int]:
+def _matching_lines(rule: LogRule, lines: Sequence[str]) -> list[int]:
     offsets = rule.offsets_in("\n".join(lines) + "\n")
     return sorted(set(line_indexes(map(len, lines), offsets)) - {len(lines)})
 
 
-def _depends_on_digits(rule: Trouble) -> bool:
+def _depends_on_digits(rule: LogRule) -> bool:
     """Return whether a pattern has a digit outside its quantifiers, or a backreference."""
     return bool(re.search(r"\d|\(\?P=", re.sub(r"(?<!\\)\{[\d,]+\}", "", rule.pattern)))
 
 
-def with_script_output(lines: Sequence[str], start: int, known: LogMessages) -> int:
+def with_script_output(lines: Sequence[str], start: int, known: LogRules) -> int:
     """Return the first line of a run that starts at `start`, including what its start script wrote before."""
     while start and known.script and re.search(known.script, lines[start - 1]):
         start -= 1
@@ -258,7 +258,7 @@ class Count:
 class Tally:
     """The matches of all rules in the lines that `telling` selects from a log."""
 
-    def __init__(self, lines: Iterable[str], known: LogMessages) -> None:
+    def __init__(self, lines: Iterable[str], known: LogRules) -> None:
         self._rules = rule_set(known)
         self._counts: dict[Signature, Count] = {}
         self._lines: list[str] = []
@@ -267,11 +267,11 @@ class Tally:
         self._retained = 0
         self._read(lines)
 
-    def has_matches(self, rule: Trouble) -> bool:
+    def has_matches(self, rule: LogRule) -> bool:
         """Return whether the rule matches a line, even one that another rule takes."""
         return self._rules.index(rule) in self._matching
 
-    def assign(self, rules: Iterable[Trouble]) -> Iterator[tuple[Trouble, Count]]:
+    def assign(self, rules: Iterable[LogRule]) -> Iterator[tuple[LogRule, Count]]:
         """Give each line to the first of these rules that matches it. Yield the rules that have lines."""
         remaining = dict(self._counts)
         for rule in filter(self.has_matches, rules):

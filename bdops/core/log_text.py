@@ -142,7 +142,7 @@ def _unescaped(quoted: str) -> str:
         return quoted.strip('"')
 
 
-def shortened(line: str, marks: Iterable[str] = ()) -> str:
+def shorten_line(line: str, marks: Iterable[str] = ()) -> str:
     """Without its time, its thread and its packages, which say nothing in a list of findings, and without secrets.
 
     A long line loses what wraps: its start stays, what is around the first of the marks, and its deepest cause or end.

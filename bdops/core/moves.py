@@ -12,7 +12,7 @@ GROWN, GROWN_BYTES = 1.5, 1 << 30
 """A saved plan no longer holds when it copies so many times its bytes, and at least so many more."""
 
 
-class Moving(Protocol):
+class MoveSpec(Protocol):
     """What is copied, and to whom: the bytes are those of all its new copies."""
 
     @property
@@ -23,7 +23,7 @@ class Moving(Protocol):
     def copied_bytes(self) -> int: ...
 
 
-class Standing(Protocol):
+class MoveProgress(Protocol):
     """How far a move has come (`waiting`, `moving`, or else), and which server takes, and gives, each of its copies."""
 
     @property
@@ -34,8 +34,8 @@ class Standing(Protocol):
     def givers(self) -> Sequence[Hashable]: ...
 
 
-M = TypeVar("M", bound=Moving)
-S = TypeVar("S", bound=Standing)
+M = TypeVar("M", bound=MoveSpec)
+S = TypeVar("S", bound=MoveProgress)
 
 
 def batches(moves: Iterable[M], *, max_bytes: int, max_moves: int) -> list[list[M]]:

@@ -8,8 +8,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import islice, takewhile
 
-from bdops.core.log_messages import Trouble
-from bdops.core.units import listed
+from bdops.core.log_messages import LogRule
+from bdops.core.units import format_list
 
 FIRST_FRAME = "#0 "
 AGAIN = "Take another dump some seconds later: only what stays the same is stuck"
@@ -64,7 +64,7 @@ def _function(frame: str) -> str:
     return text.partition("(")[0].strip().rpartition(" ")[2]
 
 
-def native_threads_in(lines: Iterable[str]) -> list[NativeThread]:
+def parse_native_threads(lines: Iterable[str]) -> list[NativeThread]:
     """Each thread as it was dumped last. None for a crash, whose other threads only stood where they were."""
     threads: dict[str | int, tuple[str, list[str]]] = {}
     calls: list[str] = []
@@ -82,7 +82,7 @@ def native_threads_in(lines: Iterable[str]) -> list[NativeThread]:
     return [NativeThread(name=name, calls=tuple(calls)) for name, calls in threads.values()]
 
 
-def standstills_of(threads: Sequence[NativeThread], known: Sequence[Trouble]) -> Iterator[tuple[Trouble, int, str]]:
+def find_stalls(threads: Sequence[NativeThread], known: Sequence[LogRule]) -> Iterator[tuple[LogRule, int, str]]:
     """What threads wait for, how many do, and where: known waits, locks, other crowds, and floods of threads."""
     left = [one for one in threads if one.is_in(_LOCKS) or one.is_in(_WAITS)]
     elsewhere = [one for one in threads if not any(map(one.is_in, (_LOCKS, _WAITS, _RESTS)))]
@@ -92,24 +92,24 @@ def standstills_of(threads: Sequence[NativeThread], known: Sequence[Trouble]) ->
             yield trouble, len(waiting), waiting[0].place
     for place, count in Counter(one.place for one in left if one.is_in(_LOCKS)).most_common(_SHOWN):
         advice = f"The dump does not say who holds it: look for another thread in that code. {AGAIN}"
-        yield Trouble(marks=(), means=f"threads wait for a lock in {place}", advice=advice), count, place
+        yield LogRule(marks=(), means=f"threads wait for a lock in {place}", advice=advice), count, place
     waiting = [one for one in left if not one.is_in(_LOCKS)]
     for verb, some, least in (("wait", waiting, 1 if len(threads) <= _CHOSEN else _MANY), ("are", elsewhere, _MANY)):
         places = Counter(one.place for one in some if one.place != _NO_PLACE and not _IDLE.search(one.place))
         for place, count in places.most_common(_SHOWN):
             if count >= least:
                 advice = f"That may be where they idle. {AGAIN}. Then look for that function in the issue tracker"
-                yield Trouble(marks=(), means=f"threads {verb} in {place}", advice=advice), count, place
+                yield LogRule(marks=(), means=f"threads {verb} in {place}", advice=advice), count, place
     for name, count in Counter(one.name for one in threads if one.name).most_common(1):
         if count >= _FLOOD:
             advice = "If they only ever get more, they leak. Their name tells the pool. A restart helps for a time"
-            yield Trouble(marks=(), means=f"very many threads are named `{name}`", advice=advice), count, name
+            yield LogRule(marks=(), means=f"very many threads are named `{name}`", advice=advice), count, name
 
 
-def without_a_standstill(threads: Sequence[NativeThread]) -> str:
+def describe_no_stall(threads: Sequence[NativeThread]) -> str:
     """What to make of stacks in which `standstills_of` finds nothing. gdb's `bt` on a core file prints just one."""
     if len(threads) == 1 and threads[0].place != _NO_PLACE and not any(map(threads[0].is_in, (_LOCKS, _WAITS, _RESTS))):
-        own = listed(islice(dict.fromkeys(filter(_is_own, threads[0].calls)), _SHOWN))
+        own = format_list(islice(dict.fromkeys(filter(_is_own, threads[0].calls)), _SHOWN))
         return (
             f"This is the stack of one thread, in {own}. Is it from a core file? Then the server crashed there. Give "
             "`log` its .out file, which tells what it was working on, and look for these functions in the issue "

@@ -9,7 +9,7 @@ from bdops.core.units import format_duration
 
 
 @dataclass
-class Pace:
+class Rate:
     """What is left of a drain, over time. It stands still when nothing has changed for more than `stalled_s`."""
 
     stalled_s: float
@@ -18,7 +18,7 @@ class Pace:
     _most: tuple[float, int] = field(default=(0.0, 0), init=False)
     """When most was left, and how much: servers count what is to be moved only after a while."""
 
-    def stands_still(self, left: int, *, at_work: bool = False) -> bool:
+    def is_stalled(self, left: int, *, at_work: bool = False) -> bool:
         """Take down what is left now. `at_work`: the servers move something, though nothing has got less yet."""
         now = time.monotonic()
         if left >= self._most[1]:

@@ -11,9 +11,9 @@ from dataclasses import dataclass, field, replace
 from itertools import takewhile
 
 from bdops.core.java_families import THAT_METHOD, is_foreign_call, meaning_of, reading_of, thrower_of
-from bdops.core.java_traces import Thrown, calls_of, thrown_in, without_frames
+from bdops.core.java_traces import ThrownException, parse_trace, trace_frames, without_frames
 from bdops.core.log_entries import EXIT_CODE
-from bdops.core.log_text import shortened
+from bdops.core.log_text import shorten_line
 from bdops.core.shell import command
 
 DO_AS_TOLD = "The message says what to do: begin with its own words"
@@ -56,7 +56,7 @@ _SAYS_LITTLE = re.compile(
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Part:
+class Subsystem:
     """Errors with the same first `look`. `name` says whose they are, or `means` what kind of trouble.
 
     Patterns tell it, in this order: `words` in the deepest cause; `code` in a call, a class or a logger; `weak` in the
@@ -80,7 +80,7 @@ class Part:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Parts:
+class SubsystemTable:
     """What bdops knows of the parts of one system. In each list the first that fits counts.
 
     leads, notes: lists of what is said before the part, and after it. `\\1` in their looks is a group of their words.
@@ -95,10 +95,10 @@ class Parts:
     """
 
     system: str
-    parts: tuple[Part, ...]
-    leads: tuple[tuple[Part, ...], ...] = ()
-    notes: tuple[tuple[Part, ...], ...] = ()
-    ids: tuple[tuple[Part, ...], ...] = ()
+    parts: tuple[Subsystem, ...]
+    leads: tuple[tuple[Subsystem, ...], ...] = ()
+    notes: tuple[tuple[Subsystem, ...], ...] = ()
+    ids: tuple[tuple[Subsystem, ...], ...] = ()
     ports: Mapping[int, str] = field(default_factory=dict)
     settings: Mapping[str, str] = field(default_factory=dict)
     setting: str = r"(?<![\w./@$-])[a-z][\w-]*(?:\.[a-z][\w-]*){1,12}(?![\w(/-]|\.\w|:\d)"
@@ -116,7 +116,7 @@ class Parts:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Reading:
+class Interpretation:
     """What is `said` of an error, the most useful first. `cause`: the words of its deepest one.
 
     is_placed: a part, a library or a setting was found, and not only what its class means.
@@ -142,7 +142,7 @@ class Reading:
             return self.said
         # The wrapper and the part in it may give the same warning.
         advice = ". ".join(one for one in advice.split(". ") if one not in self.said)
-        cause = shortened(self.cause).rstrip(". ")
+        cause = shorten_line(self.cause).rstrip(". ")
         says_little = not cause or (len(cause.split()) < FEW_WORDS and not self.is_placed)
         if says_little or any(mark in self.cause for mark in marks):
             return (*self.said, advice)
@@ -155,7 +155,7 @@ class Reading:
 class _Error:
     """`words` are all of it without stacks and noise, `whole` these and its calls. `messages`: the deepest first."""
 
-    trace: Sequence[Thrown]
+    trace: Sequence[ThrownException]
     calls: Sequence[str]
     logger: str
     messages: Sequence[str]
@@ -163,11 +163,11 @@ class _Error:
     words: str
     whole: str
 
-    def allows(self, part: Part) -> bool:
+    def allows(self, part: Subsystem) -> bool:
         return bool(re.search(part.needs, self.whole)) and not re.search(part.unless, self.whole)
 
 
-def read(text: str, table: Parts, trace: Sequence[Thrown] | None = None) -> Reading:
+def read(text: str, table: SubsystemTable, trace: Sequence[ThrownException] | None = None) -> Interpretation:
     """Of an error with all its lines. `trace`: what was thrown, where that is known better than from the text."""
     trace = _trace(text) if trace is None else trace
     error = _error(text, trace, table)
@@ -180,7 +180,7 @@ def read(text: str, table: Parts, trace: Sequence[Thrown] | None = None) -> Read
     told = [DO_AS_TOLD] if says_what_to_do(error.cause) and not means else []
     first = (*whose, *settings) if means else (*settings, *whose)
     said = (*leads, *told, *first, *meant, *named[:2], *_notes(table.notes, error))
-    return Reading(
+    return Interpretation(
         said=(*dict.fromkeys(said), *_how_it_ended(text)) if said else (),
         general=() if said else read_any(text, table.system, error.trace).said,
         cause=_error(text, trace, replace(table, names=_NEVER)).cause,
@@ -190,10 +190,10 @@ def read(text: str, table: Parts, trace: Sequence[Thrown] | None = None) -> Read
     )
 
 
-def read_any(text: str, system: str, trace: Sequence[Thrown] | None = None) -> Reading:
+def read_any(text: str, system: str, trace: Sequence[ThrownException] | None = None) -> Interpretation:
     """Of a system that has no table: what any Java server's error tells."""
     read = reading_of(_trace(text) if trace is None else trace, system=system)
-    return Reading(said=(*read, *_how_it_ended(text)))
+    return Interpretation(said=(*read, *_how_it_ended(text)))
 
 
 def _how_it_ended(text: str) -> Iterator[str]:
@@ -217,14 +217,14 @@ def says_what_to_do(message: str) -> bool:
     return bool(_ADVISES.search(message))
 
 
-def _trace(text: str) -> list[Thrown]:
+def _trace(text: str) -> list[ThrownException]:
     if place := _PLACE.search(text[-_CHARS:]):
-        return [Thrown(text.removesuffix(place[0]).rpartition(" ... ")[2], (place[1],))]
+        return [ThrownException(text.removesuffix(place[0]).rpartition(" ... ")[2], (place[1],))]
     lines = text.split("\n")
-    return thrown_in(lines[1:]) or thrown_in(lines)
+    return parse_trace(lines[1:]) or parse_trace(lines)
 
 
-def _error(text: str, trace: Sequence[Thrown], table: Parts) -> _Error:
+def _error(text: str, trace: Sequence[ThrownException], table: SubsystemTable) -> _Error:
     def clean(said: str) -> str:
         return re.sub(f"{table.noise}|{table.names}", " ", without_frames(_ends(said)), flags=re.MULTILINE)
 
@@ -232,13 +232,13 @@ def _error(text: str, trace: Sequence[Thrown], table: Parts) -> _Error:
     logger = re.search(table.logger, head[:_HEAD_CHARS])
     # What comes before the class in a line was written before the error, and names settings that are not its own.
     messages = [_ends(one.text[max(0, one.text.find(one.kind)) :]) for one in reversed(trace)][:_CALLS]
-    messages += [] if thrown_in([head]) else [head[logger.end() if logger else 0 :] if trace else _ends(text)]
+    messages += [] if parse_trace([head]) else [head[logger.end() if logger else 0 :] if trace else _ends(text)]
     words = clean("\n".join(line for line in text.split("\n") if not line.lstrip().startswith("at ")))
     cause = next((clean(one.text) for one in reversed(trace) if not one.is_bare), words)
     bare = trace[-1].kind if trace and trace[-1].is_bare else ""
     cause = re.split(table.before, cause)[-1].strip()
     trace = [] if re.search(table.passed_on, text) else trace
-    calls = [call.replace(".lambda$", ".") for call in dict.fromkeys(calls_of(trace))][:_CALLS]
+    calls = [call.replace(".lambda$", ".") for call in dict.fromkeys(trace_frames(trace))][:_CALLS]
     return _Error(
         trace=trace,
         calls=calls,
@@ -254,7 +254,7 @@ def _ends(text: str) -> str:
     return text if len(text) <= 2 * _CHARS else f"{text[:_CHARS]}\n{text[-_CHARS:]}"
 
 
-def _origin(error: _Error, table: Parts) -> tuple[Part | None, tuple[str, ...], tuple[str, ...]]:
+def _origin(error: _Error, table: SubsystemTable) -> tuple[Subsystem | None, tuple[str, ...], tuple[str, ...]]:
     """The part; sentences on whose error it is, with the looks; and one on what its class means."""
     parts = [part for part in table.parts if error.allows(part)]
     above, by_code = _by_calls(error, parts, table)
@@ -283,7 +283,7 @@ def _origin(error: _Error, table: Parts) -> tuple[Part | None, tuple[str, ...], 
     return part, tuple(said for each in whose for said in each if said), meant
 
 
-def _is_own_bug(error: _Error, table: Parts) -> bool:
+def _is_own_bug(error: _Error, table: SubsystemTable) -> bool:
     """A null, or a failed check that has no words for a user."""
     for one in error.trace[-1:]:
         if re.search(r"NullPointerException|IllegalStateException(?:: null)?\s*$", one.text):
@@ -291,14 +291,14 @@ def _is_own_bug(error: _Error, table: Parts) -> bool:
     return False
 
 
-def _whose(part: Part, call: str, *, is_caller: bool) -> str:
+def _whose(part: Subsystem, call: str, *, is_caller: bool) -> str:
     if not part.name or not call:
         return part.name and f"It seems to be about {part.name}"
     where = call if part.foreign else ".".join(call.split(".")[-2:])
     return f"It {'was called by' if is_caller else 'comes from'} {part.name} ({where})"
 
 
-def _by_words(error: _Error, parts: Sequence[Part], table: Parts) -> tuple[Part, str] | None:
+def _by_words(error: _Error, parts: Sequence[Subsystem], table: SubsystemTable) -> tuple[Subsystem, str] | None:
     if table.spelled:
         own = [re.sub(table.own, "", call) for call in error.calls if re.match(table.own, call)]
         native = re.findall(r"\d+# +\w+::([\w:]+)", error.whole)
@@ -310,7 +310,9 @@ def _by_words(error: _Error, parts: Sequence[Part], table: Parts) -> tuple[Part,
     return next(((part, "") for part in fits), None)
 
 
-def _by_calls(error: _Error, parts: Sequence[Part], table: Parts) -> tuple[tuple[str, ...], tuple[Part, str] | None]:
+def _by_calls(
+    error: _Error, parts: Sequence[Subsystem], table: SubsystemTable
+) -> tuple[tuple[str, ...], tuple[Subsystem, str] | None]:
     """The calls of other code that threw it, and the innermost call that is of a part, with that."""
     above: list[str] = []
     asked: set[str] = set()
@@ -331,7 +333,7 @@ def _by_calls(error: _Error, parts: Sequence[Part], table: Parts) -> tuple[tuple
     return tuple(above), None
 
 
-def _by_the_rest(error: _Error, parts: Sequence[Part], table: Parts) -> tuple[Part, str] | None:
+def _by_the_rest(error: _Error, parts: Sequence[Subsystem], table: SubsystemTable) -> tuple[Subsystem, str] | None:
     for name in (*(one.kind for one in error.trace[-1:]), error.logger):
         if part := _by_code(name, parts, table):
             return part, name
@@ -339,15 +341,15 @@ def _by_the_rest(error: _Error, parts: Sequence[Part], table: Parts) -> tuple[Pa
     return next(((part, said if said in error.calls else "") for part, said in weak), None)
 
 
-def _by_code(name: str, parts: Sequence[Part], table: Parts) -> Part | None:
+def _by_code(name: str, parts: Sequence[Subsystem], table: SubsystemTable) -> Subsystem | None:
     return None if re.match(table.others, name) else next((p for p in parts if re.search(p.code, name)), None)
 
 
-def _is_plain(name: str, table: Parts) -> bool:
+def _is_plain(name: str, table: SubsystemTable) -> bool:
     return bool(re.match(table.helpers, name) or re.match(table.own, name))
 
 
-def _setting(error: _Error, table: Parts) -> tuple[str, ...]:
+def _setting(error: _Error, table: SubsystemTable) -> tuple[str, ...]:
     """Where the first setting is set that its messages name, from the deepest on."""
     names = (name for text in error.messages for name in re.findall(table.setting, text))
     for name in (name for name in names if not _HOST_OR_FILE.search(name)):
@@ -356,7 +358,7 @@ def _setting(error: _Error, table: Parts) -> tuple[str, ...]:
     return ()
 
 
-def _port(text: str, table: Parts) -> Iterator[str]:
+def _port(text: str, table: SubsystemTable) -> Iterator[str]:
     ports = "|".join(map(str, table.ports)) or _NEVER
     named = re.finditer(rf"\b([\w.-]{{0,80}}\w)(?::|, ?port[:=] ?)({ports})\b", _ends(text))
     # `be_port:9060` is a field of something that is printed, and no address.
@@ -371,11 +373,11 @@ def _port(text: str, table: Parts) -> Iterator[str]:
         yield f"{at[1]}:{at[2]} is by default {table.ports[int(at[2])]}: see that server in `{status}`{step}"
 
 
-def _notes(lists: Sequence[Sequence[Part]], error: _Error, *, is_explained: bool = True) -> Iterator[str]:
+def _notes(lists: Sequence[Sequence[Subsystem]], error: _Error, *, is_explained: bool = True) -> Iterator[str]:
     """Of each list the first that fits. What only leads to the error is `weak`, and left out once that is there."""
     for notes in lists:
         for note in filter(error.allows, notes):
             found = re.search(note.words, error.words) or (not is_explained and re.search(note.weak, error.words))
             if found or any(re.search(note.code, call) for call in error.calls):
-                yield note.look.replace(r"\1", shortened(found[1])) if found and found.lastindex else note.look
+                yield note.look.replace(r"\1", shorten_line(found[1])) if found and found.lastindex else note.look
                 break

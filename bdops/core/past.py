@@ -13,7 +13,7 @@ from bdops.core.trend import Forecast, Recorded, forecasts
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Past:
+class HistorySummary:
     """`since` is what was asked for, `first_at` the run that is compared with; None when there was none before this."""
 
     since: datetime
@@ -25,7 +25,7 @@ class Past:
     trends: tuple[Forecast, ...]
 
 
-def firsts(series: Iterable[Series], survey: Survey) -> tuple[Change, ...]:
+def first_occurrences(series: Iterable[Series], survey: Survey) -> tuple[Change, ...]:
     """What is not ok in a run and has never been recorded before: a new cluster, a check that was switched on."""
     at = survey.taken_at
     known = {(s.subject, s.code) for s in series if any(x.at < at for x in s.samples)}
@@ -44,7 +44,9 @@ def firsts(series: Iterable[Series], survey: Survey) -> tuple[Change, ...]:
     )
 
 
-def look_back(series: Iterable[Series], recorded: Iterable[Recorded], survey: Survey, since: datetime) -> Past:
+def summarize_history(
+    series: Iterable[Series], recorded: Iterable[Recorded], survey: Survey, since: datetime
+) -> HistorySummary:
     """Hold a run against what was recorded before it. `recorded` may reach further back than the samples do."""
     at = survey.taken_at
     results = {(r.subject, r.code): r for r in survey.results}
@@ -61,7 +63,7 @@ def look_back(series: Iterable[Series], recorded: Iterable[Recorded], survey: Su
         for m in recorded
         if (value := now.get((m.subject, m.code, m.name))) is not None
     ]
-    return Past(
+    return HistorySummary(
         since=since,
         first_at=min(moments, default=None),
         runs=len(moments),

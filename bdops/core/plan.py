@@ -16,13 +16,13 @@ from typing import Any, Literal
 from bdops.core.gate import GateFacts
 from bdops.core.loss import Loss, PlannedLoss
 from bdops.core.redaction import redact
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.core.waves import Candidate, WaveMode, plan_waves
 
 PLAN_VERSION = 2
 """Version 2 added `losses`."""
 
-SERVICE_ACTS = frozenset({"restart", "stop", "start"})
+SERVICE_ACTIONS = frozenset({"restart", "stop", "start"})
 """The acts that go through the service manager, the same for all components."""
 
 Phase = Literal["", "failure", "end"]
@@ -243,7 +243,7 @@ def steps_in_waves(
     return tuple(result)
 
 
-def left_out(names: Collection[str], why: str) -> tuple[Target, ...]:
+def not_undone(names: Collection[str], why: str) -> tuple[Target, ...]:
     """For `Actor.reversal`: a target without acts, which only tells what an undo leaves as it is."""
     every = sorted(names)
-    return (Target(name=listed(every, 6), acts=(), role="note", note=why, args={"names": every}),) if names else ()
+    return (Target(name=format_list(every, 6), acts=(), role="note", note=why, args={"names": every}),) if names else ()

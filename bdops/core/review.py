@@ -11,7 +11,7 @@ from bdops.core.result import Column
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Sheet:
+class SavedTable:
     """A table that is kept: its first rows as JSON values, and how many `more` there were.
 
     Two columns `X_before` and `X_after` are drawn as bars.
@@ -24,12 +24,12 @@ class Sheet:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Figures:
+class SavedReport:
     """A report that is kept, such as a planner's. `facts` are in words. `expected_s`: None where it tells no time."""
 
     summary: str = ""
     facts: Mapping[str, str] = field(default_factory=dict)
-    sheets: tuple[Sheet, ...] = ()
+    sheets: tuple[SavedTable, ...] = ()
     expected_s: float | None = None
 
 
@@ -42,7 +42,7 @@ class Review:
     `saved_digest` and `saved_by` are those of the saved plan that a job was started from.
     """
 
-    figures: Figures | None = None
+    figures: SavedReport | None = None
     consequences: tuple[str, ...] = ()
     waits: tuple[Reason, ...] = ()
     accepted: tuple[Reason, ...] = ()

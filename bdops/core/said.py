@@ -12,7 +12,7 @@ import textwrap
 from itertools import pairwise
 
 
-def said_of_fields(kind: type) -> dict[str, str]:
+def field_docstrings(kind: type) -> dict[str, str]:
     """The string below each field (or member) of a class in its source, of its bases too, in their order."""
     found = {}
     for base in reversed(kind.__mro__):

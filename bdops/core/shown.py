@@ -17,7 +17,7 @@ from bdops.core.redaction import redact, redact_data
 T = TypeVar("T")
 
 
-def shown(text: str, *, lines: bool = False) -> str:
+def sanitize(text: str, *, lines: bool = False) -> str:
     """Return the text redacted and escaped. With `lines` it keeps its line ends and tabs."""
     return escaped(redact(text), lines=lines)
 
@@ -29,7 +29,7 @@ def escaped(text: str, *, lines: bool = False) -> str:
     return "".join(c if _is_harmless(c) or (lines and c in "\n\t") else _escaped(c) for c in text)
 
 
-def all_shown(value: T) -> T:
+def sanitize_all(value: T) -> T:
     """A result with every text in it as `shown`: dataclasses, mappings, tuples and lists, through and through.
 
     A field `hint` keeps its line ends. Whoever writes it indents its lines, so that none passes for something else.

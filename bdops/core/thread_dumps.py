@@ -7,9 +7,9 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
-from bdops.core.log_messages import Trouble
-from bdops.core.native_stacks import AGAIN, native_threads_in, standstills_of
-from bdops.core.units import listed
+from bdops.core.log_messages import LogRule
+from bdops.core.native_stacks import AGAIN, find_stalls, parse_native_threads
+from bdops.core.units import format_list
 
 STATE = "java.lang.Thread.State: "
 
@@ -83,29 +83,33 @@ def _has_head(block: list[str]) -> bool:
     return any(all(word in text for word in words) for words in _HEAD_WORDS) and any(map(_HEAD.match, block))
 
 
-def threads_in(lines: Iterable[str]) -> list[Thread]:
+def parse_threads(lines: Iterable[str]) -> list[Thread]:
     """The threads of the last dump in these lines; none where there is no dump."""
     last = "\n".join(line.rstrip() for line in lines).rpartition(_BEGINS)[2]
     return [Thread(name=name, state=state, stack=stack) for name, state, stack in _THREAD.findall(last)]
 
 
-def troubles_in(
-    lines: Sequence[str], threads: Sequence[Thread], waits: Sequence[Trouble]
-) -> list[tuple[Trouble, int, str]]:
+def find_thread_problems(
+    lines: Sequence[str], threads: Sequence[Thread], waits: Sequence[LogRule]
+) -> list[tuple[LogRule, int, str]]:
     """All that the last dump in these lines and its `threads` tell, the gravest first. It may be one of `pstack`."""
-    native = standstills_of(native_threads_in(lines), waits)
+    native = find_stalls(parse_native_threads(lines), waits)
     return [*deadlocks_in(lines), *waits_of(threads, waits), *leaks_of(threads), *native]
 
 
-def deadlocks_in(lines: Iterable[str]) -> Iterator[tuple[Trouble, int, str]]:
+def deadlocks_in(lines: Iterable[str]) -> Iterator[tuple[LogRule, int, str]]:
     """Those that `jstack` itself has found in the last dump, as `waits_of`. Only it knows who holds a Lock."""
     for told in "\n".join(lines).rpartition(_BEGINS)[2].split("Found one Java-level deadlock")[1:]:
         if names := re.findall(r'(?m)^("[^\n]*"):', told.partition("Java stack information")[0]):
             advice = "Only a restart ends that. Keep this dump, and look for their stacks in the issue tracker"
-            yield Trouble(marks=(), means=f"{listed(names)} are in a deadlock", advice=advice), len(names), names[0]
+            yield (
+                LogRule(marks=(), means=f"{format_list(names)} are in a deadlock", advice=advice),
+                len(names),
+                names[0],
+            )
 
 
-def waits_of(threads: Sequence[Thread], known: Sequence[Trouble]) -> Iterator[tuple[Trouble, int, str]]:
+def waits_of(threads: Sequence[Thread], known: Sequence[LogRule]) -> Iterator[tuple[LogRule, int, str]]:
     """What threads wait for, how many do, and the name of one: the known waits, then the most wanted monitors."""
     left = [one for one in threads if one.state != "RUNNABLE"]
     for trouble in known:
@@ -122,15 +126,15 @@ def waits_of(threads: Sequence[Thread], known: Sequence[Trouble]) -> Iterator[tu
         if holder and (taken := holder.where_it_took(lock)) != holder.place:
             who += f". It took the lock in {taken}"
         means = f"threads wait for a lock in {blocked[0].place}"
-        yield Trouble(marks=(), means=means, advice=f"{who}. {AGAIN}"), len(blocked), blocked[0].name
+        yield LogRule(marks=(), means=means, advice=f"{who}. {AGAIN}"), len(blocked), blocked[0].name
     # Java calls a thread RUNNABLE while it waits for a socket.
     if writing := [one for one in threads if ".awaitWritable(" in one.stack]:
         advice = f"`ss -tn` shows who, by a Send-Q that stays full: have that client read or close. {AGAIN}"
         means = f"threads wait in {writing[0].place} until the other end reads"
-        yield Trouble(marks=(), means=means, advice=advice), len(writing), writing[0].name
+        yield LogRule(marks=(), means=means, advice=advice), len(writing), writing[0].name
 
 
-def leaks_of(threads: Sequence[Thread]) -> Iterator[tuple[Trouble, int, str]]:
+def leaks_of(threads: Sequence[Thread]) -> Iterator[tuple[LogRule, int, str]]:
     """Many idle threads whose names repeat. A pool numbers its threads, so one pool is no leak, however large it is."""
     families: dict[str, list[str]] = {}
     for one in threads:
@@ -140,7 +144,7 @@ def leaks_of(threads: Sequence[Thread]) -> Iterator[tuple[Trouble, int, str]]:
         pools = max(Counter(_POOL_NUMBER.sub("pool", name) for name in names).values())
         if len(names) >= _MANY_THREADS and pools >= _MANY_POOLS:
             means = f"idle threads `{family}` were started {pools:,} times over"
-            yield Trouble(marks=(), means=means, advice=_LEAKS), len(names), names[0]
+            yield LogRule(marks=(), means=means, advice=_LEAKS), len(names), names[0]
 
 
 def most_frequent(threads: Sequence[Thread]) -> str:

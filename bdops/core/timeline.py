@@ -10,7 +10,7 @@ from statistics import median
 
 from bdops.core.changes import Series
 from bdops.core.checks import Severity
-from bdops.core.traces import PROCESS, SETTING, Dated, Difference
+from bdops.core.traces import PROCESS, SETTING, Difference, StartTime
 
 SLACK = timedelta(seconds=5)
 """By so much the clock of a host may differ from ours, and what it tells is still the same event."""
@@ -18,7 +18,7 @@ LEAST_GAP = timedelta(minutes=30)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Happening:
+class TimelineEvent:
     """One entry: `what` happened to the `objects` of a subject (`cluster/component`, or a cluster).
 
     With `not_before` it was noticed `at`, and happened at some time between the two. `by` is None where nobody knows.
@@ -39,23 +39,23 @@ class Timeline:
     """The happenings since a time, the oldest first. `unknown` says in sentences what could not be known."""
 
     since: datetime
-    happenings: tuple[Happening, ...]
+    happenings: tuple[TimelineEvent, ...]
     unknown: tuple[str, ...]
 
 
-def of_checks(series: Iterable[Series]) -> Iterator[Happening]:
+def check_events(series: Iterable[Series]) -> Iterator[TimelineEvent]:
     """Each time that a check came to another severity. Its words are given where it is bad, so that the rest folds."""
     for s in series:
         for old, new in pairwise(s.samples):
             if old.severity is not new.severity:
                 words = f": {new.summary}" if new.severity in (Severity.WARNING, Severity.CRITICAL) else ""
                 what = f"{old.severity.value} -> {new.severity.value}{words}"
-                yield Happening(
+                yield TimelineEvent(
                     at=new.at, not_before=old.at, kind="check", subject=s.subject, objects=(s.code,), what=what
                 )
 
 
-def of_difference(subject: str, d: Difference) -> Happening:
+def difference_events(subject: str, d: Difference) -> TimelineEvent:
     """A difference between two runs, in words. That of a process belongs to its instance's component."""
     name = d.owner or d.name
     if d.kind == PROCESS:
@@ -67,19 +67,21 @@ def of_difference(subject: str, d: Difference) -> Happening:
         what = f"created: {d.new}" if d.new else "added"
     else:
         what = "gone" if d.new is None else f"{d.old} -> {d.new}"
-    return Happening(at=d.at, not_before=d.not_before, kind=d.kind, subject=subject, objects=(name,), what=what)
+    return TimelineEvent(at=d.at, not_before=d.not_before, kind=d.kind, subject=subject, objects=(name,), what=what)
 
 
-def of_dated(subject: str, dated: Dated) -> Happening:
+def dated_events(subject: str, dated: StartTime) -> TimelineEvent:
     """What a server knows the time of."""
     what = "started" if dated.kind == PROCESS else "created"
-    return Happening(at=dated.at, kind=dated.kind, subject=subject, objects=(dated.name,), what=what)
+    return TimelineEvent(at=dated.at, kind=dated.kind, subject=subject, objects=(dated.name,), what=what)
 
 
-def merged(by_jobs: Iterable[Happening], dated: Iterable[Happening], noticed: Iterable[Happening]) -> list[Happening]:
+def merge_events(
+    by_jobs: Iterable[TimelineEvent], dated: Iterable[TimelineEvent], noticed: Iterable[TimelineEvent]
+) -> list[TimelineEvent]:
     """All in the order of time, and each start or creation once: a job knows who it was, a server knows when."""
     found = list(by_jobs)
-    known: dict[tuple[str, str, tuple[str, ...]], list[Happening]] = {}
+    known: dict[tuple[str, str, tuple[str, ...]], list[TimelineEvent]] = {}
     for one in (h for h in found if h.kind == PROCESS):
         known.setdefault((one.kind, one.subject, one.objects), []).append(one)
     for one in (*dated, *noticed):
@@ -90,17 +92,17 @@ def merged(by_jobs: Iterable[Happening], dated: Iterable[Happening], noticed: It
     return _folded(sorted(found, key=lambda h: h.at))
 
 
-def _is_same(one: Happening, other: Happening) -> bool:
-    def sort(h: Happening) -> str:
+def _is_same(one: TimelineEvent, other: TimelineEvent) -> bool:
+    def sort(h: TimelineEvent) -> str:
         return h.what.partition(":")[0].removeprefix("re")
 
     meets = (one.not_before or one.at) <= other.at + SLACK and (other.not_before or other.at) <= one.at + SLACK
     return meets and sort(one) == sort(other)
 
 
-def _folded(happenings: Sequence[Happening]) -> list[Happening]:
+def _folded(happenings: Sequence[TimelineEvent]) -> list[TimelineEvent]:
     """The same at the same time is one entry: a default that changes for a thousand topics."""
-    objects: dict[Happening, list[str]] = {}
+    objects: dict[TimelineEvent, list[str]] = {}
     for one in happenings:
         objects.setdefault(replace(one, objects=()), []).extend(one.objects)
     return [replace(one, objects=tuple(names)) for one, names in objects.items()]

@@ -14,7 +14,7 @@ SETTING, PROCESS = "setting", "restart"
 
 
 @dataclass(frozen=True, slots=True)
-class Traits:
+class Attributes:
     """All of one kind that one owner has, by name: the settings of `topic orders`, or (no owner) the topics.
 
     A name that is missing is not there. What could not be read gives no Traits at all, and so no difference.
@@ -26,7 +26,7 @@ class Traits:
 
 
 @dataclass(frozen=True, slots=True)
-class Dated:
+class StartTime:
     """When something began, as a server tells it: a process (its instance's name), or a thing that was created."""
 
     kind: str
@@ -35,19 +35,19 @@ class Dated:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Traces(Generic[S]):
+class ChangeTracking(Generic[S]):
     """A component's part in `bdops changes`. `blind` says in a sentence what of it bdops does not see."""
 
-    traits: Callable[[S], Iterable[Traits]] = lambda state: ()
-    dated: Callable[[S], Iterable[Dated]] = lambda state: ()
+    traits: Callable[[S], Iterable[Attributes]] = lambda state: ()
+    dated: Callable[[S], Iterable[StartTime]] = lambda state: ()
     blind: str = ""
 
 
 @dataclass(frozen=True, slots=True)
-class Seen:
+class RecordedAttributes:
     """Traits as they were `at` the last recorded run that could read them. `first_at` is the first such run."""
 
-    traits: Traits
+    traits: Attributes
     first_at: datetime
     at: datetime
 
@@ -65,7 +65,7 @@ class Difference:
     at: datetime
 
 
-def differences(seen: Iterable[Seen], traits: Iterable[Traits], at: datetime) -> Iterator[Difference]:
+def differences(seen: Iterable[RecordedAttributes], traits: Iterable[Attributes], at: datetime) -> Iterator[Difference]:
     """How the traits of a run differ from those seen before it. What is seen for the first time has not changed."""
     last = {(s.traits.kind, s.traits.owner): s for s in seen if s.at < at}
     for now in traits:

@@ -91,7 +91,7 @@ def format_duration(seconds: float) -> str:
     return f"{whole} s"
 
 
-def listed(names: Iterable[str], limit: int = 6) -> str:
+def format_list(names: Iterable[str], limit: int = 6) -> str:
     """`a, b, c and 4 more`."""
     every = list(names)
     more = len(every) - limit

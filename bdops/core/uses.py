@@ -6,8 +6,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 
 from bdops.core.checks import CheckResult, Severity
-from bdops.core.units import listed
-from bdops.core.why import Causes, Problem
+from bdops.core.units import format_list
+from bdops.core.why import CauseGraph, Problem
 
 
 def used_by(clusters: Iterable[str], uses: Mapping[str, Sequence[str]]) -> list[str]:
@@ -19,7 +19,7 @@ def used_by(clusters: Iterable[str], uses: Mapping[str, Sequence[str]]) -> list[
     return found[given:]
 
 
-def causes_elsewhere(causes: Causes) -> tuple[str, ...]:
+def causes_elsewhere(causes: CauseGraph) -> tuple[str, ...]:
     """A line for each check whose findings have their cause in another cluster."""
     found: dict[tuple[str, str], dict[str, None]] = defaultdict(dict)
     for problem in causes.problems:
@@ -27,10 +27,10 @@ def causes_elsewhere(causes: Causes) -> tuple[str, ...]:
             if link.cause.cluster != problem.cluster:
                 pair = (f"{problem.subject} {problem.code}", f"{link.cause.subject} {link.cause.code}")
                 found[pair] |= dict.fromkeys(cause.object for cause in link.causes)
-    return tuple(f"likely cause of {one}: {cause} {listed(names, 3)}" for (one, cause), names in found.items())
+    return tuple(f"likely cause of {one}: {cause} {format_list(names, 3)}" for (one, cause), names in found.items())
 
 
-def unread_notes(causes: Causes, problems: Iterable[Problem], results: Sequence[CheckResult]) -> list[str]:
+def unread_notes(causes: CauseGraph, problems: Iterable[Problem], results: Sequence[CheckResult]) -> list[str]:
     """A line for each used cluster that may have the cause of one of these problems, and did not tell."""
     checked = {result.subject.partition("/")[0] for result in results}
     unknown = {(r.subject.partition("/")[0], r.code): r for r in results if r.severity is Severity.UNKNOWN}

@@ -23,7 +23,7 @@ from bdops.core.log_check import hint_about
 from bdops.core.onset import Onset, recorded_onset
 
 if TYPE_CHECKING:
-    from bdops.core.log_evidence import Logged
+    from bdops.core.log_evidence import LogEvidence
 
 By = Literal["place", "object", "cluster", "named", "uses"]
 
@@ -63,7 +63,7 @@ class Tier(IntEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Used:
+class ExternalDependency:
     """Checks of a component that another one stands on, and by which evidence their findings explain one of that.
 
     `named`: the symptom's detail names the cause's object, or what that is a part of (a partition's topic).
@@ -123,7 +123,7 @@ class Causation:
     same_place: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     same_object: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     cluster_wide: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
-    used: Mapping[str, tuple[Used, ...]] = field(default_factory=dict)
+    used: Mapping[str, tuple[ExternalDependency, ...]] = field(default_factory=dict)
     only_critical: frozenset[str] = frozenset()
     any_severity: frozenset[str] = frozenset()
     together: frozenset[str] = frozenset()
@@ -138,7 +138,7 @@ class Causation:
         return {code: tier for tier, codes in self.tiers.items() for code in codes}
 
 
-def all_causation(parts: Iterable[Causation]) -> Causation:
+def merge_causation(parts: Iterable[Causation]) -> Causation:
     """What the components say, as one table: the cause may be in another component than the symptom."""
     found = list(parts)
     return Causation(
@@ -197,7 +197,7 @@ class Link:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Explained:
+class Explanation:
     """Problems of one check that have the same causes, and those. `via` is what each of `because` has in common.
 
     `logged` is what the logs say of the servers that they blame.
@@ -211,9 +211,9 @@ class Explained:
     hint: str | None
     via: tuple[str, ...] = ()
     by: tuple[By, ...] = ()
-    because: tuple[Explained, ...] = ()
+    because: tuple[Explanation, ...] = ()
     blames: tuple[str, ...] = ()
-    logged: tuple[Logged, ...] = ()
+    logged: tuple[LogEvidence, ...] = ()
 
     @property
     def evidence(self) -> tuple[str, ...]:
@@ -236,7 +236,7 @@ class Explained:
         return 1 + max((one.depth for one in self.because), default=0)
 
 
-def problems_of(results: Iterable[CheckResult], history: Iterable[Series] = ()) -> tuple[Problem, ...]:
+def find_problems(results: Iterable[CheckResult], history: Iterable[Series] = ()) -> tuple[Problem, ...]:
     """What is wrong in the results of checks. What could not be read is not wrong: see `CheckResult.severity`."""
     samples = {(series.subject, series.code): series.samples for series in history}
     found = []
@@ -266,7 +266,7 @@ def host_of(name: str) -> str:
     return f"{parts[0]}/{parts[2]}" if len(parts) > 2 else name
 
 
-class Causes:
+class CauseGraph:
     """The causes of each of some problems, found by what they share; made once, asked as often as wanted.
 
     `uses` has by cluster the other clusters that it uses. `subjects` are all that were checked (`prod/zk`).
@@ -307,9 +307,9 @@ class Causes:
         self._links: dict[Problem, tuple[Link, ...]] = {}
 
     @classmethod
-    def in_survey(cls, survey: Survey, causation: Causation, *, history: Iterable[Series] = ()) -> Causes:
+    def in_survey(cls, survey: Survey, causation: Causation, *, history: Iterable[Series] = ()) -> CauseGraph:
         """Of all that a run of checks has found. `history` has earlier runs, which show when each finding began."""
-        return cls(problems_of(survey.results, history), causation, survey.uses, {r.subject for r in survey.results})
+        return cls(find_problems(survey.results, history), causation, survey.uses, {r.subject for r in survey.results})
 
     def of(self, problem: Problem) -> tuple[Link, ...]:
         """The nearest causes: what it names itself of a system that it uses, else the same object's, else one for each
@@ -334,7 +334,10 @@ class Causes:
 
     def sought_elsewhere(self, problem: Problem) -> set[tuple[str, str]]:
         """The checks of used clusters, as (cluster, code), that could explain a problem."""
-        rules = [*self._rules.used.get(problem.code, ()), Used(self._rules.cluster_wide.get(problem.code, ()))]
+        rules = [
+            *self._rules.used.get(problem.code, ()),
+            ExternalDependency(self._rules.cluster_wide.get(problem.code, ())),
+        ]
         return {
             (cluster, code)
             for rule in rules
@@ -344,7 +347,7 @@ class Causes:
             if cluster != problem.cluster
         }
 
-    def explain(self, problems: Iterable[Problem]) -> tuple[Explained, ...]:
+    def explain(self, problems: Iterable[Problem]) -> tuple[Explanation, ...]:
         """The problems with their causes, down to the last ones; like ones together, the worst and deepest first."""
         groups: dict[Hashable, list[Problem]] = defaultdict(list)
         for problem in problems:
@@ -374,7 +377,7 @@ class Causes:
             for link in self.of(problem)
         )
 
-    def _explained(self, group: Sequence[Problem]) -> Explained:
+    def _explained(self, group: Sequence[Problem]) -> Explanation:
         first = group[0]
         links = [self.of(problem) for problem in group]
         details = list(dict.fromkeys(p.detail for p in group))
@@ -382,7 +385,7 @@ class Causes:
         whole = len(details) == 1 or (len(details) <= 3 and all(p.object == first.object for p in group))
         blamed = {name for problem in group for name in problem.blames}
         columns = list(zip(*links, strict=True))
-        return Explained(
+        return Explanation(
             subject=first.subject,
             code=first.code,
             severity=first.severity,
@@ -395,12 +398,12 @@ class Causes:
             blames=tuple(sorted(blamed)),
         )
 
-    def _behind(self, links: Sequence[Link]) -> Explained:
+    def _behind(self, links: Sequence[Link]) -> Explanation:
         """The causes of like links, as one."""
         causes = list(dict.fromkeys(cause for link in links for cause in link.causes))
         return self._explained(causes) if links[0].by == "place" else self.explain(causes)[0]
 
-    def _as_cause(self, cause: Explained, of: Problem) -> Explained:
+    def _as_cause(self, cause: Explanation, of: Problem) -> Explanation:
         return replace(cause, hint=of.hint) if of.hint and self._repeats(cause) else cause
 
     def _find(self, problem: Problem) -> tuple[Link, ...]:
@@ -425,7 +428,7 @@ class Causes:
         telling = tuple(link for link in found if self.of(link.cause) or not self._repeats(link.cause))
         return telling or self._of_cluster(problem, tier) or tuple(found)
 
-    def _repeats(self, cause: Problem | Explained) -> bool:
+    def _repeats(self, cause: Problem | Explanation) -> bool:
         """Whether it only says again what it explains."""
         words = self._rules.repeats.get(cause.code)
         return bool(words and cause.detail.endswith(words))
@@ -558,26 +561,26 @@ def matching(problems: Iterable[Problem], target: str) -> tuple[Problem, ...]:
     return ()
 
 
-def blamed_in(explained: Sequence[Explained]) -> list[str]:
+def blamed_in(explained: Sequence[Explanation]) -> list[str]:
     """The places that explanations blame: of the worst first, and of each its last causes first."""
     return list(dict.fromkeys(name for one in explained for name in (*blamed_in(one.because), *one.blames)))
 
 
 def with_logs(
-    explained: Sequence[Explained], logged: Sequence[Logged]
-) -> tuple[tuple[Explained, ...], tuple[Logged, ...]]:
+    explained: Sequence[Explanation], logged: Sequence[LogEvidence]
+) -> tuple[tuple[Explanation, ...], tuple[LogEvidence, ...]]:
     """What each server has logged below the first and deepest finding that blames it; and what is left over."""
-    from bdops.core.log_evidence import together
+    from bdops.core.log_evidence import merge_evidence
 
     left = list(logged)
 
-    def placed(one: Explained) -> Explained:
+    def placed(one: Explanation) -> Explanation:
         because = tuple(map(placed, one.because))
         own = [said for said in left if said.servers[0] in one.blames]
         left[:] = [said for said in left if said not in own]
-        return replace(one, because=because, logged=together(own))
+        return replace(one, because=because, logged=merge_evidence(own))
 
-    return tuple(map(placed, explained)), together(left)
+    return tuple(map(placed, explained)), merge_evidence(left)
 
 
 def _named(detail: str, candidates: Sequence[Problem]) -> list[tuple[Problem, str]]:

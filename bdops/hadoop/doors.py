@@ -7,17 +7,17 @@ from functools import partial
 from typing import TYPE_CHECKING, Protocol
 
 from bdops.core.actor import Ticket
-from bdops.core.door import WEB_QUESTION, Sign
+from bdops.core.door import HTTP_PROBE, Signature
 from bdops.core.model import Instance, Kerberos, Tls
 from bdops.core.timeouts import request_timeout
 from bdops.hadoop.http import HttpServer
-from bdops.hosts.lookups import addresses_by_dns
+from bdops.hosts.lookups import resolve_addresses
 from bdops.net.http import Negotiate
 
 if TYPE_CHECKING:
     from bdops.hadoop.rpc import Connection, Login
 
-RPC_SIGN = Sign(system="a Hadoop RPC port", ask=WEB_QUESTION, answer=rb"HTTP request to a Hadoop IPC port")
+RPC_SIGN = Signature(system="a Hadoop RPC port", ask=HTTP_PROBE, answer=rb"HTTP request to a Hadoop IPC port")
 _JMX = b"GET /jmx?qry=Hadoop:service=*,name=JvmMetrics HTTP/1.0\r\nHost: bdops\r\n\r\n"
 _LINES = {"HADOOP_KERBEROS": "security: kerberos", "KERBEROS_NOT_OFFERED": "security: simple"}
 
@@ -35,19 +35,19 @@ class Settings(Protocol):
     def web_tls(self) -> Tls | None: ...
 
 
-def web_sign(service: str) -> Sign:
+def web_sign(service: str) -> Signature:
     """How the web server of a `NameNode`, or another service as its beans name it, is known."""
-    return Sign(system=f"the web server of a {service}", ask=_JMX, answer=f"service={service},".encode())
+    return Signature(system=f"the web server of a {service}", ask=_JMX, answer=f"service={service},".encode())
 
 
-def login_words(s: Settings) -> str:
+def describe_login(s: Settings) -> str:
     """Who bdops is there, for people."""
     if s.security == "simple":
         return f"{s.user}, not proved"
     return f"{s.kerberos.principal if s.kerberos and s.kerberos.principal else 'whoever ran kinit'} by Kerberos"
 
 
-def other_login(code: str, tls: bool, timeout_s: float) -> str | None:
+def suggest_security_setting(code: str, tls: bool, timeout_s: float) -> str | None:
     """What the inventory must say where a server takes another login: `Door.mend`."""
     return _LINES.get(code)
 
@@ -73,7 +73,7 @@ def web(instance: Instance, *, timeout_s: float, until: float | None = None) -> 
         timeout_s=timeout_s,
         tls=s.web_tls,
         until=until,
-        negotiate=negotiation(s, partial(name_of, instance), timeout_s=timeout_s),
+        negotiate=negotiation(s, partial(principal_host, instance), timeout_s=timeout_s),
     )
 
 
@@ -87,7 +87,7 @@ def negotiation(s: Settings, name: Callable[[], str], *, timeout_s: float) -> Ne
     return lambda: own.negotiate(name())
 
 
-def ticket_of(s: Settings, *, timeout_s: float) -> Ticket | None:
+def kerberos_ticket(s: Settings, *, timeout_s: float) -> Ticket | None:
     """What ends by itself of that which proves who we are. Raises BdopsError when there is no ticket."""
     if s.security == "simple":
         return None
@@ -101,21 +101,21 @@ def _login(instance: Instance, timeout_s: float) -> Login:
     from bdops.hosts.kerberos import KerberosLogin
 
     own = KerberosLogin(instance.settings.kerberos or Kerberos(), timeout_s=timeout_s)
-    return lambda channel, where, until: logged_in(channel, own, partial(is_name_of, instance), where, until)
+    return lambda channel, where, until: logged_in(channel, own, partial(matches_hostname, instance), where, until)
 
 
-def name_of(instance: Instance) -> str:
+def principal_host(instance: Instance) -> str:
     """The host's name in its servers' principals."""
     from bdops.hosts.kerberos import host_name
 
     return host_name(instance.host.address, instance.settings.server_name, instance.host.name)
 
 
-def is_name_of(instance: Instance, said: str) -> bool:
+def matches_hostname(instance: Instance, said: str) -> bool:
     """Whether a server that says it is on this host can be the instance's."""
     host, told = instance.host, instance.settings.server_name
     if told:
         return bool(said.lower() == told.lower())
     if said.lower() in (host.address.lower(), host.name.lower()):
         return True
-    return bool(addresses_by_dns(said) & addresses_by_dns(host.address))
+    return bool(resolve_addresses(said) & resolve_addresses(host.address))

@@ -23,7 +23,7 @@ CLOUDERA = "/cloudera-scm-agent/process/"
 """Cloudera Manager writes the files of a server anew with each of its starts, here."""
 
 
-def out_of_service(text: str, now_s: float) -> dict[str, str]:
+def parse_exclusions(text: str, now_s: float) -> dict[str, str]:
     """The names (in small letters) that are not to serve, with the state that they are to have.
 
     A maintenance that is over counts no more, though its entry stays in the file.
@@ -33,14 +33,14 @@ def out_of_service(text: str, now_s: float) -> dict[str, str]:
     return {word.lower(): DECOMMISSIONED for line in text.splitlines() for word in _words(line)[0]}
 
 
-def ends_of_rest(text: str) -> dict[str, float]:
+def maintenance_expiry_times(text: str) -> dict[str, float]:
     """When the maintenance of each name (in small letters) ends, in s since 1970. Raises ValueError for bad JSON."""
     entries = _entries(text) if _is_json(text) else ()
     ends_ms = {_name(e): e.get("maintenanceExpireTimeInMS") for e in entries if _state(e) == IN_MAINTENANCE}
     return {name: float(ms) / 1000 for name, ms in ends_ms.items() if ms}
 
 
-def with_out(
+def add_exclusions(
     text: str,
     datanodes: Collection[str],
     *,
@@ -71,7 +71,7 @@ def with_out(
     return _dumped(entries)
 
 
-def without_out(text: str, names: Collection[str]) -> str:
+def remove_exclusions(text: str, names: Collection[str]) -> str:
     """The text without the entries by which these names are not to serve. All others stay."""
     if not _is_json(text):
         return "".join(_lines_without(text, names))
@@ -90,7 +90,7 @@ def readmitted(text: str, names: Collection[str]) -> str:
 
     Where the JSON list has others that are in service, a DataNode that is not in it at all may not register.
     """
-    after = without_out(text, names)
+    after = remove_exclusions(text, names)
     if after == text or not _is_json(text) or not _has_normal(entries := _entries(after)):
         return after
     for gone in (e for e in _entries(text) if e not in entries):

@@ -16,7 +16,7 @@ from bdops.hadoop.proto import ipc_pb2 as ipc
 from bdops.hadoop.rpc import Channel
 from bdops.hadoop.wire import frame, length_of, take
 from bdops.hosts.gss import Context, GssError
-from bdops.hosts.kerberos import BY_THE_SERVER, KerberosLogin
+from bdops.hosts.kerberos import SERVER_REJECTED_HINT, KerberosLogin
 
 PREAMBLE = b"hrpc" + bytes([9, 0, 0xDF])
 """Magic, IPC version 9, service class 0, authentication protocol -33: SASL."""
@@ -119,7 +119,7 @@ def _refused(header: ipc.RpcResponseHeaderProto, where: str) -> NotAuthorised:
     return NotAuthorised(
         f"the server refuses the Kerberos login: {said}",
         where=where,
-        hint=BY_THE_SERVER if "GSS initiate failed" in said else "the server's log says more",
+        hint=SERVER_REJECTED_HINT if "GSS initiate failed" in said else "the server's log says more",
         code="KERBEROS_REFUSED",
     )
 

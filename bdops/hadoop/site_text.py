@@ -17,7 +17,7 @@ class NotXml(ValueError):
     """Java cannot parse it either. It names the line and the column, and quotes nothing."""
 
 
-def values_in(text: str, *, trimmed: bool = True) -> dict[str, str]:
+def parse_site_xml(text: str, *, trimmed: bool = True) -> dict[str, str]:
     """What a Hadoop configuration file says. Raises ValueError.
 
     Of a key that is there twice the last value counts, unless one before it is final (`Configuration.loadProperty`).

@@ -6,7 +6,7 @@ import posixpath
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 
-from bdops.core.actor import NextStart
+from bdops.core.actor import StartupCheck
 from bdops.core.model import Instance
 from bdops.errors import BdopsError
 from bdops.hadoop.site_text import NotXml, has_includes
@@ -16,13 +16,13 @@ from bdops.hosts.texts import read_text
 READ_S = 20.0
 
 
-def next_starts(pool: SshPool, servers: Sequence[Instance]) -> Mapping[str, NextStart]:
+def check_startup(pool: SshPool, servers: Sequence[Instance]) -> Mapping[str, StartupCheck]:
     """By each server's `site_file`, and the core-site.xml beside it. Never raises for a host."""
     with ThreadPoolExecutor(MAX_CONNECTS) as threads:
         return dict(threads.map(lambda server: (server.name, _next_start(pool, server)), servers))
 
 
-def _next_start(pool: SshPool, server: Instance) -> NextStart:
+def _next_start(pool: SshPool, server: Instance) -> StartupCheck:
     own, unchecked = server.settings.site_file, []
     for path in (own, posixpath.join(posixpath.dirname(own), "core-site.xml")):
         try:
@@ -30,11 +30,11 @@ def _next_start(pool: SshPool, server: Instance) -> NextStart:
             if has_includes(read_text(pool, server, path, timeout_s=READ_S, sudo=False)):
                 unchecked.append(f"{path} includes other files, which bdops does not read")
         except NotXml as e:
-            return NextStart(fault=f"{path}: {e}")
+            return StartupCheck(fault=f"{path}: {e}")
         except ValueError as e:
             unchecked.append(f"bdops cannot parse {path} ({e})")
         except BdopsError as e:
             if e.code != "FILE_FAILED":
-                return NextStart(unchecked=e.message)
+                return StartupCheck(unchecked=e.message)
             unchecked.append(f"{e.message} (see `site_file` in the inventory)")
-    return NextStart(unchecked=next(iter(unchecked), None))
+    return StartupCheck(unchecked=next(iter(unchecked), None))

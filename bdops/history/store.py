@@ -19,7 +19,7 @@ from bdops.core.changes import Sample, Series, sample_of
 from bdops.core.checks import CheckResult, Severity
 from bdops.core.redaction import redact_data
 from bdops.core.shell import command
-from bdops.core.traces import Difference, Seen, Traits, differences
+from bdops.core.traces import Attributes, Difference, RecordedAttributes, differences
 from bdops.core.trend import Recorded, thinned
 from bdops.errors import ConfigError, OperationFailed
 
@@ -67,7 +67,7 @@ class History:
         self.file = file
 
     def record(
-        self, results: Sequence[CheckResult], at: datetime, traits: Mapping[str, Iterable[Traits]] | None = None
+        self, results: Sequence[CheckResult], at: datetime, traits: Mapping[str, Iterable[Attributes]] | None = None
     ) -> None:
         """Add one run, with the `traits` of its subjects, and drop what is too old or too much.
 
@@ -126,7 +126,7 @@ class History:
                     found.append(Recorded(subject, code, name, unit, tuple(thinned(points))))
         return tuple(found)
 
-    def seen(self, subject: str) -> tuple[Seen, ...]:
+    def seen(self, subject: str) -> tuple[RecordedAttributes, ...]:
         """The subject's traits as they were last recorded."""
         if not self.file.exists():
             return ()
@@ -222,12 +222,15 @@ def _moment(seconds: float) -> datetime:
     return datetime.fromtimestamp(seconds, UTC)
 
 
-def _seen(db: sqlite3.Connection, subject: str) -> tuple[Seen, ...]:
+def _seen(db: sqlite3.Connection, subject: str) -> tuple[RecordedAttributes, ...]:
     rows = db.execute("SELECT kind, owner, traits, first_at, at FROM seen WHERE subject = ?", (subject,))
-    return tuple(Seen(Traits(k, o, json.loads(text)), _moment(first), _moment(at)) for k, o, text, first, at in rows)
+    return tuple(
+        RecordedAttributes(Attributes(k, o, json.loads(text)), _moment(first), _moment(at))
+        for k, o, text, first, at in rows
+    )
 
 
-def _add_traits(db: sqlite3.Connection, subject: str, traits: Sequence[Traits], at: datetime) -> None:
+def _add_traits(db: sqlite3.Connection, subject: str, traits: Sequence[Attributes], at: datetime) -> None:
     """A run that began before the last recorded one, and ends after it, changes nothing."""
     moment = at.timestamp()
     # No run takes a day. Such traits were recorded by a wrong clock, and would hide all changes until their date.

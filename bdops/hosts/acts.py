@@ -20,7 +20,7 @@ from bdops.hosts import act_scripts
 from bdops.hosts.act_scripts import PIECE_BYTES
 from bdops.hosts.ssh import CommandTimeout, SshPool
 
-ActStatus = Literal["absent", "running", "ended", "lost"]
+DetachedStatus = Literal["absent", "running", "ended", "lost"]
 OUTPUT_BYTES = PIECE_BYTES
 """What is kept of an act's output: its end."""
 
@@ -31,7 +31,7 @@ _LAST_READ_S = 2.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ActState:
+class DetachedState:
     """What a host tells of an act.
 
     `lost`: no status and no live process, because it was killed or the host went down. With `started` False it never
@@ -40,59 +40,59 @@ class ActState:
     `output` is the end of both its streams, at most 64 KiB.
     """
 
-    state: ActStatus
+    state: DetachedStatus
     started: bool
     exit_status: int | None = None
     output: str = ""
 
 
-def start_act(
-    pool: SshPool, host: Host, act_id: str, argv: Sequence[str], *, timeout_s: float, sudo: bool = False
+def start_detached(
+    pool: SshPool, host: Host, action_id: str, argv: Sequence[str], *, timeout_s: float, sudo: bool = False
 ) -> None:
     """Start `argv` on the host under this id, or adopt what was started under it before: then nothing is run.
 
     When this returns the act has begun. After an error it may have: asking again is always safe. Raises what
     SshPool.run does, and OperationFailed: ACT_NOT_STARTED, or ACT_FOREIGN when the folder is another user's.
     """
-    act_id = _checked(act_id)
+    action_id = _checked(action_id)
     command = ("sudo", "-n", "--", *argv) if sudo else tuple(argv)
-    script = ("sh", "-c", act_scripts.START, "bdops-act", act_scripts.RUNNER, host.work_dir, act_id, *command)
+    script = ("sh", "-c", act_scripts.START, "bdops-act", act_scripts.RUNNER, host.work_dir, action_id, *command)
     done = pool.run(host, script, timeout_s=timeout_s)
     said = (done.stdout.strip().splitlines() or [done.stderr.strip()])[-1]
     if said in ("started", "adopted"):
         return
     _refuse_foreign(host, said)
     why = said.removeprefix("failed: ") or f"exit {done.exit_status}"
-    raise OperationFailed(f"act {act_id} could not be started: {why}", where=host.address, code="ACT_NOT_STARTED")
+    raise OperationFailed(f"act {action_id} could not be started: {why}", where=host.address, code="ACT_NOT_STARTED")
 
 
-def read_act(pool: SshPool, host: Host, act_id: str, *, timeout_s: float) -> ActState:
+def read_detached(pool: SshPool, host: Host, action_id: str, *, timeout_s: float) -> DetachedState:
     """What has become of the act. Raises what SshPool.run does, and OperationFailed ACT_FOREIGN."""
-    return _read(pool, host, _checked(act_id), _Output(), timeout_s)
+    return _read(pool, host, _checked(action_id), _Output(), timeout_s)
 
 
-def wait_act(
+def wait_detached(
     pool: SshPool,
     host: Host,
-    act_id: str,
+    action_id: str,
     *,
     timeout_s: float,
     poll_s: float = 0.2,
     on_output: Callable[[str], None] | None = None,
-) -> ActState:
+) -> DetachedState:
     """Wait until the act no longer runs; what it says goes to `on_output` as it comes.
 
     A connection that is lost meanwhile is made again. At the deadline the state is what it is, `running` as a rule; the
     connection's error is raised when the host did not answer any more, up to two seconds later. Raises NotAuthorised
     at once.
     """
-    act_id = _checked(act_id)
+    action_id = _checked(action_id)
     end = time.monotonic() + timeout_s
     output = _Output(on_output)
     while True:
         left_s = max(_LAST_READ_S, end - time.monotonic())
         try:
-            state = _read(pool, host, act_id, output, min(left_s, _READ_TIMEOUT_S))
+            state = _read(pool, host, action_id, output, min(left_s, _READ_TIMEOUT_S))
             if state.state != "running" or time.monotonic() >= end:
                 return state
         except NotAuthorised:
@@ -108,39 +108,41 @@ def wait_act(
         time.sleep(max(0.0, min(poll_s, end - time.monotonic())))
 
 
-def cancel_act(pool: SshPool, host: Host, act_id: str, *, timeout_s: float) -> None:
+def cancel_detached(pool: SshPool, host: Host, action_id: str, *, timeout_s: float) -> None:
     """End the act and what it has started, and forget it. One that is not there is ended.
 
     Raises what forget_act does: ACT_RUNNING when it does not end, by SIGKILL either.
     """
-    act_id = _checked(act_id)
+    action_id = _checked(action_id)
     for signal in ("TERM", "KILL"):
-        state = read_act(pool, host, act_id, timeout_s=_READ_TIMEOUT_S)
+        state = read_detached(pool, host, action_id, timeout_s=_READ_TIMEOUT_S)
         if state.state != "running":
             break
-        script = ("sh", "-c", act_scripts.SIGNAL, "bdops-act", host.work_dir, act_id, signal)
+        script = ("sh", "-c", act_scripts.SIGNAL, "bdops-act", host.work_dir, action_id, signal)
         done = pool.run(host, script, timeout_s=_READ_TIMEOUT_S)
         _refuse_foreign(host, done.last_line)
-        wait_act(pool, host, act_id, timeout_s=timeout_s / 2)
-    forget_act(pool, host, act_id, timeout_s=_READ_TIMEOUT_S)
+        wait_detached(pool, host, action_id, timeout_s=timeout_s / 2)
+    forget_detached(pool, host, action_id, timeout_s=_READ_TIMEOUT_S)
 
 
-def forget_act(pool: SshPool, host: Host, act_id: str, *, timeout_s: float) -> None:
+def forget_detached(pool: SshPool, host: Host, action_id: str, *, timeout_s: float) -> None:
     """Remove the act's folder, and the work folder when it was the last one. One that is not there is forgotten.
 
     Raises what SshPool.run does, and OperationFailed: ACT_RUNNING, ACT_FOREIGN, or ACT_NOT_FORGOTTEN.
     """
-    act_id = _checked(act_id)
+    action_id = _checked(action_id)
     end = time.monotonic() + timeout_s
-    state = read_act(pool, host, act_id, timeout_s=timeout_s)
+    state = read_detached(pool, host, action_id, timeout_s=timeout_s)
     if state.state == "running":
-        raise OperationFailed(f"act {act_id} still runs", where=host.address, code="ACT_RUNNING")
-    script = ("sh", "-c", act_scripts.FORGET, "bdops-act", host.work_dir, act_id)
+        raise OperationFailed(f"act {action_id} still runs", where=host.address, code="ACT_RUNNING")
+    script = ("sh", "-c", act_scripts.FORGET, "bdops-act", host.work_dir, action_id)
     done = pool.run(host, script, timeout_s=max(0.1, end - time.monotonic()))
     _refuse_foreign(host, done.last_line)
     if done.exit_status != 0:
         why = done.stderr.strip() or f"exit {done.exit_status}"
-        raise OperationFailed(f"act {act_id} cannot be forgotten: {why}", where=host.address, code="ACT_NOT_FORGOTTEN")
+        raise OperationFailed(
+            f"act {action_id} cannot be forgotten: {why}", where=host.address, code="ACT_NOT_FORGOTTEN"
+        )
 
 
 class _Output:
@@ -168,10 +170,10 @@ class _Output:
         return self._kept.decode("utf-8", "replace")
 
 
-def _read(pool: SshPool, host: Host, act_id: str, output: _Output, timeout_s: float) -> ActState:
-    script = ("sh", "-c", act_scripts.READ, "bdops-act", host.work_dir, act_id, str(output.end))
+def _read(pool: SshPool, host: Host, action_id: str, output: _Output, timeout_s: float) -> DetachedState:
+    script = ("sh", "-c", act_scripts.READ, "bdops-act", host.work_dir, action_id, str(output.end))
     done = pool.run(host, script, timeout_s=timeout_s, max_output_bytes=16 * OUTPUT_BYTES)
-    found = parse_act(done.stdout_bytes)
+    found = parse_detached(done.stdout_bytes)
     if found is None:
         _refuse_foreign(host, done.last_line)
         said = (done.stderr or done.stdout).strip().splitlines()
@@ -182,15 +184,15 @@ def _read(pool: SshPool, host: Host, act_id: str, output: _Output, timeout_s: fl
         )
     state, started, exit_status, pieces = found
     output.add(pieces)
-    return ActState(state=state, started=started, exit_status=exit_status, output=output.text())
+    return DetachedState(state=state, started=started, exit_status=exit_status, output=output.text())
 
 
-Answer = tuple[ActStatus, bool, int | None, list[tuple[int, bytes]]]
+Answer = tuple[DetachedStatus, bool, int | None, list[tuple[int, bytes]]]
 _HEAD = re.compile(rb"@act (absent|running|ended|lost) ([01]) ?(\d*)\n")
 _PIECE = re.compile(rb"@output (\d+) (\d+)\n")
 
 
-def parse_act(answer: bytes) -> Answer | None:
+def parse_detached(answer: bytes) -> Answer | None:
     """The answer of the reading script: state, whether it started, exit status, pieces of output; None: no answer."""
     head = _HEAD.search(answer)
     if head is None:
@@ -205,14 +207,14 @@ def parse_act(answer: bytes) -> Answer | None:
         if len(content) < length or answer[at - 1 : at] != b"\n":
             break
         pieces.append((first, content))
-    state: ActStatus = head[1].decode()  # type: ignore[assignment]
+    state: DetachedStatus = head[1].decode()  # type: ignore[assignment]
     return state, head[2] == b"1", int(head[3]) if head[3] else None, pieces
 
 
-def _checked(act_id: str) -> str:
-    if not _ID.fullmatch(act_id) or act_id in (".", ".."):
-        raise ValueError(f"{act_id!r} is not an act's id: letters, digits, dots, dashes and underscores")
-    return act_id
+def _checked(action_id: str) -> str:
+    if not _ID.fullmatch(action_id) or action_id in (".", ".."):
+        raise ValueError(f"{action_id!r} is not an act's id: letters, digits, dots, dashes and underscores")
+    return action_id
 
 
 def _refuse_foreign(host: Host, said: str) -> None:

@@ -19,7 +19,7 @@ _OWN_NAMES = ("log.txt", "stacks.txt", "process")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Evidence:
+class Diagnostics:
     """Of one instance: texts by a file's name, and what could not be had, and why."""
 
     instance: str
@@ -28,7 +28,7 @@ class Evidence:
     missing: Mapping[str, str]
 
 
-def gather(pool: SshPool, instance: Instance, *, lines: int, stacks: bool) -> Evidence:
+def collect_diagnostics(pool: SshPool, instance: Instance, *, lines: int, stacks: bool) -> Diagnostics:
     """Everything that can be had; never raises for what cannot. `stacks` are a JVM's, by its own JDK's jstack."""
     service = instance.service
     if instance.host.ssh.none or service is None:
@@ -37,7 +37,7 @@ def gather(pool: SshPool, instance: Instance, *, lines: int, stacks: bool) -> Ev
             if instance.host.ssh.none
             else "the inventory has no `service` of it"
         )
-        return Evidence(instance=instance.name, pid=None, texts={}, missing={"log.txt": f"cannot be read: {why}"})
+        return Diagnostics(instance=instance.name, pid=None, texts={}, missing={"log.txt": f"cannot be read: {why}"})
     texts: dict[str, str] = {}
     missing: dict[str, str] = {}
     pid: int | None = None
@@ -65,7 +65,7 @@ def gather(pool: SshPool, instance: Instance, *, lines: int, stacks: bool) -> Ev
         have("stacks.txt", stack_argv(service, pid))
     elif stacks:
         missing["stacks.txt"] = "no process"
-    return Evidence(instance=instance.name, pid=pid, texts=texts, missing=missing)
+    return Diagnostics(instance=instance.name, pid=pid, texts=texts, missing=missing)
 
 
 def _file_names(paths: Sequence[str]) -> dict[str, str]:

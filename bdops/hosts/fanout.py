@@ -19,7 +19,7 @@ DEFAULT_PARALLEL = 32
 
 
 @dataclass(frozen=True, slots=True)
-class Recipient:
+class FanOutTarget:
     """A host under the name that it has for people: its own, or `cluster/host` where two clusters are meant."""
 
     name: str
@@ -30,7 +30,7 @@ class Recipient:
 class HostResult(Generic[T]):
     """What came of one host: a value, or why there is none. `not_run`: an earlier batch had failed."""
 
-    target: Recipient
+    target: FanOutTarget
     outcome: Outcome
     value: T | None = None
     error: BdopsError | None = None
@@ -50,8 +50,8 @@ class Interrupted(BdopsError):
 
 
 def fan_out(
-    batches: Sequence[Sequence[Recipient]],
-    work: Callable[[Recipient], T],
+    batches: Sequence[Sequence[FanOutTarget]],
+    work: Callable[[FanOutTarget], T],
     *,
     parallel: int = DEFAULT_PARALLEL,
     failed: Callable[[T], bool] = lambda _: False,
@@ -88,8 +88,8 @@ def fan_out(
 
 
 def _batch(
-    batch: Sequence[Recipient],
-    work: Callable[[Recipient], T],
+    batch: Sequence[FanOutTarget],
+    work: Callable[[FanOutTarget], T],
     parallel: int,
     failed: Callable[[T], bool],
     running: dict[str, None],
@@ -97,7 +97,7 @@ def _batch(
     over: threading.Event,
 ) -> Iterator[HostResult[T]]:
     """The results as they come. `running` has the hosts that are at work; none begins after `over`."""
-    waiting: SimpleQueue[Recipient] = SimpleQueue()
+    waiting: SimpleQueue[FanOutTarget] = SimpleQueue()
     for target in batch:
         waiting.put(target)
 
@@ -126,7 +126,7 @@ def _batch(
         yield result
 
 
-def _one(target: Recipient, work: Callable[[Recipient], T], failed: Callable[[T], bool]) -> HostResult[T]:
+def _one(target: FanOutTarget, work: Callable[[FanOutTarget], T], failed: Callable[[T], bool]) -> HostResult[T]:
     started = time.monotonic()
     try:
         value = work(target)

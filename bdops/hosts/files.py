@@ -24,10 +24,10 @@ from bdops.core.model import Host
 from bdops.core.redaction import redact_config
 from bdops.core.units import format_size
 from bdops.errors import OperationFailed, UsageError
-from bdops.files import replacing
-from bdops.hosts.outcomes import where
+from bdops.files import atomic_replace
+from bdops.hosts.outcomes import describe_host
 from bdops.hosts.ssh import SshPool
-from bdops.hosts.ssh_files import PIECE_BYTES, Remote, RemoteStat, open_remote
+from bdops.hosts.ssh_files import PIECE_BYTES, RemoteStat, SftpSession, open_sftp
 
 Change = Literal["changed", "unchanged"]
 
@@ -110,7 +110,7 @@ def push(
     OperationFailed: FILE_CHANGED, FILE_LINK, FILE_TARGET, FILE_CHECKSUM, FILE_FAILED.
     """
     end = time.monotonic() + timeout_s
-    with open_remote(pool, host, timeout_s=timeout_s) as remote:
+    with open_sftp(pool, host, timeout_s=timeout_s) as remote:
         path, there = _target(remote, source, target)
         wanted = mode if mode is not None else there.mode if there else source.mode
         digest = _remote_sum(pool, host, path, there.size_bytes, end) if there else None
@@ -124,7 +124,9 @@ def push(
             content_change = _diff(remote, path, there, source, end) if there and not same else []
             return replace(copied, diff=(*mode_change, *content_change))
         if planned and planned.replaces != replaces and not same:
-            raise OperationFailed(f"{path} has changed since it was compared", where=where(host), code="FILE_CHANGED")
+            raise OperationFailed(
+                f"{path} has changed since it was compared", where=describe_host(host), code="FILE_CHANGED"
+            )
         if same:
             remote.chmod(path, wanted)
             return copied
@@ -138,7 +140,7 @@ def _backup_name(name: str) -> str:
     return f".{name[:200]}.before-{datetime.now(UTC):%Y%m%d-%H%M%S-%f}"
 
 
-def _diff(remote: Remote, path: str, there: RemoteStat, source: LocalFile, end: float) -> list[str]:
+def _diff(remote: SftpSession, path: str, there: RemoteStat, source: LocalFile, end: float) -> list[str]:
     sizes = [f"{format_size(there.size_bytes)} are replaced by {format_size(source.size_bytes)}"]
     # A file such as `jmxremote.password` has secrets without names, which the redactor cannot find.
     is_private = not there.mode & 0o044 or any(_SECRET_FILE.search(Path(name).name) for name in (path, source.path))
@@ -152,7 +154,7 @@ def _diff(remote: Remote, path: str, there: RemoteStat, source: LocalFile, end: 
     return list(unified_diff(before, after, path, str(source.path), lineterm="")) or ["only secret values differ"]
 
 
-def _target(remote: Remote, source: LocalFile, target: str) -> tuple[str, RemoteStat | None]:
+def _target(remote: SftpSession, source: LocalFile, target: str) -> tuple[str, RemoteStat | None]:
     """The target file's path, and what is there. A link is refused: what it leads to may be anywhere."""
     if not target.startswith("/"):
         raise UsageError(f"the target {target!r} is not an absolute path")
@@ -166,19 +168,21 @@ def _target(remote: Remote, source: LocalFile, target: str) -> tuple[str, Remote
     if there and there.kind == "link":
         raise OperationFailed(
             f"{path} is a link to {remote.link(path)}",
-            where=where(remote.host),
+            where=describe_host(remote.host),
             hint="push to where it leads, or remove it",
             code="FILE_LINK",
         )
     if there and there.kind != "file":
-        raise OperationFailed(f"{path} is there and is not a file", where=where(remote.host), code="FILE_TARGET")
+        raise OperationFailed(
+            f"{path} is there and is not a file", where=describe_host(remote.host), code="FILE_TARGET"
+        )
     return path, there
 
 
 def _upload(
     pool: SshPool,
     host: Host,
-    remote: Remote,
+    remote: SftpSession,
     source: LocalFile,
     path: str,
     mode: int,
@@ -207,10 +211,12 @@ def _upload(
     if said == "checksum":
         raise _changed_meanwhile(host, f"the checksum is {digest}, and {source.sha256} was wanted")
     if said == "target":
-        raise OperationFailed(f"{path} became a link or a folder meanwhile", where=where(host), code="FILE_TARGET")
+        raise OperationFailed(
+            f"{path} became a link or a folder meanwhile", where=describe_host(host), code="FILE_TARGET"
+        )
     if said != "done":
         why = done.stderr.strip() or f"exit {done.exit_status}"
-        raise OperationFailed(f"{path} could not be put in place: {why}", where=where(host), code="FILE_FAILED")
+        raise OperationFailed(f"{path} could not be put in place: {why}", where=describe_host(host), code="FILE_FAILED")
     return bool(digest)
 
 
@@ -232,12 +238,12 @@ def pull(pool: SshPool, host: Host, source: str, folder: Path, *, timeout_s: flo
         raise UsageError(f"{source!r} is not the absolute path of a file")
     end = time.monotonic() + timeout_s
     path = folder / posixpath.basename(source)
-    with open_remote(pool, host, timeout_s=timeout_s) as remote:
+    with open_sftp(pool, host, timeout_s=timeout_s) as remote:
         there = remote.status(source, follow=True)
         if there is None:
-            raise OperationFailed(f"there is no {source}", where=where(host), code="FILE_MISSING")
+            raise OperationFailed(f"there is no {source}", where=describe_host(host), code="FILE_MISSING")
         if there.kind != "file":
-            raise OperationFailed(f"{source} is not a file", where=where(host), code="FILE_TARGET")
+            raise OperationFailed(f"{source} is not a file", where=describe_host(host), code="FILE_TARGET")
         size = there.size_bytes
         if size <= PAGE_BYTES and len(content := remote.read_all(source, MAX_UNSIZED_BYTES, deadline=end)) != size:
             # The file is generated for each reader, so the host's checksum would be of another text.
@@ -254,7 +260,7 @@ def _store(path: Path, pieces: Iterable[bytes], size_bytes: int, sha256: str | N
     try:
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         earlier = local_file(path) if path.is_file() and not path.is_symlink() else None
-        with replacing(path) as copy:
+        with atomic_replace(path) as copy:
             digest = hashlib.sha256()
             got = 0
             for piece in pieces:
@@ -295,7 +301,7 @@ def _remote_sum(pool: SshPool, host: Host, path: str, size_bytes: int, end: floa
 def _changed_meanwhile(host: Host, why: str) -> OperationFailed:
     return OperationFailed(
         f"the copy is not what was to be copied: {why}",
-        where=where(host),
+        where=describe_host(host),
         hint="the file changed meanwhile, or was damaged on its way; nothing was replaced: try again",
         code="FILE_CHECKSUM",
     )

@@ -35,7 +35,7 @@ _LINE = re.compile(r"^@java (\d+(?:,\d+)*) (\S+) (\S+) (.+)$", re.MULTILINE)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Java:
+class JavaProcess:
     """`name` is its main class or jar, `parents` are all processes above it, `unit` is systemd's where it is in one."""
 
     pid: int
@@ -45,7 +45,7 @@ class Java:
     unit: str | None = None
 
 
-def read_javas(pool: SshPool, host: Host, *, timeout_s: float) -> tuple[Java, ...]:
+def read_java_processes(pool: SshPool, host: Host, *, timeout_s: float) -> tuple[JavaProcess, ...]:
     """All that run there. Raises StateUnknown where those of other users are hidden, and what SshPool.run does."""
     output = pool.run(host, ("sh", "-c", _SCRIPT), timeout_s=timeout_s).stdout
     if "@end" not in output.splitlines():
@@ -53,11 +53,15 @@ def read_javas(pool: SshPool, host: Host, *, timeout_s: float) -> tuple[Java, ..
     found = []
     for line, user, unit, name in _LINE.findall(output):
         pid, *parents = map(int, line.split(","))
-        found.append(Java(pid=pid, user=user, name=name, parents=tuple(parents), unit=None if unit == "-" else unit))
+        found.append(
+            JavaProcess(pid=pid, user=user, name=name, parents=tuple(parents), unit=None if unit == "-" else unit)
+        )
     return tuple(found)
 
 
-def strangers(javas: Iterable[Java], pids: Collection[int], units: Collection[str]) -> list[Java]:
+def unmanaged_processes(
+    javas: Iterable[JavaProcess], pids: Collection[int], units: Collection[str]
+) -> list[JavaProcess]:
     """Those that are none of these processes, were not started by one, and are in none of these units of systemd."""
     whole_names = {unit if unit.endswith(".service") else f"{unit}.service" for unit in units}
     return [j for j in javas if set(pids).isdisjoint((j.pid, *j.parents)) and j.unit not in whole_names]

@@ -13,12 +13,12 @@ from pathlib import Path
 from typing import TypeVar
 
 from bdops.core.actor import Ticket
-from bdops.core.door import Door
+from bdops.core.door import Endpoint
 from bdops.core.model import Kerberos, is_ip
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
 from bdops.hosts import gss, keytab
-from bdops.hosts.lookups import full_name, name_by_dns, timely
+from bdops.hosts.lookups import call_with_deadline, full_name, reverse_lookup
 
 T = TypeVar("T")
 
@@ -37,7 +37,7 @@ SERVER_UNKNOWN, CLOCKS_DIFFER, NO_TICKET, NO_KDC_KNOWN, NO_KDC, NO_CACHE = 7, 37
 BAD_CONF, NO_KEY, NOT_PROVED = 136, 181, 210
 SYSTEM_CONF = "/etc/krb5.conf"
 REMEDY = "run `kinit`, or set `kerberos.keytab`"
-BY_THE_SERVER = (
+SERVER_REJECTED_HINT = (
     "compare the server's clock with the KDC's, and its keytab with the newest key of its principal: its log says which"
 )
 """What to do where the KDC gave us a ticket, and a server does not take it: it does not tell why."""
@@ -55,7 +55,7 @@ def host_name(address: str, told: str | None, otherwise: str | None = None) -> s
     """
     if told or not is_ip(address):
         return told or address
-    return name_by_dns(address) or otherwise or address
+    return reverse_lookup(address) or otherwise or address
 
 
 def host_names(address: str, told: str | None, otherwise: str | None = None) -> Iterator[str]:
@@ -150,7 +150,7 @@ class KerberosLogin:
         All of it has `timeout_s`, with what it takes to look the names up.
         """
         try:
-            return timely(partial(self._first_known, service, hosts), self._timeout_s)
+            return call_with_deadline(partial(self._first_known, service, hosts), self._timeout_s)
         except TimeoutError:
             raise Unreachable(
                 f"no Kerberos login within {format_duration(self._timeout_s)}: DNS does not answer",
@@ -196,7 +196,7 @@ class KerberosLogin:
 
     def _in_words(self, call: Callable[[], T], server: str) -> T:
         try:
-            return timely(call, self._timeout_s)
+            return call_with_deadline(call, self._timeout_s)
         except TimeoutError:
             raise Unreachable(
                 f"no KDC has answered within {format_duration(self._timeout_s)}",
@@ -237,7 +237,7 @@ class KerberosLogin:
         )
 
 
-def kdc_door(settings: Kerberos | None) -> Door:
+def kdc_endpoint(settings: Kerberos | None) -> Endpoint:
     """The KDC that gives us our tickets. Where it is only the library knows."""
     own = settings or Kerberos()
 
@@ -245,7 +245,7 @@ def kdc_door(settings: Kerberos | None) -> Door:
         KerberosLogin(own, timeout_s=timeout_s).ask_kdc()
         return "there is a ticket"
 
-    return Door(name="KDC", enter=enter, login=own.principal or "whoever ran kinit", shared=True)
+    return Endpoint(name="KDC", probe=enter, login=own.principal or "whoever ran kinit", shared=True)
 
 
 def _use(krb5_conf: str | None) -> None:

@@ -13,7 +13,7 @@ from bdops.core.model import Instance
 from bdops.core.shell import quote
 from bdops.errors import OperationFailed, StateUnknown, Unreachable
 from bdops.hosts import services
-from bdops.hosts.service_acts import log_places, ways_to_read
+from bdops.hosts.service_acts import log_commands, log_locations
 from bdops.hosts.ssh import NONE, SshPool
 from bdops.hosts.ssh_command import Stream
 
@@ -44,12 +44,12 @@ def log_source(pool: SshPool, instance: Instance, *, timeout_s: float) -> LogSou
     Raises StateUnknown (LOG_UNKNOWN) where there is neither, and what the host raises.
     """
     _require_login(instance)
-    places, names = log_places(instance)
+    places, names = log_locations(instance)
     unreadable = None
-    for argv in ways_to_read(instance, services.own_log_path_argv(places, names)):
+    for argv in log_commands(instance, services.own_log_path_argv(places, names)):
         path = pool.run(instance.host, argv, timeout_s=timeout_s).last_line
         if path.startswith(places):  # anything else is said by a login shell
-            for sudo, read in enumerate(ways_to_read(instance, services.end_of_file_argv(path, 1))):
+            for sudo, read in enumerate(log_commands(instance, services.end_of_file_argv(path, 1))):
                 if pool.run(instance.host, read, timeout_s=timeout_s).exit_status == 0:
                     return LogSource(instance=instance, path=path, sudo=bool(sudo))
             unreadable = path
@@ -109,14 +109,14 @@ def last_lines(pool: SshPool, source: LogSource, count: int, *, timeout_s: float
     return text.split("\n")[-count:] if text and count else []
 
 
-def recent_end(
+def read_recent_log(
     pool: SshPool, instance: Instance, *, size_bytes: int, within_s: int, timeout_s: float
 ) -> tuple[tuple[str, ...], float | None] | None:
     """The whole lines among the last bytes of its log, and the age of the last one if that is told; None without a log.
 
     Without a file it is what the service manager has, of systemd's journal `within_s`. Raises what the host raises.
     """
-    for argv in ways_to_read(instance, services.recent_log_argv(*log_places(instance), size_bytes)):
+    for argv in log_commands(instance, services.recent_log_argv(*log_locations(instance), size_bytes)):
         said = pool.run(instance.host, argv, timeout_s=timeout_s, max_output_bytes=2 * size_bytes).stdout
         if head := re.search(r"^@log (\d+) (\d*)\n", said, re.MULTILINE):  # before it is what a login shell says
             quiet_s = max(0, int(head[1]) - int(head[2])) if head[2] else None

@@ -15,7 +15,7 @@ LOOKUP_S = 3.0
 """Who has not answered by then is away: the system's own patience is 5 s for each server and try."""
 
 
-def timely(call: Callable[[], T], timeout_s: float) -> T:
+def call_with_deadline(call: Callable[[], T], timeout_s: float) -> T:
     """What `call` returns, in time, for a library without deadlines: its thread is left behind, and ends with bdops.
 
     Raises what `call` does, and TimeoutError, which is an OSError.
@@ -32,10 +32,10 @@ def timely(call: Callable[[], T], timeout_s: float) -> T:
     return answer.result(timeout_s)
 
 
-def name_by_dns(address: str) -> str | None:
+def reverse_lookup(address: str) -> str | None:
     """The name of an IP address; None where DNS has none, or does not answer."""
     try:
-        return timely(partial(socket.gethostbyaddr, address), LOOKUP_S)[0]
+        return call_with_deadline(partial(socket.gethostbyaddr, address), LOOKUP_S)[0]
     except OSError:
         return None
 
@@ -44,15 +44,15 @@ def full_name(name: str) -> str | None:
     """What DNS calls a host of this name, which may be short or an alias; None where it does not tell."""
     look = partial(socket.getaddrinfo, name, None, type=socket.SOCK_STREAM, flags=socket.AI_CANONNAME)
     try:
-        return timely(look, LOOKUP_S)[0][3] or None
+        return call_with_deadline(look, LOOKUP_S)[0][3] or None
     except OSError:
         return None
 
 
-def addresses_by_dns(name: str) -> frozenset[str]:
+def resolve_addresses(name: str) -> frozenset[str]:
     """The IP addresses that a host's name leads to; none where DNS does not tell."""
     try:
-        found = timely(partial(socket.getaddrinfo, name, None, type=socket.SOCK_STREAM), LOOKUP_S)
+        found = call_with_deadline(partial(socket.getaddrinfo, name, None, type=socket.SOCK_STREAM), LOOKUP_S)
     except OSError:
         return frozenset()
     return frozenset(str(entry[4][0]) for entry in found)

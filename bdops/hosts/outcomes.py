@@ -38,7 +38,7 @@ class CommandTimeout(OperationFailed):
     def __init__(self, argv: Sequence[str], host: Host, timeout_s: float, partial: Completed) -> None:
         super().__init__(
             f"{argv[0]} did not end within {format_duration(timeout_s)}; it may still run there",
-            where=where(host),
+            where=describe_host(host),
             code="SSH_COMMAND_TIMEOUT",
         )
         self.partial = partial
@@ -53,12 +53,12 @@ class PhaseTimeout(Unreachable):
     def __init__(self, host: Host, phase: str, timeout_s: float) -> None:
         super().__init__(
             f"no answer within {format_duration(timeout_s)} in the phase: {phase}",
-            where=where(host),
+            where=describe_host(host),
             code="SSH_TIMEOUT",
         )
         self.phase = phase
 
 
-def where(host: Host) -> str:
+def describe_host(host: Host) -> str:
     """The address and port that a host's errors are about."""
     return f"{host.address}:{host.ssh.port}"

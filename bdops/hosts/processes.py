@@ -15,7 +15,7 @@ from datetime import UTC, datetime
 
 from bdops.core.model import Host, Service
 from bdops.errors import OperationFailed, StateUnknown
-from bdops.hosts.services import ServiceStatus, StatusQuestion, pid_argv, status_questions, statuses
+from bdops.hosts.services import ServiceStatus, StatusQuery, pid_argv, status_queries, statuses
 from bdops.hosts.ssh import Completed, SshPool
 
 
@@ -103,7 +103,7 @@ def read_stale(
 def _read_statuses(
     pool: SshPool, host: Host, services: Mapping[str, Service], *, timeout_s: float
 ) -> dict[str, ServiceStatus]:
-    questions = status_questions(services)
+    questions = status_queries(services)
     if not questions:
         return {}
     script = "".join(
@@ -115,7 +115,7 @@ def _read_statuses(
 
 
 def _parse_statuses(
-    done: Completed, host: Host, services: Mapping[str, Service], questions: Sequence[StatusQuestion]
+    done: Completed, host: Host, services: Mapping[str, Service], questions: Sequence[StatusQuery]
 ) -> dict[str, ServiceStatus]:
     found: dict[str, ServiceStatus] = {}
     for index, body, exit_status in _answers(done.stdout):

@@ -18,7 +18,7 @@ _ESCAPE = re.compile(r"\\([0-3][0-7]{0,2}|[4-7][0-7]?|.)", re.DOTALL)
 _ESCAPED = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v"}
 
 
-def parsed(raw: bytes, where: str) -> dict[str, str]:
+def parse_properties(raw: bytes, where: str) -> dict[str, str]:
     """The properties of a file: escapes and continued lines as in Java. Raises ConfigError."""
     import javaproperties
 

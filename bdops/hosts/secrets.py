@@ -46,10 +46,10 @@ def reveal(ref: SecretRef, *, command_timeout_s: float = COMMAND_TIMEOUT_S, publ
 
 
 def _of_properties(ref: PropertyRef, public: bool) -> str:
-    from bdops.hosts.properties import login_modules, parsed
+    from bdops.hosts.properties import login_modules, parse_properties
 
     raw, where = _of_file(ref.file or "", public)
-    value = parsed(raw, where).get(ref.key, "")
+    value = parse_properties(raw, where).get(ref.key, "")
     if ref.option is None:
         return value.strip()  # as Kafka does
     return next((options.get(ref.option, "") for _, options in login_modules(value, where)), "")

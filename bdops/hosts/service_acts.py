@@ -13,7 +13,7 @@ from typing import Any, TypeVar
 
 from bdops.core.model import Host, Instance, LogFiles, Service
 from bdops.errors import BdopsError, ConfigError, OperationFailed, StateUnknown, Unreachable
-from bdops.hosts.acts import ActState, forget_act, start_act, wait_act
+from bdops.hosts.acts import DetachedState, forget_detached, start_detached, wait_detached
 from bdops.hosts.processes import ProcessIdentity, ServiceProcess, is_alive, read_processes, read_stale
 from bdops.hosts.services import (
     end_of_file_argv,
@@ -111,7 +111,7 @@ def still_runs(pool: SshPool, instance: Instance, process: ProcessIdentity) -> b
     return is_alive(pool, instance.host, process, timeout_s=READ_TIMEOUT_S)
 
 
-def as_data(process: ProcessIdentity | None) -> dict[str, Any] | None:
+def process_to_data(process: ProcessIdentity | None) -> dict[str, Any] | None:
     """What a plan keeps of a process, as JSON values."""
     return None if process is None else {**asdict(process), "started_at": process.started_at.isoformat()}
 
@@ -122,7 +122,7 @@ def planned_runs(pool: SshPool, instance: Instance, planned: Mapping[str, Any]) 
     return still_runs(pool, instance, ProcessIdentity(**{**planned, "started_at": started_at}))
 
 
-def is_another(process: ProcessIdentity | None, planned: Mapping[str, Any] | None) -> bool:
+def is_new_process(process: ProcessIdentity | None, planned: Mapping[str, Any] | None) -> bool:
     """Whether a live process is there that is not the planned one."""
     if process is None:
         return False
@@ -131,8 +131,8 @@ def is_another(process: ProcessIdentity | None, planned: Mapping[str, Any] | Non
     )  # fmt: skip
 
 
-def act_on_service(
-    pool: SshPool, instance: Instance, act: str, act_id: str, *, timeout_s: float, say: Callable[[str], None]
+def run_service_action(
+    pool: SshPool, instance: Instance, act: str, action_id: str, *, timeout_s: float, say: Callable[[str], None]
 ) -> None:
     """Carry out restart, stop or start on the instance's host, detached; adopt it when it runs there already.
 
@@ -142,33 +142,33 @@ def act_on_service(
     service = service_of(instance)
     argv = {"restart": restart_argv, "stop": stop_argv, "start": start_argv}[act](service)
     host = instance.host
-    _start(pool, host, act_id, argv)
-    ended = settle_act(pool, instance, act_id, timeout_s=timeout_s)
+    _start(pool, host, action_id, argv)
+    ended = settle_service_action(pool, instance, action_id, timeout_s=timeout_s)
     if ended.exit_status not in (0, None):
         last = ended.output.strip().splitlines()
         say(f"{act} of {instance.name} exits {ended.exit_status}: {last[-1] if last else 'no words'}")
 
 
-def settle_act(pool: SshPool, instance: Instance, act_id: str, *, timeout_s: float) -> ActState:
+def settle_service_action(pool: SshPool, instance: Instance, action_id: str, *, timeout_s: float) -> DetachedState:
     """Wait for an act's end on its host and remove its folder. Raises OperationFailed (ACT_TIMEOUT)."""
     host = instance.host
-    ended = wait_act(pool, host, act_id, timeout_s=timeout_s)
+    ended = wait_detached(pool, host, action_id, timeout_s=timeout_s)
     if ended.state == "running":
         raise OperationFailed(
-            f"a command for {instance.name} has not ended after {timeout_s:.0f} s: {act_id}",
+            f"a command for {instance.name} has not ended after {timeout_s:.0f} s: {action_id}",
             where=host.name,
             hint="look at the service on the host; `bdops jobs resume` goes on from what it finds",
             code="ACT_TIMEOUT",
         )
-    forget_act(pool, host, act_id, timeout_s=READ_TIMEOUT_S)
+    forget_detached(pool, host, action_id, timeout_s=READ_TIMEOUT_S)
     return ended
 
 
-def _start(pool: SshPool, host: Host, act_id: str, argv: Sequence[str]) -> None:
+def _start(pool: SshPool, host: Host, action_id: str, argv: Sequence[str]) -> None:
     """Start an act over a new connection where the old one is lost: asking again is safe, it runs at most once."""
     for left in reversed(range(START_TRIES)):
         try:
-            start_act(pool, host, act_id, argv, timeout_s=READ_TIMEOUT_S)
+            start_detached(pool, host, action_id, argv, timeout_s=READ_TIMEOUT_S)
             return
         except Unreachable:
             if not left:
@@ -212,20 +212,20 @@ def own_log(
     if named and not getattr(instance.settings, "log_dir", None):
         command = end_of_file_argv(named, count)
     else:
-        command = own_log_argv(*log_places(instance), count, more)
-    for argv in ways_to_read(instance, command):
+        command = own_log_argv(*log_locations(instance), count, more)
+    for argv in log_commands(instance, command):
         if lines := pool.run(instance.host, argv, timeout_s=READ_TIMEOUT_S).stdout.strip().splitlines():
             return tuple(lines)
     return ()
 
 
-def log_places(instance: Instance) -> tuple[tuple[str, ...], str]:
+def log_locations(instance: Instance) -> tuple[tuple[str, ...], str]:
     """The folders where the instance's own log may be, and what its name has in it (a regular expression)."""
     files: LogFiles = getattr(instance.settings, "LOGS", LogFiles())
     folder: str | None = getattr(instance.settings, "log_dir", None)
     return (folder,) if folder else files.places, files.names_of(instance.roles)
 
 
-def ways_to_read(instance: Instance, command: tuple[str, ...]) -> tuple[tuple[str, ...], ...]:
+def log_commands(instance: Instance, command: tuple[str, ...]) -> tuple[tuple[str, ...], ...]:
     """As it is, then by sudo where the service has that. Most logs may be read by all, and sudo may allow less."""
     return (command, with_sudo(command)) if instance.service and instance.service.sudo else (command,)

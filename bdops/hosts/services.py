@@ -25,21 +25,21 @@ class ServiceStatus:
 
 
 @dataclass(frozen=True, slots=True)
-class StatusQuestion:
+class StatusQuery:
     """One command that tells the status of several services. `services` are by the caller's names, in order."""
 
     argv: tuple[str, ...]
     services: Mapping[str, Service]
 
 
-def status_questions(services: Mapping[str, Service]) -> tuple[StatusQuestion, ...]:
+def status_queries(services: Mapping[str, Service]) -> tuple[StatusQuery, ...]:
     """The fewest commands that tell the status of all these services of one host."""
     groups: dict[tuple[object, ...], dict[str, Service]] = {}
     for name, service in services.items():
         alone = name if service.manager == "commands" else None
         key = (service.manager, service.config, service.supervisorctl, service.sudo, alone)
         groups.setdefault(key, {})[name] = service
-    return tuple(StatusQuestion(_status_argv(tuple(g.values())), g) for g in groups.values())
+    return tuple(StatusQuery(_status_argv(tuple(g.values())), g) for g in groups.values())
 
 
 def _status_argv(services: Sequence[Service]) -> tuple[str, ...]:
@@ -218,7 +218,7 @@ def with_sudo(argv: tuple[str, ...]) -> tuple[str, ...]:
     return ("sudo", "-n", "--", *argv)
 
 
-def statuses(question: StatusQuestion, exit_status: int, output: str) -> dict[str, ServiceStatus]:
+def statuses(question: StatusQuery, exit_status: int, output: str) -> dict[str, ServiceStatus]:
     """Each service's status, by the names of the question; `unknown` with the output's words where it does not tell."""
     if _could_not_ask(exit_status, output):
         why = _last_line(output) or f"exit status {exit_status}"

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any
 
 from bdops.core.model import Host
 from bdops.errors import ConfigError, Unreachable
-from bdops.hosts.outcomes import CommandTimeout, Completed, PhaseTimeout, where
+from bdops.hosts.outcomes import CommandTimeout, Completed, PhaseTimeout, describe_host
 from bdops.hosts.ssh_command import OnOutput, run_command
 from bdops.hosts.ssh_config import settings_of
 from bdops.hosts.ssh_connect import connect, hang_up, open_channel, open_socket
@@ -25,7 +25,7 @@ from bdops.hosts.ssh_connect import connect, hang_up, open_channel, open_socket
 if TYPE_CHECKING:
     import paramiko
 
-__all__ = ["MAX_OUTPUT_BYTES", "CommandTimeout", "Completed", "PhaseTimeout", "SshPool", "turns_s"]
+__all__ = ["MAX_OUTPUT_BYTES", "CommandTimeout", "Completed", "PhaseTimeout", "SshPool", "queue_time_s"]
 
 MAX_OUTPUT_BYTES = 1 << 20
 NONE = "SSH_NONE"
@@ -42,7 +42,7 @@ KEEPALIVE_S = 15
 _UNTIL_HANG_UP = 'exec 3<&0; { cat <&3; kill $$; } >/dev/null 2>&1 & exec "$@" </dev/null 3<&-'
 
 
-def turns_s(hosts: int, timeout_s: float) -> float:
+def queue_time_s(hosts: int, timeout_s: float) -> float:
     """How long hosts that have `timeout_s` each may take turns, in s: that for each hundred of them, 0 for a few."""
     return timeout_s * max(1.0, hosts / 100) if hosts > MAX_CONNECTS else 0.0
 
@@ -205,7 +205,7 @@ class SshPool:
             # Whoever asked may have given up while this thread was connecting.
             if self._closed:
                 hang_up(transport)
-                raise Unreachable("the connections were closed", where=where(host), code="SSH_LOST")
+                raise Unreachable("the connections were closed", where=describe_host(host), code="SSH_LOST")
             self._transports[key] = transport
 
     def _socket(

@@ -15,8 +15,8 @@ from typing import TYPE_CHECKING
 from bdops.core.model import Host, Ssh
 from bdops.core.shell import command, quote
 from bdops.errors import BdopsError, NotAuthorised
-from bdops.hosts.lookups import timely
-from bdops.hosts.outcomes import PhaseTimeout, where
+from bdops.hosts.lookups import call_with_deadline
+from bdops.hosts.outcomes import PhaseTimeout, describe_host
 
 if TYPE_CHECKING:
     import paramiko
@@ -46,7 +46,7 @@ def authenticate(transport: paramiko.Transport, host: Host, timeout_s: float) ->
         raise NotAuthorised(
             f"user {user} is not let in; "
             + ("; ".join(tried) if tried else "there is no key, agent or password to try"),
-            where=where(host),
+            where=describe_host(host),
             hint=f"try: {attempt}; set ssh.user and ssh.keys in the inventory"
             + ("" if host.ssh.gssapi or not _takes_kerberos(transport, user) else ", or ssh.gssapi: it takes Kerberos"),
             code="SSH_AUTH",
@@ -216,7 +216,7 @@ def _agent(tried: list[str], timeout_s: float) -> paramiko.Agent | None:
     import paramiko
 
     try:
-        return timely(paramiko.Agent, timeout_s)
+        return call_with_deadline(paramiko.Agent, timeout_s)
     except TimeoutError:
         tried.append("the ssh agent: no answer")
     except (paramiko.SSHException, OSError) as e:

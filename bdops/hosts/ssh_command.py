@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Literal
 from bdops.core.model import Host
 from bdops.core.units import format_duration
 from bdops.errors import OperationFailed, Unreachable
-from bdops.hosts.outcomes import CommandTimeout, Completed, where
+from bdops.hosts.outcomes import CommandTimeout, Completed, describe_host
 from bdops.hosts.ssh_channel import in_order
 
 if TYPE_CHECKING:
@@ -50,7 +50,7 @@ def run_command(
     try:
         channel = in_order(transport.open_session(timeout=max(0.01, end - time.monotonic())))
     except (paramiko.SSHException, OSError, EOFError) as e:
-        raise Unreachable(f"no session for a command: {e}", where=where(host), code="SSH_SESSION") from None
+        raise Unreachable(f"no session for a command: {e}", where=describe_host(host), code="SSH_SESSION") from None
     try:
         # Before any data comes: it makes the channel one that poll() can wait for.
         channel.fileno()
@@ -62,12 +62,14 @@ def run_command(
         output, answered_at, ended = _collect(channel, end, limit, on_output)
     except TimeoutError:
         raise OperationFailed(
-            f"{argv[0]} took no input for {format_duration(timeout_s)}", where=where(host), code="SSH_COMMAND_TIMEOUT"
+            f"{argv[0]} took no input for {format_duration(timeout_s)}",
+            where=describe_host(host),
+            code="SSH_COMMAND_TIMEOUT",
         ) from None
     except (paramiko.SSHException, OSError, EOFError) as e:
         raise Unreachable(
             f"the connection was lost while {argv[0]} ran: {str(e) or type(e).__name__}",
-            where=where(host),
+            where=describe_host(host),
             code="SSH_LOST",
         ) from None
     finally:
@@ -88,8 +90,8 @@ def run_command(
         # A connection that breaks takes its commands with it a moment before it is seen to be broken.
         transport.join(_BREAKING_S)
         if transport.is_active():
-            raise OperationFailed(f"a signal ended {argv[0]}", where=where(host), code="SSH_COMMAND_SIGNALLED")
-        raise Unreachable(f"the connection was lost while {argv[0]} ran", where=where(host), code="SSH_LOST")
+            raise OperationFailed(f"a signal ended {argv[0]}", where=describe_host(host), code="SSH_COMMAND_SIGNALLED")
+        raise Unreachable(f"the connection was lost while {argv[0]} ran", where=describe_host(host), code="SSH_LOST")
     return completed
 
 

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 from bdops.core.model import Host, Ssh
 from bdops.errors import ConfigError, NotAuthorised, Unreachable
 from bdops.hosts import known_hosts
-from bdops.hosts.outcomes import PhaseTimeout, where
+from bdops.hosts.outcomes import PhaseTimeout, describe_host
 from bdops.hosts.ssh_auth import authenticate
 from bdops.hosts.ssh_channel import in_order
 
@@ -37,11 +37,15 @@ def open_socket(host: Host, timeout_s: float) -> socket.socket:
     except TimeoutError:
         raise PhaseTimeout(host, "connect", timeout_s) from None
     except ConnectionRefusedError:
-        raise Unreachable("connection refused: no sshd listens there", where=where(host), code="SSH_REFUSED") from None
+        raise Unreachable(
+            "connection refused: no sshd listens there", where=describe_host(host), code="SSH_REFUSED"
+        ) from None
     except socket.gaierror as e:
-        raise Unreachable(f"the name does not resolve: {e.strerror}", where=where(host), code="SSH_NO_NAME") from None
+        raise Unreachable(
+            f"the name does not resolve: {e.strerror}", where=describe_host(host), code="SSH_NO_NAME"
+        ) from None
     except OSError as e:
-        raise Unreachable(f"no connection: {e.strerror or e}", where=where(host), code="SSH_NO_ROUTE") from None
+        raise Unreachable(f"no connection: {e.strerror or e}", where=describe_host(host), code="SSH_NO_ROUTE") from None
 
 
 def open_channel(host: Host, jump: Host, through: paramiko.Transport, timeout_s: float) -> paramiko.Channel:
@@ -54,7 +58,7 @@ def open_channel(host: Host, jump: Host, through: paramiko.Transport, timeout_s:
     except paramiko.ChannelException as e:
         raise Unreachable(
             f"the jump host {jump.name} cannot connect to it: {e.text}",
-            where=where(host),
+            where=describe_host(host),
             hint=f"`AllowTcpForwarding yes` in sshd_config of {jump.name}: a bastion that records sessions often "
             "has it off, and then no tool gets through it"
             if e.code == paramiko.common.OPEN_FAILED_ADMINISTRATIVELY_PROHIBITED
@@ -63,7 +67,7 @@ def open_channel(host: Host, jump: Host, through: paramiko.Transport, timeout_s:
         ) from None
     except (paramiko.SSHException, OSError, EOFError) as e:
         raise Unreachable(
-            f"no connection through the jump host {jump.name}: {e}", where=where(host), code="SSH_JUMP"
+            f"no connection through the jump host {jump.name}: {e}", where=describe_host(host), code="SSH_JUMP"
         ) from None
 
 
@@ -125,7 +129,7 @@ def _negotiate(transport: paramiko.Transport, host: Host, timeout_s: float) -> N
                 raise PhaseTimeout(host, "ssh banner", timeout_s) from None
             raise Unreachable(
                 f"what listens there is not an sshd, or it closed the connection: {e}",
-                where=where(host),
+                where=describe_host(host),
                 hint="check the port; sshd also does so when MaxStartups is reached",
                 code="SSH_BANNER",
             ) from None
@@ -134,7 +138,7 @@ def _negotiate(transport: paramiko.Transport, host: Host, timeout_s: float) -> N
         why = str(e) or "the server closed the connection"
         raise Unreachable(
             f"the key exchange failed: {why}",
-            where=where(host),
+            where=describe_host(host),
             hint=_other_algorithms(why, transport.remote_version),
             code="SSH_KEX",
         ) from None
@@ -175,7 +179,7 @@ def _check_host_key(key: paramiko.PKey, known: Sequence[known_hosts.KnownKey], h
     if any(k.revoked and k.blob == blob for k in known):
         raise NotAuthorised(
             f"the host key {shown} is revoked in {path}",
-            where=where(host),
+            where=describe_host(host),
             hint="the host needs a new host key",
             code="HOST_KEY_REVOKED",
         )
@@ -185,14 +189,14 @@ def _check_host_key(key: paramiko.PKey, known: Sequence[known_hosts.KnownKey], h
         forget = known_hosts.forgetting_command(path, address, port)
         raise NotAuthorised(
             f"the host key has changed: it is now {shown}; somebody may be in between, or the host is new",
-            where=where(host),
+            where=describe_host(host),
             hint=f"only if you know why: {forget} && {add}",
             code="HOST_KEY_CHANGED",
         )
     others = ", ".join(sorted({k.type for k in known}))
     raise NotAuthorised(
         f"the host key is not known: {shown}" + (f" (known are: {others})" if others else ""),
-        where=where(host),
+        where=describe_host(host),
         hint=(
             "ssh trusts it by the @cert-authority in known_hosts, and bdops only by its own key: "
             if known_hosts.has_authority(path, address, port)

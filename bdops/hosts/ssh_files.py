@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Literal
 from bdops.core.model import Host
 from bdops.core.units import format_size
 from bdops.errors import OperationFailed, Unreachable
-from bdops.hosts.outcomes import PhaseTimeout, where
+from bdops.hosts.outcomes import PhaseTimeout, describe_host
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.ssh_channel import in_order
 
@@ -42,7 +42,7 @@ class RemoteStat:
     gid: int
 
 
-class Remote:
+class SftpSession:
     """The files of one host. Every call raises OperationFailed (FILE_FAILED), or Unreachable when the host is gone."""
 
     def __init__(self, host: Host, client: paramiko.SFTPClient) -> None:
@@ -123,7 +123,9 @@ class Remote:
 
     def _check(self, deadline: float) -> None:
         if time.monotonic() > deadline:
-            raise OperationFailed("the file did not get there in time", where=where(self.host), code="FILE_TIMEOUT")
+            raise OperationFailed(
+                "the file did not get there in time", where=describe_host(self.host), code="FILE_TIMEOUT"
+            )
 
     @contextmanager
     def _told(self, path: str) -> Iterator[None]:
@@ -137,16 +139,18 @@ class Remote:
             raise _lost(self.host, e) from None
         except OSError as e:
             words = e.strerror or str(e) or type(e).__name__
-            raise OperationFailed(f"{path}: {words}", where=where(self.host), code="FILE_FAILED") from None
+            raise OperationFailed(f"{path}: {words}", where=describe_host(self.host), code="FILE_FAILED") from None
 
 
 def _lost(host: Host, error: Exception) -> Unreachable:
     why = str(error) or type(error).__name__
-    return Unreachable(f"the connection was lost while files were copied: {why}", where=where(host), code="SSH_LOST")
+    return Unreachable(
+        f"the connection was lost while files were copied: {why}", where=describe_host(host), code="SSH_LOST"
+    )
 
 
 @contextmanager
-def open_remote(pool: SshPool, host: Host, *, timeout_s: float) -> Iterator[Remote]:
+def open_sftp(pool: SshPool, host: Host, *, timeout_s: float) -> Iterator[SftpSession]:
     """The files of a host, over its one connection. Raises what SshPool.run does on the way there."""
     import paramiko
 
@@ -163,9 +167,11 @@ def open_remote(pool: SshPool, host: Host, *, timeout_s: float) -> Iterator[Remo
             if not transport.is_active():
                 raise _lost(host, e) from None
             hint = "`Subsystem sftp internal-sftp` in its sshd_config"
-            raise OperationFailed("the host has no SFTP", where=where(host), hint=hint, code="FILE_NO_SFTP") from None
+            raise OperationFailed(
+                "the host has no SFTP", where=describe_host(host), hint=hint, code="FILE_NO_SFTP"
+            ) from None
         try:
-            yield Remote(host, client)
+            yield SftpSession(host, client)
         finally:
             with suppress(Exception):
                 client.close()

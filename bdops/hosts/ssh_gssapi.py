@@ -13,8 +13,8 @@ from paramiko.message import Message
 from bdops.core.model import Host, Kerberos
 from bdops.errors import NotAuthorised
 from bdops.hosts import gss
-from bdops.hosts.kerberos import BY_THE_SERVER, KerberosLogin
-from bdops.hosts.lookups import name_by_dns
+from bdops.hosts.kerberos import SERVER_REJECTED_HINT, KerberosLogin
+from bdops.hosts.lookups import reverse_lookup
 
 METHOD = "gssapi-with-mic"
 _CONNECTION = "ssh-connection"
@@ -32,7 +32,7 @@ def log_in(transport: paramiko.Transport, host: Host, user: str, timeout_s: floa
     ssh, who = host.ssh, host.ssh.kerberos or Kerberos()
 
     def name() -> str:
-        return ssh.server_name or ((name_by_dns(host.address) if ssh.gssapi_trust_dns else None) or host.address)
+        return ssh.server_name or ((reverse_lookup(host.address) if ssh.gssapi_trust_dns else None) or host.address)
 
     context, token = KerberosLogin(who, timeout_s=timeout_s).host_context(name, delegate=ssh.gssapi_delegate)
     attempt = transport.auth_handler = _Attempt(transport, user, context, token)
@@ -46,7 +46,7 @@ def log_in(transport: paramiko.Transport, host: Host, user: str, timeout_s: floa
         else:
             words = (
                 f"the host does not take the ticket: {attempt.error or e}",
-                BY_THE_SERVER,
+                SERVER_REJECTED_HINT,
             )
         raise NotAuthorised(words[0], hint=words[1], code="SSH_AUTH") from None
 

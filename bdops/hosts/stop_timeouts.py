@@ -12,7 +12,7 @@ from functools import partial
 
 from bdops.core.model import Instance
 from bdops.errors import BdopsError
-from bdops.hosts.service_acts import READ_TIMEOUT_S, service_of, ways_to_read
+from bdops.hosts.service_acts import READ_TIMEOUT_S, log_commands, service_of
 from bdops.hosts.ssh import SshPool
 
 SUPERVISORD_DEFAULT_S = 10.0
@@ -94,7 +94,7 @@ def supervisord_files(pool: SshPool, instance: Instance) -> list[str]:
 
 
 def _output(pool: SshPool, instance: Instance, *command: str) -> str:
-    for argv in ways_to_read(instance, command):
+    for argv in log_commands(instance, command):
         done = pool.run(instance.host, argv, timeout_s=READ_TIMEOUT_S)
         if done.exit_status == 0 and done.stdout.strip():
             return done.stdout

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 
 from bdops.core.model import Instance
 from bdops.errors import OperationFailed
-from bdops.hosts.outcomes import Completed, where
+from bdops.hosts.outcomes import Completed, describe_host
 from bdops.hosts.services import with_sudo
 from bdops.hosts.ssh import SshPool
 
@@ -49,7 +49,9 @@ def read_text(pool: SshPool, server: Instance, path: str, *, timeout_s: float, s
     done = _run(pool, server, argv, b"", timeout_s) if sudo else pool.run(server.host, argv, timeout_s=timeout_s)
     if done.exit_status or done.truncated:
         why = "it is too large" if done.truncated else done.stderr.strip().removeprefix(f"cat: {path}: ")
-        raise OperationFailed(f"{path} cannot be read: {why}", where=where(server.host), hint=_HINT, code="FILE_FAILED")
+        raise OperationFailed(
+            f"{path} cannot be read: {why}", where=describe_host(server.host), hint=_HINT, code="FILE_FAILED"
+        )
     return done.stdout_bytes.partition(f"{_MARK}\n".encode())[2].decode("utf-8", "surrogateescape")
 
 
@@ -73,10 +75,10 @@ def change_text(pool: SshPool, server: Instance, path: str, change: Callable[[st
         if done.last_line != "changed":
             why = done.stderr.strip() or f"exit {done.exit_status}"
             raise OperationFailed(
-                f"{path} cannot be changed: {why}", where=where(server.host), hint=_HINT, code="FILE_FAILED"
+                f"{path} cannot be changed: {why}", where=describe_host(server.host), hint=_HINT, code="FILE_FAILED"
             )
     raise OperationFailed(
-        f"{path} is changed by somebody else all the time", where=where(server.host), code="FILE_FAILED"
+        f"{path} is changed by somebody else all the time", where=describe_host(server.host), code="FILE_FAILED"
     )
 
 

@@ -7,12 +7,12 @@ from typing import Any
 
 from bdops.core.component import ComponentSettings, Role
 from bdops.core.model import Host, Instance, Service
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.inventory import edge
 from bdops.inventory.levels import Level, cluster_level, default_values, filler, host_level, over
 from bdops.inventory.origins import Layer, Origins
 from bdops.inventory.placement import Path, Scope, hosts_of_roles, known_role
-from bdops.inventory.problems import likely_or_known
+from bdops.inventory.problems import spelling_hint
 from bdops.inventory.shape import SettingsReader
 
 
@@ -99,7 +99,7 @@ class ComponentResolver:
                     self._problems.add_consequence(
                         path,
                         f"{self._component} does not run {f'its {process} ' if process else ''}on {host}",
-                        hint=f"it runs on {listed(sorted(known), 10) or 'no host'}",
+                        hint=f"it runs on {format_list(sorted(known), 10) or 'no host'}",
                     )
         return found
 
@@ -109,7 +109,7 @@ class ComponentResolver:
             self._problems.add(path, message, hint=f"write {expression}")
             return False
         if process not in self._roles:
-            hint = likely_or_known(process, self._roles, "processes")
+            hint = spelling_hint(process, self._roles, "processes")
             self._problems.add(path, f"{process} is not a process of {self._component}", hint=hint)
             return False
         return True

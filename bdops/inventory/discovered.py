@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 
 import yaml
 
-from bdops.core.discovery import Discovery, Entrance, FoundServer
+from bdops.core.discovery import DiscoveredServer, Discoverer, Discovery
 from bdops.core.model import Instance, is_ip
 from bdops.core.shell import command
 from bdops.errors import BdopsError, ConfigError, StateUnknown, Unreachable, UsageError
@@ -34,7 +34,7 @@ SECTION = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Named:
+class SeedAddress:
     """A server that was named on the command line: `kafka1:9092`, `https://es1:9200`."""
 
     component: str
@@ -47,7 +47,7 @@ class Named:
         return self.scheme == "https"
 
     @classmethod
-    def of(cls, component: str, text: str) -> Named:
+    def of(cls, component: str, text: str) -> SeedAddress:
         """The first server of what is named: a URL, or the connection string that clients have.
 
         Raises UsageError for what is no address, and for what would be lost on the way.
@@ -81,7 +81,7 @@ class Named:
         return {**({"tls": {}} if self.tls else {}), **given}
 
 
-def asked(named: Named, given: SECTION) -> Instance:
+def seed_instance(named: SeedAddress, given: SECTION) -> Instance:
     """The named server as an instance, with the settings that were given. Raises ConfigError for wrong ones."""
     entrance = entrance_of(named.component)
     section = named.section(given)
@@ -108,10 +108,10 @@ def require_valid(text: str, components: Iterable[str]) -> None:
         raise ConfigError(f"what the servers say is no valid inventory yet: {e.message}", hint=e.hint) from e
 
 
-def discovered(named: Named, given: SECTION, *, timeout_s: float) -> Discovery:
+def discover_from_seed(named: SeedAddress, given: SECTION, *, timeout_s: float) -> Discovery:
     """The cluster of the named server. Raises what asking it does, and StateUnknown for what nobody understands."""
     try:
-        return entrance_of(named.component).ask(asked(named, given), timeout_s)
+        return entrance_of(named.component).ask(seed_instance(named, given), timeout_s)
     except BdopsError as e:
         if e.hint and "set " in e.hint:
             e.hint += (
@@ -131,9 +131,9 @@ def discovered(named: Named, given: SECTION, *, timeout_s: float) -> Discovery:
         ) from e
 
 
-def entrance_of(name: str) -> Entrance:
+def entrance_of(name: str) -> Discoverer:
     """How a component's cluster is found. Raises UsageError when it cannot be."""
-    found: Entrance | None = component(name).entrance
+    found: Discoverer | None = component(name).discoverer
     if found is None:
         raise UsageError(f"no server of {COMPONENTS[name]} tells of its cluster: write it by hand")
     return found
@@ -228,7 +228,7 @@ def _component(name: str, found: Discovery, names: Mapping[str, str], given: SEC
     return {**found.settings, **given, **shared, "roles": by_role, **({"instances": left} if left else {})}
 
 
-def _instance(component_name: str, server: FoundServer, names: Mapping[str, str]) -> str:
+def _instance(component_name: str, server: DiscoveredServer, names: Mapping[str, str]) -> str:
     host = names[server.address]
     return host if settings(component_name).shared_process else f"{host}/{server.roles[0]}"
 

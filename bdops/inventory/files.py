@@ -7,7 +7,7 @@ from pathlib import Path
 from bdops.errors import ConfigError
 
 
-def files_of(path: Path) -> list[Path]:
+def inventory_files(path: Path) -> list[Path]:
     """The files of an inventory. Raises ConfigError for a path that is not there and a folder without any."""
     try:
         if not path.is_dir():

@@ -11,7 +11,7 @@ from bdops.errors import UsageError
 from bdops.registry import COMPONENTS
 
 
-def given_settings(words: Iterable[str]) -> dict[str, dict[str, Any]]:
+def parse_cli_settings(words: Iterable[str]) -> dict[str, dict[str, Any]]:
     """By component, nested by the dots. A value is YAML. Raises UsageError for what is no KEY=VALUE."""
     found: dict[str, dict[str, Any]] = {}
     for word in words:

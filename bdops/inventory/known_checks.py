@@ -8,7 +8,7 @@ from fnmatch import fnmatchcase
 from bdops.core.model import CheckOverride, Mute
 from bdops.errors import ConfigError
 from bdops.inventory.origins import LoadedInventory
-from bdops.inventory.problems import Problems, likely_or_known, raise_all
+from bdops.inventory.problems import Problems, raise_all, spelling_hint
 from bdops.user_files.yaml_data import Key
 
 Codes = Mapping[str, Mapping[str, str]]
@@ -57,16 +57,16 @@ def _judge(
             continue
         at = (*path, "checks", code)
         if code not in codes:
-            problems.add(at, "there is no such check", hint=likely_or_known(code, codes, "checks"))
+            problems.add(at, "there is no such check", hint=spelling_hint(code, codes, "checks"))
             continue
         for name, message in _wrong_limits(override, codes[code]):
             problems.add(
-                (*at, "limits", name) if name else at, message, hint=likely_or_known(name, codes[code], "limits")
+                (*at, "limits", name) if name else at, message, hint=spelling_hint(name, codes[code], "limits")
             )
     for index, mute in enumerate(mutes):
         if not mute.check.startswith(but) and not any(fnmatchcase(code, mute.check) for code in codes):
             patterns = {f"{code.partition('_')[0]}_*" for code in codes}
-            hint = likely_or_known(mute.check, (*codes, *patterns), "checks")
+            hint = spelling_hint(mute.check, (*codes, *patterns), "checks")
             problems.add((*path, "mutes", index, "check"), f"no check is called {mute.check!r}", hint=hint)
 
 

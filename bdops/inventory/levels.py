@@ -14,7 +14,7 @@ from bdops.core.model import Host
 from bdops.inventory import edge
 from bdops.inventory.origins import Layer
 from bdops.inventory.placement import Path, Scope
-from bdops.inventory.problems import likely_or_known
+from bdops.inventory.problems import spelling_hint
 
 FILLED = ("unit", "config", "start", "stop", "status", "pid", "files")
 """Fields of a service in which {host} and its like are filled in."""
@@ -64,7 +64,7 @@ def filler(scope: Scope, words: Mapping[str, str]) -> Callable[[str, Path], str]
     def fill(text: str, path: Path) -> str:
         def word(match: re.Match[str]) -> str:
             if match[1] not in words:
-                hint = likely_or_known(match[1], words, "known words")
+                hint = spelling_hint(match[1], words, "known words")
                 scope.problems.add(path, f"{match[0]} cannot be filled in", hint=hint)
             return words.get(match[1], match[0])
 

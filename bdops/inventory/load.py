@@ -9,9 +9,9 @@ from pathlib import Path
 from bdops.core.component import ComponentSettings
 from bdops.core.model import Cluster
 from bdops.errors import ConfigError
-from bdops.inventory.files import files_of
+from bdops.inventory.files import inventory_files
 from bdops.inventory.origins import LoadedInventory, Origins
-from bdops.inventory.problems import Problems, likely_or_known, position, raise_all
+from bdops.inventory.problems import Problems, position, raise_all, spelling_hint
 from bdops.inventory.resolve import port_clashes, resolve_cluster, with_neighbours
 from bdops.inventory.shape import SettingsReader, checked_file
 from bdops.user_files.yaml_data import origin_of
@@ -29,7 +29,7 @@ def load_inventory(path: Path, settings: Mapping[str, ComponentSettings]) -> Loa
     origins = Origins()
     clusters = []
     reader_of = cache(lambda name: SettingsReader(settings[name]))
-    for file in files_of(path):
+    for file in inventory_files(path):
         try:
             root = parse_yaml(read_text(file), str(file), errors)
         except ConfigError as e:
@@ -71,6 +71,6 @@ def _unknown_uses(clusters: Sequence[Cluster], origins: Origins) -> Iterator[Con
                 yield ConfigError(
                     f"clusters.{cluster.name}.uses: the inventory has no cluster {used!r}",
                     where=str(origin_of(origins.roots[cluster.name], ("clusters", cluster.name, "uses"))),
-                    hint=likely_or_known(used, names, "clusters"),
+                    hint=spelling_hint(used, names, "clusters"),
                     code="INVENTORY_INVALID",
                 )

@@ -8,7 +8,7 @@ from typing import Any
 
 from bdops.core.model import Inventory, SecretRef
 from bdops.errors import UsageError
-from bdops.inventory.problems import likely_or_known
+from bdops.inventory.problems import spelling_hint
 from bdops.user_files.yaml_data import Key, Origin, YamlMap, origin_of
 
 
@@ -70,13 +70,11 @@ class Origins:
         if not self.sections(target):
             raise UsageError(
                 f"no instance, host, component or cluster is called {target!r}",
-                hint=likely_or_known(target, (*self.layers, *self.hosts), "names"),
+                hint=spelling_hint(target, (*self.layers, *self.hosts), "names"),
             )
         said = self._said(target, key)
         if not said:
-            raise UsageError(
-                f"{target} has no value {key!r}", hint=likely_or_known(key, self.keys(target), "its values")
-            )
+            raise UsageError(f"{target} has no value {key!r}", hint=spelling_hint(key, self.keys(target), "its values"))
         return Explanation(target, key, said[-1], tuple(reversed(said[:-1])))
 
     def keys(self, target: str) -> list[str]:

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 
 from bdops.core.component import ComponentSettings
 from bdops.core.model import Host
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.inventory import edge
-from bdops.inventory.problems import Problems, likely_or_known
+from bdops.inventory.problems import Problems, spelling_hint
 from bdops.inventory.ranges import BadRange
 from bdops.inventory.terms import UnknownHost, hosts_matching
 
@@ -46,7 +46,7 @@ class Scope:
                 self.problems.add(
                     path,
                     f"{e.name} is not a {e.what} of cluster {self.name}",
-                    hint=likely_or_known(e.name, e.known, f"{e.what}s"),
+                    hint=spelling_hint(e.name, e.known, f"{e.what}s"),
                 )
         return frozenset()
 
@@ -55,7 +55,7 @@ def known_role(name: str, component: str, settings: ComponentSettings, path: Pat
     """Whether a component has the role; an error at `path` when not."""
     names = [role.name for role in settings.roles]
     if name not in names:
-        problems.add(path, f"{name} is not a role of {component}", hint=likely_or_known(name, names, "roles"))
+        problems.add(path, f"{name} is not a role of {component}", hint=spelling_hint(name, names, "roles"))
     return name in names
 
 
@@ -93,7 +93,7 @@ def hosts_of_roles(
     if idle:
         problems.add_consequence(
             (*path, "hosts"),
-            f"{len(idle)} of the hosts play no role: {listed(idle, 5)}",
+            f"{len(idle)} of the hosts play no role: {format_list(idle, 5)}",
             hint="take them out, or add them to a role's hosts",
         )
     return places

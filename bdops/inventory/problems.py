@@ -6,12 +6,12 @@ from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
 from typing import Any
 
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import ConfigError, ConfigErrors
 from bdops.user_files.yaml_data import Key, origin_of, path_text
 
 
-def likely(word: object, known: Iterable[object]) -> str | None:
+def closest_match(word: object, known: Iterable[object]) -> str | None:
     """`did you mean port?`, or None when nothing known is near."""
     names = [str(name) for name in known]
     text = str(word)
@@ -21,13 +21,13 @@ def likely(word: object, known: Iterable[object]) -> str | None:
     return f"did you mean {near[0]}?" if near else None
 
 
-def likely_or_known(word: object, known: Iterable[object], what: str) -> str:
+def spelling_hint(word: object, known: Iterable[object], what: str) -> str:
     """The likely spelling, else the names there are (at most 20 of them)."""
     names = sorted(str(name) for name in known)
-    hint = likely(word, names)
+    hint = closest_match(word, names)
     if hint:
         return hint
-    return f"{what}: {listed(names, 20)}" if names else f"there are no {what}"
+    return f"{what}: {format_list(names, 20)}" if names else f"there are no {what}"
 
 
 class Problems:

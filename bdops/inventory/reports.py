@@ -46,13 +46,15 @@ def _as_they_are(component: str, settings: Any) -> Any:
     return settings
 
 
-def inventory_data(inventory: Inventory, names: Iterable[str], in_force: InForce = _as_they_are) -> dict[str, Any]:
+def inventory_data(
+    inventory: Inventory, names: Iterable[str], effective_settings: InForce = _as_they_are
+) -> dict[str, Any]:
     """The resolved inventory with the chosen instances, and all hosts of their clusters."""
     chosen = frozenset(names)
-    return {cluster.name: _cluster_data(cluster, chosen, in_force) for cluster in inventory.clusters}
+    return {cluster.name: _cluster_data(cluster, chosen, effective_settings) for cluster in inventory.clusters}
 
 
-def _cluster_data(cluster: Cluster, chosen: frozenset[str], in_force: InForce) -> dict[str, Any]:
+def _cluster_data(cluster: Cluster, chosen: frozenset[str], effective_settings: InForce) -> dict[str, Any]:
     return {
         "vars": as_data(cluster.vars),
         "uses": list(cluster.uses),
@@ -61,10 +63,12 @@ def _cluster_data(cluster: Cluster, chosen: frozenset[str], in_force: InForce) -
         "hosts": {host.name: _host_data(host) for host in cluster.hosts},
         "components": {
             deployment.component: {
-                "settings": as_data(in_force(deployment.component, deployment.settings)),
+                "settings": as_data(effective_settings(deployment.component, deployment.settings)),
                 "checks": _checks_data(deployment.checks),
                 "mutes": [_mute_data(mute) for mute in deployment.mutes],
-                "instances": {i.name: _instance_data(i, in_force) for i in deployment.instances if i.name in chosen},
+                "instances": {
+                    i.name: _instance_data(i, effective_settings) for i in deployment.instances if i.name in chosen
+                },
             }
             for deployment in cluster.deployments
         },
@@ -77,12 +81,12 @@ def _host_data(host: Host) -> dict[str, Any]:
     return data
 
 
-def _instance_data(instance: Instance, in_force: InForce) -> dict[str, Any]:
+def _instance_data(instance: Instance, effective_settings: InForce) -> dict[str, Any]:
     return {
         "host": instance.host.name,
         "process": instance.process,
         "roles": sorted(instance.roles),
-        "settings": as_data(in_force(instance.component, instance.settings)),
+        "settings": as_data(effective_settings(instance.component, instance.settings)),
         "service": as_data(instance.service),
         "vars": as_data(instance.vars),
     }
@@ -103,7 +107,7 @@ def _mute_data(mute: Mute) -> dict[str, Any]:
 
 
 def show_report(
-    inventory: Inventory, selector: str | None, cluster: str | None, in_force: InForce = _as_they_are
+    inventory: Inventory, selector: str | None, cluster: str | None, effective_settings: InForce = _as_they_are
 ) -> Report:
     """The resolved inventory: a table of instances, and everything in JSON and YAML."""
     chosen = select(inventory, selector, cluster=cluster)
@@ -121,7 +125,10 @@ def show_report(
     columns = [Column("instance"), Column("address"), Column("rack"), Column("roles"), Column("service")]
     return Report(
         summary=f"{plural(len(chosen), 'instance')} in {inventory.source}",
-        facts={"_source": inventory.source, "_clusters": inventory_data(inventory, (i.name for i in chosen), in_force)},
+        facts={
+            "_source": inventory.source,
+            "_clusters": inventory_data(inventory, (i.name for i in chosen), effective_settings),
+        },
         tables=(
             Table(name="instances", columns=(*columns, Column("ssh", wide=True)), rows=rows, empty="no instances"),
         ),

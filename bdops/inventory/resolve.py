@@ -21,7 +21,7 @@ from bdops.inventory.components import ComponentResolver
 from bdops.inventory.levels import default_values, said_in
 from bdops.inventory.origins import Layer, Origins
 from bdops.inventory.placement import Scope
-from bdops.inventory.problems import Problems, likely_or_known
+from bdops.inventory.problems import Problems, spelling_hint
 from bdops.inventory.ranges import MAX_HOSTS, NAME, BadRange, expand
 from bdops.inventory.shape import SettingsReader, bad_ssh_secrets
 
@@ -53,7 +53,7 @@ def resolve_cluster(
         at = (*path, "components", component)
         if component not in settings:
             known = next((name for name, s in settings.items() if component.lower() in s.other_names), None)
-            hint = f"did you mean {known}?" if known else likely_or_known(component, settings, "components")
+            hint = f"did you mean {known}?" if known else spelling_hint(component, settings, "components")
             problems.add(at, "unknown component", hint=hint)
             continue
         resolver = ComponentResolver(scope, component, part, settings[component], reader_of(component))

@@ -15,7 +15,7 @@ from pydantic import BaseModel, TypeAdapter
 
 from bdops.core.component import ComponentSettings
 from bdops.core.model import WORK_DIR, Service, Ssh
-from bdops.core.said import said_of_fields
+from bdops.core.said import field_docstrings
 from bdops.inventory import edge
 from bdops.inventory.edge import (
     ClusterDoc,
@@ -90,7 +90,7 @@ def inventory_schema(settings: Mapping[str, ComponentSettings]) -> dict[str, Any
 def _describe(definition: dict[str, Any], kind: type) -> None:
     """Add to a class's definition what its fields are for, and the defaults of a section's result."""
     result = next((made for section, made in _RESULTS.items() if section is kind), kind)
-    said = said_of_fields(result)
+    said = field_docstrings(result)
     for name, each in definition["properties"].items():
         if name in said:
             each["description"] = said[name]

@@ -12,9 +12,9 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from bdops.core.model import Deployment, Host, Instance, Inventory
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import UsageError
-from bdops.inventory.problems import likely
+from bdops.inventory.problems import closest_match
 from bdops.inventory.ranges import NAME, BadRange, expand, fold
 from bdops.inventory.terms import combine, is_glob, names_matching, parse_terms
 
@@ -218,8 +218,8 @@ def _labelled(
     if not found:
         known = sorted({label for row in rows for label in labels(row)})
         prefix = word[: len(word) - len(pattern)]
-        guess = likely(pattern, known)
-        names = listed((prefix + name for name in known), 12) or "there is none"
+        guess = closest_match(pattern, known)
+        names = format_list((prefix + name for name in known), 12) or "there is none"
         raise UsageError(f"no {what} is called {_short(pattern)}", hint=guess or f"known: {names}")
     return found
 
@@ -234,12 +234,12 @@ def _spelling(word: str, rows: Sequence[_Row]) -> str:
             known |= {"/".join(row.path[:2]), "/".join(row.path[1:3])} if row.instance else set()
         if len(parts) == 3 and row.instance:
             known.add("/".join(row.path[:3]))
-    guess = likely(word, sorted(known))
+    guess = closest_match(word, sorted(known))
     if guess:
         return guess
     for part in parts:
         if NAME.fullmatch(part) and part not in known:
-            guess = likely(part, sorted(known))
+            guess = closest_match(part, sorted(known))
             if guess:
                 return guess
     labels = sorted({label for row in rows for label in row.labels})
@@ -252,7 +252,7 @@ def _check_cluster(inventory: Inventory, cluster: str | None) -> None:
     names = [each.name for each in inventory.clusters]
     if cluster is not None and cluster not in names:
         raise UsageError(
-            f"there is no cluster {cluster!r}", hint=likely(cluster, names) or f"clusters: {', '.join(names)}"
+            f"there is no cluster {cluster!r}", hint=closest_match(cluster, names) or f"clusters: {', '.join(names)}"
         )
 
 

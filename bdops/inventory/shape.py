@@ -19,7 +19,7 @@ from bdops.core.component import ComponentSettings
 from bdops.core.model import SecretRef
 from bdops.core.redaction import may_name_secret
 from bdops.inventory.edge import ComponentDoc, FileDoc, InstanceDoc, RoleDoc
-from bdops.inventory.problems import Problems, likely_or_known
+from bdops.inventory.problems import Problems, spelling_hint
 from bdops.user_files.yaml_data import Key, plain
 
 D = TypeVar("D", bound=BaseModel)
@@ -51,10 +51,10 @@ def checked_file(root: Any, problems: Problems) -> FileDoc | None:
     if version is not None and (type(version) is not int or version != 1):
         problems.add(("version",), f"expected 1, found {_found(version, ())}", hint="this bdops reads version 1")
         data["version"] = 1
-    return checked(FileDoc, data, problems)
+    return validate_model(FileDoc, data, problems)
 
 
-def checked(model: type[D], data: dict[str, Any], problems: Problems) -> D | None:
+def validate_model(model: type[D], data: dict[str, Any], problems: Problems) -> D | None:
     """Plain data as a model, with what is wrong in it reported and left out; None when nothing can be made of it."""
     for attempt in range(_MAX_PASSES):
         try:
@@ -170,7 +170,7 @@ def _words(
     name = str(path[-1]) if path else ""
     if first["type"] in ("extra_forbidden", "unexpected_keyword_argument"):
         names = known if known is not None and len(path) == 1 else _fields(_at(kind, path[:-1]))
-        return "unknown field", likely_or_known(name, names, "known fields")
+        return "unknown field", spelling_hint(name, names, "known fields")
     if first["type"] == "missing":
         return "is required and is not there", _REQUIRED_HINTS.get(name)
     if first["type"] == "dataclass_type" and first["ctx"]["class_name"] == "SecretRef":
@@ -181,7 +181,7 @@ def _words(
     expected = " or ".join(dict.fromkeys(_expected(each) for each in errors))
     hint = None
     if first["type"] == "literal_error" and isinstance(first["input"], str):
-        hint = likely_or_known(first["input"], _literals(_at(kind, path)), "known values")
+        hint = spelling_hint(first["input"], _literals(_at(kind, path)), "known values")
         if hint.startswith("known values"):
             hint = None
     return f"expected {expected}, found {_found(first['input'], (*prefix, *path))}", hint

@@ -8,13 +8,13 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 
-from bdops.core.actor import Borrowed
-from bdops.core.gate import Permission, judge
+from bdops.core.actor import Override
+from bdops.core.gate import Permission, evaluate
 from bdops.core.plan import Phase, Step
 from bdops.core.shell import quote
 from bdops.core.units import format_duration, plural
 from bdops.core.waves import Candidate, plan_waves
-from bdops.errors import BdopsError, ExitCode, FailedCleanly, OperationFailed, StillGoing
+from bdops.errors import BdopsError, ExitCode, FailedCleanly, OperationFailed, StillRunning
 from bdops.jobs import forecast
 from bdops.jobs.control import Deadline, LeaveNow, Paused
 from bdops.jobs.independent import Streak, first_failure
@@ -34,7 +34,7 @@ class Outcome:
 
     exit_code: ExitCode
     error: BdopsError | None = None
-    left: tuple[tuple[Borrowed, BdopsError], ...] = ()
+    left: tuple[tuple[Override, BdopsError], ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -61,7 +61,7 @@ def execute(run: Run, limits: Limits, before: Mapping[forecast.Kind, list[float]
 
     `before` are measurements of earlier jobs, for the window's forecast.
     """
-    left: list[tuple[Borrowed, BdopsError]] = []
+    left: list[tuple[Override, BdopsError]] = []
     try:
         try:
             error = _all_phases(run, limits, before)
@@ -77,7 +77,7 @@ def execute(run: Run, limits: Limits, before: Mapping[forecast.Kind, list[float]
     return _conclude(run, error, left)
 
 
-def _conclude(run: Run, error: BdopsError | None, left: list[tuple[Borrowed, BdopsError]]) -> Outcome:
+def _conclude(run: Run, error: BdopsError | None, left: list[tuple[Override, BdopsError]]) -> Outcome:
     if error is None and not left:
         run.note("done")
         return Outcome(exit_code=ExitCode.OK)
@@ -103,9 +103,9 @@ def _conclude(run: Run, error: BdopsError | None, left: list[tuple[Borrowed, Bdo
     return Outcome(exit_code=error.exit_code if signalled else ExitCode.PAUSED, error=error, left=tuple(left))
 
 
-def _give_everything_back(run: Run) -> list[tuple[Borrowed, BdopsError]]:
+def _give_everything_back(run: Run) -> list[tuple[Override, BdopsError]]:
     """Put back what is borrowed, within a bound: a server that hangs must not keep us."""
-    done: list[tuple[Borrowed, BdopsError]] = []
+    done: list[tuple[Override, BdopsError]] = []
     # A step that is a job of its own gives back what that one borrowed, and has as long for it as any job.
     within = any(run.state.step(step).child for step in list(run.acting))
     run.await_acts(LEAVE_TIMEOUT_S + (LEAVE_TIMEOUT_S + RESTORE_TIMEOUT_S if within else 0))
@@ -116,7 +116,7 @@ def _give_everything_back(run: Run) -> list[tuple[Borrowed, BdopsError]]:
     worker.join(RESTORE_TIMEOUT_S)
     if worker.is_alive():
         late = OperationFailed(f"no answer within {format_duration(RESTORE_TIMEOUT_S)}", code="NOT_RESTORED")
-        return [(loan.borrowed, late) for loan in run.state.open_loans]
+        return [(loan.override, late) for loan in run.state.open_loans]
     return done
 
 
@@ -208,7 +208,7 @@ def _each_wave(
 
 def _holds_up_others(step: Step, error: BdopsError) -> bool:
     """A server that does not answer holds up independent steps too: this step may have brought it down."""
-    is_its_own = isinstance(error, (OperationFailed, GateRefused)) and not isinstance(error, StillGoing)
+    is_its_own = isinstance(error, (OperationFailed, GateRefused)) and not isinstance(error, StillRunning)
     return not (step.group and is_its_own) or error.code in STOPPED
 
 
@@ -254,7 +254,7 @@ def _put_leaders_last(
         fresh = step.leader_last and step.last_gated >= 0 and not run.state.step(step.id).started
         if fresh and step.instance and step.id not in deferred and _others_to_go(run, step, (wave, *waves)):
             state = run.feeds[step.component].read()
-            if run.actors[step.component].leads(state, step.instance):
+            if run.drivers[step.component].leads(state, step.instance):
                 later.append(step)
                 continue
         now.append(step)
@@ -291,11 +291,11 @@ def _narrow(run: Run, wave: Sequence[Step]) -> tuple[list[Step], list[Step]]:
     if begun or len(fresh) < 2:
         return (begun, fresh) if begun else (fresh, [])
     component = fresh[0].component
-    run.actors[component].focus([s.instance for s in fresh if s.instance and s.last_gated >= 0])
+    run.drivers[component].focus([s.instance for s in fresh if s.instance and s.last_gated >= 0])
     state = run.feeds[component].read()
-    facts = run.actors[component].gate(state, run.baseline(component))
+    facts = run.drivers[component].gate(state, run.baseline(component))
     names = {s.instance or s.name: s for s in fresh}
-    if judge(facts, names, run.plan.accepted).verdict is Permission.OK:
+    if evaluate(facts, names, run.plan.accepted).verdict is Permission.OK:
         return fresh, []
     first = plan_waves([Candidate(name=n) for n in names], facts, accepted=run.plan.accepted)[0]
     return [names[n] for n in first], [s for n, s in names.items() if n not in first]

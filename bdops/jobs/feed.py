@@ -6,7 +6,7 @@ import threading
 import time
 from typing import Any
 
-from bdops.core.actor import Actor
+from bdops.core.actor import Driver
 from bdops.core.timeouts import collection_timeout
 from bdops.errors import NotAuthorised
 
@@ -16,8 +16,8 @@ READ_TIMEOUT_S = 15.0
 class Feed:
     """Fresh states of one deployment. Safe to use from several threads."""
 
-    def __init__(self, actor: Actor[Any]) -> None:
-        self.actor = actor
+    def __init__(self, driver: Driver[Any]) -> None:
+        self.driver = driver
         self._lock = threading.Lock()
         self._began = 0.0
         self._state: Any = None
@@ -31,14 +31,14 @@ class Feed:
         with self._lock:
             if self._state is None or self._began < wanted:
                 began = time.monotonic()
-                state = self.actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
+                state = self.driver.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
                 # Kept only then: another step that waits here would take it for what is true.
-                if state.unread or self.actor.down(state):
+                if state.unread or self.driver.down(state):
                     self._require_ticket()
                 self._state, self._began = state, began
             return self._state
 
     def _require_ticket(self) -> None:
-        ticket = self.actor.ticket()
+        ticket = self.driver.ticket()
         if ticket and ticket.left_s <= 0:
             raise NotAuthorised(f"{ticket.what} has ended", hint=ticket.remedy, code="TICKET_ENDED")

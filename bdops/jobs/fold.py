@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal
 
-from bdops.core.actor import Borrowed
+from bdops.core.actor import Override
 from bdops.core.plan import TAKES_DOWN, Step
 
 JobStatus = Literal["created", "running", "paused", "done", "aborted"]
@@ -34,13 +34,13 @@ class StepState:
 
 
 @dataclass(slots=True)
-class Loan:
+class OverrideEntry:
     """A borrowed setting, and the steps that still need it. It is open until it is restored, or is to stay.
 
     `acts` are the acts, by step, that borrowed it. `kept_by` is the step that has said that it is to stay.
     """
 
-    borrowed: Borrowed
+    override: Override
     holders: set[str]
     acts: dict[str, str] = field(default_factory=dict)
     restored: bool = False
@@ -61,7 +61,7 @@ class JobState:
     stopped: set[str] = field(default_factory=set)
     """Instances that this job has taken down and left so, on purpose."""
     steps: dict[str, StepState] = field(default_factory=dict)
-    loans: dict[tuple[str, str, str], Loan] = field(default_factory=dict)
+    loans: dict[tuple[str, str, str], OverrideEntry] = field(default_factory=dict)
 
     def step(self, step_id: str) -> StepState:
         return self.steps.setdefault(step_id, StepState())
@@ -71,11 +71,11 @@ class JobState:
         return [s for s in steps if s.phase != "failure" or self.step(s.id).started]
 
     @property
-    def open_loans(self) -> list[Loan]:
+    def open_loans(self) -> list[OverrideEntry]:
         return [loan for loan in self.loans.values() if not loan.restored]
 
     @property
-    def kept(self) -> list[Loan]:
+    def kept(self) -> list[OverrideEntry]:
         """The settings that the job has changed for good."""
         return [loan for loan in self.loans.values() if loan.kept_by]
 
@@ -153,16 +153,16 @@ class JobState:
             loan.holders.add(event["step"])
             loan.acts[event["step"]] = act
             return
-        borrowed = Borrowed(
+        borrowed = Override(
             component=event["component"],
             object=event["object"],
             key=event["key"],
             previous=event["previous"],
             value=event["value"],
         )
-        self.loans[key] = Loan(borrowed, {event["step"]}, {event["step"]: act})
+        self.loans[key] = OverrideEntry(borrowed, {event["step"]}, {event["step"]: act})
 
-    def _restore(self, loan: Loan) -> None:
+    def _restore(self, loan: OverrideEntry) -> None:
         """A pause puts back what a step in hand still needs: until its server was taken down, it must borrow again."""
         loan.restored, loan.kept_by = True, None
         for holder in loan.holders:
@@ -172,7 +172,7 @@ class JobState:
                 step.begun_at.pop(loan.acts.get(holder, ""), None)
 
 
-def fold(events: Iterable[Mapping[str, Any]]) -> JobState:
+def replay(events: Iterable[Mapping[str, Any]]) -> JobState:
     """The state after these events."""
     state = JobState()
     for event in events:

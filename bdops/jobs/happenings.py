@@ -9,22 +9,22 @@ from typing import Any
 
 from bdops.core.plan import Plan
 from bdops.core.shell import quote
-from bdops.core.timeline import Happening
+from bdops.core.timeline import TimelineEvent
 from bdops.core.traces import PROCESS, SETTING
 from bdops.jobs.journal import Event
 
 _SERVICE_ACTS = {"restart": "restarted", "stop": "stopped", "start": "started"}
 
 
-def of_job(job: str, plan: Plan, events: Sequence[Event], *, is_running: bool) -> Iterator[Happening]:
+def job_events(job: str, plan: Plan, events: Sequence[Event], *, is_running: bool) -> Iterator[TimelineEvent]:
     """The happenings of one journal. Pure. A job whose journal has no end, and that does not run, was killed."""
     steps = {step.id: step for step in plan.steps}
     announced: dict[tuple[str, str], datetime] = {}
     by, is_open = None, False
 
-    def happening(event: Event, **fields: Any) -> Happening:
+    def happening(event: Event, **fields: Any) -> TimelineEvent:
         usual: dict[str, Any] = {"kind": "job", "subject": plan.cluster, "objects": (plan.command,)}
-        return Happening(at=datetime.fromisoformat(event["at"]), by=by, job=job, **(usual | fields))
+        return TimelineEvent(at=datetime.fromisoformat(event["at"]), by=by, job=job, **(usual | fields))
 
     for event in events:
         kind = event["event"]

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 
-from bdops.core.in_hand import InHand
+from bdops.core.in_hand import PlannedWork
 from bdops.core.plan import EMPTY, TAKES_DOWN, Plan
 from bdops.errors import BdopsError
 from bdops.jobs.fold import JobState
@@ -22,33 +22,35 @@ REMOVAL_GRACE = timedelta(hours=24)
 """The operator has this long to delete a drained and stopped server from the inventory."""
 
 
-def in_hand(job: str, plan: Plan, state: JobState) -> InHand | None:
+def expected_alerts(job: str, plan: Plan, state: JobState) -> PlannedWork | None:
     """Pure. The instances that steps have taken down and not yet brought back, and the open loans."""
     down = {
         step.instance: datetime.fromisoformat(state.step(step.id).announced_at)
         for step in plan.steps
         if step.instance and not state.step(step.id).done and TAKES_DOWN & state.step(step.id).attempts.keys()
     }
-    settings = {loan.borrowed.key.rpartition("/")[2] for loan in state.open_loans}
+    settings = {loan.override.key.rpartition("/")[2] for loan in state.open_loans}
     if not down and not settings:
         return None
     until = max(down.values()) + PATIENCE if down else NO_END
-    return InHand(job=job, by=state.by or plan.by, until=until, instances=frozenset(down), settings=frozenset(settings))
+    return PlannedWork(
+        job=job, by=state.by or plan.by, until=until, instances=frozenset(down), settings=frozenset(settings)
+    )
 
 
-def running_jobs(store: JobStore) -> tuple[InHand, ...]:
+def running_jobs(store: JobStore) -> tuple[PlannedWork, ...]:
     """Return what running jobs and recent removals explain. A job that cannot be read explains nothing."""
     found = []
     for job in store.unended():
         for each in _running(job):
             try:
-                found.append(in_hand(each.id, each.plan(), each.state()))
+                found.append(expected_alerts(each.id, each.plan(), each.state()))
             except BdopsError:
                 continue
     return (*filter(None, found), *_recent_removals(store, datetime.now(UTC)))
 
 
-def _recent_removals(store: JobStore, now: datetime) -> tuple[InHand, ...]:
+def _recent_removals(store: JobStore, now: datetime) -> tuple[PlannedWork, ...]:
     """Return the servers that jobs have recently drained and stopped."""
     jobs = []
     for job in reversed(store.jobs()):
@@ -59,9 +61,9 @@ def _recent_removals(store: JobStore, now: datetime) -> tuple[InHand, ...]:
     return removals(jobs)
 
 
-def removals(jobs: Iterable[tuple[str, Plan, JobState]]) -> tuple[InHand, ...]:
+def removals(jobs: Iterable[tuple[str, Plan, JobState]]) -> tuple[PlannedWork, ...]:
     """Return the servers that were drained and stopped, and that no later job has touched. The oldest job is first."""
-    removed: dict[str, InHand] = {}
+    removed: dict[str, PlannedWork] = {}
     for job, plan, state in jobs:
         for step in plan.steps:
             progress = state.step(step.id)
@@ -71,7 +73,7 @@ def removals(jobs: Iterable[tuple[str, Plan, JobState]]) -> tuple[InHand, ...]:
             if progress.done and {EMPTY, "stop"} <= set(step.acts):
                 until = datetime.fromisoformat(progress.announced_at or plan.made_at) + REMOVAL_GRACE
                 by = state.by or plan.by
-                removed[step.instance] = InHand(job=job, by=by, until=until, removed=step.instance)
+                removed[step.instance] = PlannedWork(job=job, by=by, until=until, removed=step.instance)
     return tuple(removed.values())
 
 

@@ -7,8 +7,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from bdops.core.actor import Actor
-from bdops.core.gate import Answer, Permission, answer
+from bdops.core.actor import Driver
+from bdops.core.gate import GateResult, Permission, gate_result
 from bdops.core.plan import GATE, Step
 from bdops.errors import BdopsError
 from bdops.jobs.fold import JobState
@@ -36,18 +36,18 @@ class Streak:
 
 
 def first_answers(
-    actor: Actor[Any], component: str, steps: Sequence[Step], accepted: Collection[str]
-) -> tuple[list[tuple[Step, Answer]], list[tuple[Step, Answer]]]:
+    driver: Driver[Any], component: str, steps: Sequence[Step], accepted: Collection[str]
+) -> tuple[list[tuple[Step, GateResult]], list[tuple[Step, GateResult]]]:
     """The gate's answers that decide on a plan, and its refusals that the job will pass over.
 
     Of the steps about no instance only the first is asked: what speaks against later ones may pass with it.
     Independent steps are asked until one may begin. Raises what `Actor.obstacles` raises.
     """
     mine = [s for s in steps if s.component == component and not (s.instance or s.together)]
-    refused: list[tuple[Step, Answer]] = []
+    refused: list[tuple[Step, GateResult]] = []
     streak = Streak()
     for step in (s for s in mine if GATE in s.acts and not streak.rules_out(s)):
-        found = answer((step.name,), actor.obstacles(step, steps), accepted)
+        found = gate_result((step.name,), driver.obstacles(step, steps), accepted)
         if not step.group or all(reason.verdict is Permission.WAIT for reason in found.reasons):
             return [(step, found)], refused
         refused.append((step, found))

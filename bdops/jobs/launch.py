@@ -10,8 +10,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import Any
 
-from bdops.core.actor import Actor
-from bdops.core.board import Board, Owner
+from bdops.core.actor import Driver
+from bdops.core.board import JobMarker, LeaseOwner
 from bdops.core.model import Cluster, Deployment, Instance
 from bdops.core.plan import Plan, Step
 from bdops.core.shell import quote
@@ -22,7 +22,7 @@ from bdops.hosts.ssh import SshPool
 from bdops.jobs import forecast
 from bdops.jobs.control import Control, ControlWithin
 from bdops.jobs.executor import Limits, Outcome, execute
-from bdops.jobs.fold import JobState, fold
+from bdops.jobs.fold import JobState, replay
 from bdops.jobs.journal import JOURNAL_VERSION, Event, Journal
 from bdops.jobs.lease import Lease, LentLease, NoLease, by_this_process
 from bdops.jobs.planning import READ_TIMEOUT_S, stale_differences
@@ -51,14 +51,14 @@ class Site:
     """Where a plan is carried out: the cluster as the inventory has it, its deployments' actors, the connections."""
 
     cluster: Cluster
-    actors: Mapping[str, Actor[Any]]
+    drivers: Mapping[str, Driver[Any]]
     pool: SshPool
     alone: bool = False
     """The operator knows that nobody else works on the cluster."""
-    keepers: tuple[Actor[Any], ...] = ()
+    keepers: tuple[Driver[Any], ...] = ()
     """Whose boards keep the lease of a job that may be about any component, as a playbook's; none: `actors`."""
 
-    def lease(self, owner: Owner, components: Collection[str]) -> Lease:
+    def lease(self, owner: LeaseOwner, components: Collection[str]) -> Lease:
         """The lease of a job that is about these components."""
         boards = self.boards(components)
         return Lease(
@@ -71,20 +71,20 @@ class Site:
             alone=self.alone,
         )
 
-    def boards(self, components: Collection[str]) -> list[Board | None]:
+    def boards(self, components: Collection[str]) -> list[JobMarker | None]:
         """The board of each system that a job on these components may be about."""
-        return [actor.board() for actor in self.keepers or [self.actors[name] for name in components]]
+        return [actor.job_marker() for actor in self.keepers or [self.drivers[name] for name in components]]
 
     @property
     def deployments(self) -> tuple[Deployment, ...]:
-        return tuple(d for d in self.cluster.deployments if d.component in self.actors)
+        return tuple(d for d in self.cluster.deployments if d.component in self.drivers)
 
     @property
     def instances(self) -> dict[str, Instance]:
         return {i.name: i for d in self.deployments for i in d.instances}
 
 
-def who() -> str:
+def process_identity() -> str:
     """`ops@admin1 (pid 4711)`: this process, for people."""
     return by_this_process(getpass.getuser(), socket.gethostname(), os.getpid())
 
@@ -134,10 +134,10 @@ def opened(
     Raises as `require_same_clusters` does.
     """
     require_same_clusters(plan, site)
-    by = who()
+    by = process_identity()
     journal = Journal(job.journal_path, listener.event)
     try:
-        owner = Owner(job=job.id, command=plan.command, by=by)
+        owner = LeaseOwner(job=job.id, command=plan.command, by=by)
         if plan.options.get("beside"):
             lease = NoLease(plan.cluster, owner)
         lease = lease or site.lease(owner, sorted({step.component for step in plan.steps}))
@@ -147,10 +147,10 @@ def opened(
                 job_id=job.id,
                 plan=plan,
                 journal=journal,
-                state=fold(journal.events),
+                state=replay(journal.events),
                 lease=lease,
                 pool=site.pool,
-                actors=site.actors,
+                drivers=site.drivers,
                 instances=site.instances,
                 control=control,
                 waiting=listener.waiting,
@@ -179,7 +179,7 @@ def require_same_clusters(plan: Plan, site: Site) -> None:
     for component, planned in plan.identities.items():
         if planned is None:
             continue  # the plan is for what has lost its data, and maybe its id
-        actor = site.actors[component]
+        actor = site.drivers[component]
         found = actor.identity(actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S)))
         if found is None:
             raise StateUnknown(f"the id of the {component} cluster cannot be read", code="CLUSTER_ID_UNKNOWN")
@@ -204,9 +204,9 @@ def earlier_measurements(store: JobStore, plan: Plan) -> dict[forecast.Kind, lis
     return found
 
 
-def ending_tickets(site: Site, plan: Plan, state: JobState, store: JobStore) -> list[str]:
+def expiring_tickets(site: Site, plan: Plan, state: JobState, store: JobStore) -> list[str]:
     """Of each ticket that is likely to end before the rest of a job does, when it does, and what helps."""
-    tickets = {ticket for actor in site.actors.values() if (ticket := actor.ticket())}
+    tickets = {ticket for actor in site.drivers.values() if (ticket := actor.ticket())}
     if not tickets:
         return []
     needed_s = forecast.rest_s(plan, state, earlier_measurements(store, plan))
@@ -255,7 +255,7 @@ def _close(run: Run) -> Outcome:
         run.note("paused", why=error.message, code=error.code)
         return Outcome(exit_code=ExitCode.FAILED, error=error, left=tuple(left))
     for loan in run.state.kept:
-        stays = f"{loan.borrowed.object} {loan.borrowed.key}"
+        stays = f"{loan.override.object} {loan.override.key}"
         text = f"this step is done, so its change of {stays} stays; `bdops jobs undo {quote(run.job_id)}` takes it back"
         run.note("said", step=loan.kept_by, text=text)
     run.note("aborted")

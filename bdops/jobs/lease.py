@@ -21,7 +21,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass
 
-from bdops.core.board import Board, Owner
+from bdops.core.board import JobMarker, LeaseOwner
 from bdops.core.model import Host
 from bdops.core.quorum import majority
 from bdops.core.units import format_duration, plural
@@ -100,7 +100,7 @@ class Held:
     """A lease as one host has it. `left_s`: until it runs out; negative when it has."""
 
     host: str
-    owner: Owner
+    owner: LeaseOwner
     left_s: int
 
 
@@ -117,8 +117,8 @@ class Lease:
         pool: SshPool,
         cluster: str,
         hosts: Sequence[Host],
-        owner: Owner,
-        boards: Sequence[Board] = (),
+        owner: LeaseOwner,
+        boards: Sequence[JobMarker] = (),
         *,
         systems: int = 0,
         alone: bool = False,
@@ -276,7 +276,7 @@ class LentLease(Lease):
 class NoLease(Lease):
     """Of a job that may run beside another one."""
 
-    def __init__(self, cluster: str, owner: Owner) -> None:
+    def __init__(self, cluster: str, owner: LeaseOwner) -> None:
         self.cluster = cluster
         self.owner = owner
         self.take = self.check = self.drop  # type: ignore[method-assign]
@@ -285,7 +285,7 @@ class NoLease(Lease):
         return None
 
 
-def require_free(pool: SshPool, cluster: str, hosts: Sequence[Host], boards: Sequence[Board] = ()) -> None:
+def require_free(pool: SshPool, cluster: str, hosts: Sequence[Host], boards: Sequence[JobMarker] = ()) -> None:
     """Raises LeaseHeld when another job has the cluster in hand, so that a lease could not be taken now."""
     for board in boards:
         owner = None
@@ -299,7 +299,7 @@ def require_free(pool: SshPool, cluster: str, hosts: Sequence[Host], boards: Seq
         raise _held(cluster, live)
 
 
-def _on_board(cluster: str, owner: Owner) -> LeaseHeld:
+def _on_board(cluster: str, owner: LeaseOwner) -> LeaseHeld:
     return LeaseHeld(
         f"cluster {cluster} is in the hands of job {owner.job} ({owner.command}), carried out by {owner.by}",
         hint="wait for it to end: a job renews its lease. That of a process that has died runs out within a minute",
@@ -349,7 +349,7 @@ def _answer(host: Host, word: str, rest: str, said: str) -> str | Held | BdopsEr
     if word == "held":
         left, _, owner = rest.partition(" ")
         try:
-            return Held(host=host.name, owner=Owner.parse(owner), left_s=int(left))
+            return Held(host=host.name, owner=LeaseOwner.parse(owner), left_s=int(left))
         except (ValueError, TypeError):
             said = f"the lease's file is damaged: {rest}"
     elif word == "foreign":

@@ -6,50 +6,50 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from bdops.core.actor import Actor
-from bdops.core.gate import Answer, Permission, Reason, answer
+from bdops.core.actor import Driver
+from bdops.core.gate import GateResult, Permission, Reason, gate_result
 from bdops.core.loss import LOSS_GREW, Destroys, Loss, LossQuery, PlannedLoss, describe_amount, describe_loss
-from bdops.core.plan import GATE, SERVICE_ACTS, Plan, Step
+from bdops.core.plan import GATE, SERVICE_ACTIONS, Plan, Step
 
 
-def measure(actor: Actor[Any], action: str, query: LossQuery) -> tuple[Loss, ...]:
+def measure(driver: Driver[Any], action: str, query: LossQuery) -> tuple[Loss, ...]:
     """Return what the action would destroy now. An action without a declaration is a bug, and never runs."""
-    effects = actor.effects()
+    effects = driver.effects()
     if action not in effects:
-        if action == GATE or action in SERVICE_ACTS:
+        if action == GATE or action in SERVICE_ACTIONS:
             return ()
-        raise AssertionError(f"the action {action} of {actor.component} does not declare what it destroys")
+        raise AssertionError(f"the action {action} of {driver.component} does not declare what it destroys")
     effect = effects[action]
     return tuple(effect.measure(query)) if isinstance(effect, Destroys) else ()
 
 
 def measure_plan(
-    actors: Mapping[str, Actor[Any]], steps: Sequence[Step], accepted: Collection[str]
+    drivers: Mapping[str, Driver[Any]], steps: Sequence[Step], accepted: Collection[str]
 ) -> tuple[PlannedLoss, ...]:
     """Return the losses of all steps."""
     return tuple(
         PlannedLoss(step.id, action, loss)
         for step in steps
         for action in step.acts
-        for loss in measure(actors[step.component], action, LossQuery(step, steps, accepted=accepted))
+        for loss in measure(drivers[step.component], action, LossQuery(step, steps, accepted=accepted))
     )
 
 
 def judge_plan(
     command: str, steps: Sequence[Step], losses: Iterable[PlannedLoss], accepted: Collection[str]
-) -> list[tuple[Step, Answer]]:
+) -> list[tuple[Step, GateResult]]:
     """Return the verdict on each step that has a loss."""
     by_step: dict[str, list[Loss]] = {}
     for planned in losses:
         by_step.setdefault(planned.step, []).append(planned.loss)
     return [
-        (step, answer((step.name,), unrequested(command, by_step[step.id]), accepted))
+        (step, gate_result((step.name,), unrequested(command, by_step[step.id]), accepted))
         for step in steps
         if step.id in by_step
     ]
 
 
-def judge_action(plan: Plan, step: Step, action: str, losses: Sequence[Loss]) -> Answer:
+def judge_action(plan: Plan, step: Step, action: str, losses: Sequence[Loss]) -> GateResult:
     """Return the verdict on an action that is about to run, given its losses as they are now."""
     reasons = unrequested(plan.command, losses)
     # Plans of version 1 list no losses, so there is no amount to compare with.
@@ -58,7 +58,7 @@ def judge_action(plan: Plan, step: Step, action: str, losses: Sequence[Loss]) ->
         reasons += filter(
             None, (_growth(confirmed.get(loss.key), loss) for loss in losses if loss.kind != "terminated")
         )
-    return answer((step.name,), reasons, plan.accepted)
+    return gate_result((step.name,), reasons, plan.accepted)
 
 
 def unrequested(command: str, losses: Iterable[Loss]) -> list[Reason]:

@@ -6,13 +6,13 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from graphlib import TopologicalSorter
 from typing import Any
 
-from bdops.core.actor import Actor
+from bdops.core.actor import Driver
 from bdops.core.model import Cluster, Deployment
 from bdops.core.plan import GATE, Target
 from bdops.jobs.planning import Part, Targets
 
 
-def on_host(cluster: Cluster, host: str, stands_on: Callable[[str], Collection[str]]) -> list[Deployment]:
+def on_host(cluster: Cluster, host: str, depends_on: Callable[[str], Collection[str]]) -> list[Deployment]:
     """The deployments with an instance on the host, in the order in which they are stopped: what others need, last.
 
     `stands_on` gives the components that one needs.
@@ -21,46 +21,46 @@ def on_host(cluster: Cluster, host: str, stands_on: Callable[[str], Collection[s
     # What is on other hosts counts too: who needs HDFS needs its ZooKeeper.
     names = list(there)
     for name in names:
-        names += [needed for needed in stands_on(name) if needed not in names]
-    order = TopologicalSorter({name: stands_on(name) for name in names}).static_order()
+        names += [needed for needed in depends_on(name) if needed not in names]
+    order = TopologicalSorter({name: depends_on(name) for name in names}).static_order()
     return [there[name] for name in reversed([*order]) if name in there]
 
 
 def maintenance(
-    actors: Mapping[str, Actor[Any]], deployments: Sequence[Deployment], host: str, argv: Sequence[str]
+    drivers: Mapping[str, Driver[Any]], deployments: Sequence[Deployment], host: str, argv: Sequence[str]
 ) -> list[Part]:
     """The parts of the plan. `deployments` are in the order of `on_host`; without `argv` nothing runs in between."""
-    parts = stops(actors, deployments, host)
+    parts = stops(drivers, deployments, host)
     if argv:
         parts.append(
             Part(
                 component="host",
-                actor=actors["host"],
+                driver=drivers["host"],
                 instances=(),
                 names=(),
-                targets=lambda actor, state, names: [actor.command(host, argv)],  # type: ignore[attr-defined]
+                targets=lambda driver, state, names: [driver.command(host, argv)],  # type: ignore[attr-defined]
             )
         )
-    return parts + starts(actors, deployments, host)
+    return parts + starts(drivers, deployments, host)
 
 
-def stops(actors: Mapping[str, Actor[Any]], deployments: Sequence[Deployment], host: str) -> list[Part]:
+def stops(drivers: Mapping[str, Driver[Any]], deployments: Sequence[Deployment], host: str) -> list[Part]:
     """The gates of all, then the stops of all. An engine's stop begins with its drain."""
-    gates = [_part(actors, d, host, _gate(d.name)) for d in deployments]
-    return gates + [_part(actors, d, host, _acted_on("stop"), "stop") for d in deployments]
+    gates = [_part(drivers, d, host, _gate(d.name)) for d in deployments]
+    return gates + [_part(drivers, d, host, _acted_on("stop"), "stop") for d in deployments]
 
 
-def starts(actors: Mapping[str, Actor[Any]], deployments: Sequence[Deployment], host: str) -> list[Part]:
+def starts(drivers: Mapping[str, Driver[Any]], deployments: Sequence[Deployment], host: str) -> list[Part]:
     """The starts of all, in the reverse order of their stops."""
-    return [_part(actors, d, host, _acted_on("start"), "start") for d in reversed(deployments)]
+    return [_part(drivers, d, host, _acted_on("start"), "start") for d in reversed(deployments)]
 
 
 def _part(
-    actors: Mapping[str, Actor[Any]], deployment: Deployment, host: str, targets: Targets, verb: str = ""
+    drivers: Mapping[str, Driver[Any]], deployment: Deployment, host: str, targets: Targets, verb: str = ""
 ) -> Part:
     return Part(
         component=deployment.component,
-        actor=actors[deployment.component],
+        driver=drivers[deployment.component],
         instances=deployment.instances,
         names=tuple(i.name for i in deployment.instances if i.host.name == host),
         targets=targets,
@@ -70,11 +70,11 @@ def _part(
 
 
 def _gate(deployment: str) -> Targets:
-    def targets(actor: Actor[Any], state: Any, names: Collection[str]) -> Sequence[Target]:
+    def targets(driver: Driver[Any], state: Any, names: Collection[str]) -> Sequence[Target]:
         return [Target(name=f"gate of {deployment}", acts=(GATE,), role="gate", args={"instances": sorted(names)})]
 
     return targets
 
 
 def _acted_on(verb: str) -> Targets:
-    return lambda actor, state, names: actor.targets(state, names, verb)
+    return lambda driver, state, names: driver.targets(state, names, verb)

@@ -13,7 +13,7 @@ from bdops.jobs.store import Job, JobStore
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Outlook:
+class JobEstimate:
     """`wave` of `waves` is in hand (from 1), with the steps `in_hand`. `left_s` is None before a step was measured."""
 
     job: str
@@ -29,7 +29,7 @@ class Outlook:
     why: str | None
 
 
-def outlook(job: str, plan: Plan, state: JobState, status: str) -> Outlook:
+def estimate_job(job: str, plan: Plan, state: JobState, status: str) -> JobEstimate:
     """Pure. `status` is the job's as it is told: one that says it runs and holds no lock was interrupted.
 
     The rest is forecast from this job's own steps.
@@ -38,7 +38,7 @@ def outlook(job: str, plan: Plan, state: JobState, status: str) -> Outlook:
     counted = state.counted(plan.steps)
     left = [[s for s in steps if not state.step(s.id).done] for steps in waves]
     open_waves = [number for number, steps in enumerate(left, start=1) if steps]
-    return Outlook(
+    return JobEstimate(
         job=job,
         command=plan.command,
         cluster=plan.cluster,
@@ -69,7 +69,7 @@ class OpenJobs:
         self._over: dict[str, Stamp] = {}
         self._open: dict[str, tuple[Stamp, Plan, JobState]] = {}
 
-    def newest(self) -> Iterator[Outlook | tuple[Job, BdopsError]]:
+    def newest(self) -> Iterator[JobEstimate | tuple[Job, BdopsError]]:
         """The newest first. One whose journal or plan cannot be read is told too: nobody knows what it left."""
         for job in self._store.jobs():
             stamp = _stamp(job)
@@ -85,7 +85,7 @@ class OpenJobs:
                 self._open.pop(job.id, None)
                 continue
             status = state.status if state.status != "running" or job.is_running() else "interrupted"
-            yield outlook(job.id, plan, state, status)
+            yield estimate_job(job.id, plan, state, status)
 
     def _read(self, job: Job, stamp: Stamp) -> tuple[Plan, JobState]:
         known = self._open.get(job.id)

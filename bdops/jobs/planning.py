@@ -10,18 +10,18 @@ from dataclasses import dataclass, fields, is_dataclass, replace
 from datetime import UTC, datetime
 from typing import Any
 
-from bdops.core.actor import Actor, NextStart
-from bdops.core.gate import Answer, GateFacts, Permission, Reason, describe, judge
+from bdops.core.actor import Driver, StartupCheck
+from bdops.core.gate import GateFacts, GateResult, Permission, Reason, describe, evaluate
 from bdops.core.model import Deployment, Instance, SecretRef
-from bdops.core.plan import EMPTY, SERVICE_ACTS, Plan, Step, Target, steps_in_waves
+from bdops.core.plan import EMPTY, SERVICE_ACTIONS, Plan, Step, Target, steps_in_waves
 from bdops.core.redaction import redact
 from bdops.core.shell import quote
 from bdops.core.timeouts import collection_timeout
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.core.waves import WaveMode
 from bdops.errors import BdopsError, Refused, StateUnknown
 from bdops.hosts.processes import ProcessIdentity, ServiceProcess
-from bdops.hosts.service_acts import as_data, read_all_processes, service_of
+from bdops.hosts.service_acts import process_to_data, read_all_processes, service_of
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.stop_timeouts import stop_timeout
 from bdops.jobs.control import Deadline
@@ -52,7 +52,7 @@ class Options:
     beside: bool = False
 
 
-Targets = Callable[[Actor[Any], Any, Collection[str]], Sequence[Target]]
+Targets = Callable[[Driver[Any], Any, Collection[str]], Sequence[Target]]
 """Makes the targets of some instances: `lambda actor, state, names: actor.targets(state, names, "restart")`."""
 
 
@@ -66,7 +66,7 @@ class Part:
     """
 
     component: str
-    actor: Actor[Any]
+    driver: Driver[Any]
     instances: tuple[Instance, ...]
     names: tuple[str, ...]
     targets: Targets
@@ -104,12 +104,12 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
         if part.component not in readings:
             readings[part.component] = _settled_reading(part, _stopping(parts, part.component), options.accepted)
         reading = readings[part.component]
-        targets = part.targets(part.actor, reading.state, part.names)
+        targets = part.targets(part.driver, reading.state, part.names)
         verb, names = part.verb, part.names
         if emptied := tuple(t.instance for t in targets if t.instance and EMPTY in t.acts):
             verb, names = "stop", together.setdefault(part.component, emptied)
-            state = part.actor.emptied(reading.state, emptied)
-            reading = replace(reading, state=state, facts=part.actor.gate(state, reading.baseline))
+            state = part.driver.emptied(reading.state, emptied)
+            reading = replace(reading, state=state, facts=part.driver.gate(state, reading.baseline))
             readings[part.component] = reading
         waves += steps_in_waves(
             part.component,
@@ -122,7 +122,7 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
             first_number=sum(len(w) for w in waves) + 1,
         )
         if verb and targets:
-            consequences += part.actor.consequences(reading.state, names, verb)
+            consequences += part.driver.consequences(reading.state, names, verb)
     steps = [step for wave in waves for step in wave]
     instances = {i.name: i for part in parts for i in part.instances}
     for name in _touched(steps):
@@ -131,7 +131,7 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
     facts = {component: reading.facts for component, reading in readings.items()}
     slow = [(s, stop_timeout(pool, instances[s.instance])) for s in steps if s.instance and s.stop_takes_s]
     consequences += [untold_words(step, timeout) for step, timeout in slow if timeout.seconds is None]
-    actors = {part.component: part.actor for part in parts}
+    actors = {part.component: part.driver for part in parts}
     answers = [
         *((step, stop_answer(step, timeout, options.accepted)) for step, timeout in slow),
         *_about_instances(steps, facts, together, options.accepted),
@@ -142,7 +142,7 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
         consequences += (f"a step will be refused: {describe(found.reasons[0])}" for _, found in passed_over)
     waits, accepted = _judge(answers, down)
     processes = _processes(pool, instances, steps)
-    unheard = {name for part in parts for name in part.actor.taken_for_down(readings[part.component].state)}
+    unheard = {name for part in parts for name in part.driver.presumed_down(readings[part.component].state)}
     running = [s for s in steps if s.instance in unheard and s.last_gated >= 0 and processes.get(s.instance)]
     starts = _next_starts(steps, actors)
     consequences += start_words(starts, down)
@@ -176,8 +176,8 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
 
 
 def _split_independent(
-    answers: Sequence[tuple[Step, Answer]], steps: Sequence[Step]
-) -> tuple[list[tuple[Step, Answer]], list[tuple[Step, Answer]]]:
+    answers: Sequence[tuple[Step, GateResult]], steps: Sequence[Step]
+) -> tuple[list[tuple[Step, GateResult]], list[tuple[Step, GateResult]]]:
     """Separate the refusals of independent steps, which the job passes over unless nothing else is left to do."""
     passed_over = [(step, found) for step, found in answers if step.group and found.reasons]
     if len(passed_over) == len(steps):
@@ -213,9 +213,9 @@ def _settled_reading(part: Part, stopping: Collection[str], accepted: Collection
 
 
 def _read(part: Part, stopping: Collection[str]) -> _Reading:
-    part.actor.focus(stopping)
-    state = part.actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
-    identity = None if part.nameless else part.actor.identity(state)
+    part.driver.focus(stopping)
+    state = part.driver.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
+    identity = None if part.nameless else part.driver.identity(state)
     if identity is None and not part.nameless:
         why = "; ".join(f"{name}: {reason}" for name, reason in list(state.unread.items())[:4])
         raise StateUnknown(
@@ -224,9 +224,9 @@ def _read(part: Part, stopping: Collection[str]) -> _Reading:
             hint=f"bdops {quote(part.component)} status",
             code="CLUSTER_ID_UNKNOWN",
         )
-    baseline = part.actor.baseline(state)
-    facts = part.actor.gate(state, baseline)
-    return _Reading(state=state, identity=identity, baseline=baseline, facts=facts, down=part.actor.down(state))
+    baseline = part.driver.baseline(state)
+    facts = part.driver.gate(state, baseline)
+    return _Reading(state=state, identity=identity, baseline=baseline, facts=facts, down=part.driver.down(state))
 
 
 def _about_instances(
@@ -234,15 +234,15 @@ def _about_instances(
     facts: Mapping[str, GateFacts],
     together: Mapping[str, Sequence[str]],
     accepted: Collection[str],
-) -> Iterator[tuple[Step, Answer]]:
+) -> Iterator[tuple[Step, GateResult]]:
     """Every instance that is taken down by itself, or with those that go down with it."""
     for step in steps:
         if step.instance is not None and step.last_gated >= 0:
-            yield step, judge(facts[step.component], {step.instance, *together.get(step.component, ())}, accepted)
+            yield step, evaluate(facts[step.component], {step.instance, *together.get(step.component, ())}, accepted)
 
 
 def _judge(
-    answers: Sequence[tuple[Step, Answer]], down: Mapping[str, str]
+    answers: Sequence[tuple[Step, GateResult]], down: Mapping[str, str]
 ) -> tuple[tuple[Reason, ...], tuple[Reason, ...]]:
     """What may pass by itself, and what was overridden. Raises Refused with every reason.
 
@@ -277,7 +277,7 @@ def refusal(reasons: list[Reason]) -> Refused:
     """The error of a plan that gates speak against."""
     overrides = sorted({r.override for r in reasons if r.override})
     hard = [r for r in reasons if not r.override]
-    shown = "; ".join(describe(r) + (f" [{listed(r.instances, 4)}]" if r.instances else "") for r in reasons[:6])
+    shown = "; ".join(describe(r) + (f" [{format_list(r.instances, 4)}]" if r.instances else "") for r in reasons[:6])
     hint = "Fix these problems, then run the command again"
     if not hard:
         hint = f"if that is acceptable: {' '.join(overrides)}"
@@ -295,13 +295,13 @@ def refusal(reasons: list[Reason]) -> Refused:
 
 def _touched(steps: Sequence[Step]) -> list[str]:
     """The instances whose service is acted on."""
-    return list(dict.fromkeys(s.instance for s in steps if s.instance and SERVICE_ACTS.intersection(s.acts)))
+    return list(dict.fromkeys(s.instance for s in steps if s.instance and SERVICE_ACTIONS.intersection(s.acts)))
 
 
-def _next_starts(steps: Sequence[Step], actors: Mapping[str, Actor[Any]]) -> dict[str, NextStart]:
-    found: dict[str, NextStart] = {}
-    for component, actor in actors.items():
-        found |= actor.next_starts(_touched([step for step in steps if step.component == component]))
+def _next_starts(steps: Sequence[Step], drivers: Mapping[str, Driver[Any]]) -> dict[str, StartupCheck]:
+    found: dict[str, StartupCheck] = {}
+    for component, actor in drivers.items():
+        found |= actor.check_startup(_touched([step for step in steps if step.component == component]))
     return found
 
 
@@ -313,7 +313,7 @@ def _processes(
     for found in read.values():
         if isinstance(found, BdopsError):
             raise found
-    return {name: as_data(found.process) for name, found in read.items() if isinstance(found, ServiceProcess)}
+    return {name: process_to_data(found.process) for name, found in read.items() if isinstance(found, ServiceProcess)}
 
 
 def fingerprint(instance: Instance) -> dict[str, Any]:

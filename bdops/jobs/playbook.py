@@ -15,18 +15,18 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Protocol
 
-from bdops.arguments import arguments_of
-from bdops.core.actor import Act, ActContext, ActTable, RestartRules, StatelessActor
+from bdops.arguments import step_arguments
+from bdops.core.actor import Action, ActionContext, ActionTable, RestartRules, StatelessDriver
 from bdops.core.loss import Effect, NoLoss, describe_loss
 from bdops.core.plan import Plan, Step
 from bdops.core.playbook_step import PlaybookArguments, Wait
 from bdops.core.redaction import redact_data
 from bdops.core.units import format_duration, plural
 from bdops.errors import BdopsError, OperationFailed
-from bdops.files import replacing
+from bdops.files import atomic_replace
 from bdops.jobs.control import Deadline
 from bdops.jobs.executor import STOPPED
-from bdops.jobs.launch import Listener, Site, abort_within, ending_tickets, run_within
+from bdops.jobs.launch import Listener, Site, abort_within, expiring_tickets, run_within
 from bdops.jobs.losses import limit_to_preview
 from bdops.jobs.planning import Planned
 from bdops.jobs.run import Run
@@ -86,7 +86,7 @@ class Operations(Protocol):
         ...
 
 
-class PlaybookActor(StatelessActor):
+class PlaybookDriver(StatelessDriver):
     """Carries out the steps of one playbook."""
 
     component = "playbook"
@@ -102,14 +102,14 @@ class PlaybookActor(StatelessActor):
 
     # -- the steps -----------------------------------------------------------------------------------------
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         """Only a step's own end tells: `perform` finds out what a former run has done of it."""
-        return {name: partial(Act, partial(self._carry_out_step, name), abandon=self._close_job) for name in EFFECTS}
+        return {name: partial(Action, partial(self._carry_out_step, name), abandon=self._close_job) for name in EFFECTS}
 
     def effects(self) -> Mapping[str, Effect]:
         return EFFECTS
 
-    def _carry_out_step(self, act: str, step: Step, context: ActContext) -> None:
+    def _carry_out_step(self, act: str, step: Step, context: ActionContext) -> None:
         """Carry out a step, or what is left of it. Raises BdopsError when it fails, LeaveNow when told to leave."""
         try:
             self._perform(step, act, context)
@@ -119,8 +119,8 @@ class PlaybookActor(StatelessActor):
                 self._keep(step, {"failed": True, "error": e.message, "code": e.code})
             raise
 
-    def _perform(self, step: Step, act: str, context: ActContext) -> None:
-        told = arguments_of(step, PlaybookArguments)
+    def _perform(self, step: Step, act: str, context: ActionContext) -> None:
+        told = step_arguments(step, PlaybookArguments)
         args = self.operations.ready(told, self.results())
         if args is None or act == "skip":
             if args is None:
@@ -166,7 +166,7 @@ class PlaybookActor(StatelessActor):
             path = self._result_path(step)
             if not path.exists():
                 continue
-            args = arguments_of(step, PlaybookArguments)
+            args = step_arguments(step, PlaybookArguments)
             name = args.register if registered else f"{step.id}-{step.name}"
             if not name:
                 continue
@@ -182,7 +182,7 @@ class PlaybookActor(StatelessActor):
         assert self._run is not None
         return self._run
 
-    def _operation(self, step: Step, args: PlaybookArguments, context: ActContext) -> None:
+    def _operation(self, step: Step, args: PlaybookArguments, context: ActionContext) -> None:
         child = self._child(step)
         if child and not child.is_over() and not child.discard_unstarted():
             plan = child.plan()
@@ -201,7 +201,7 @@ class PlaybookActor(StatelessActor):
                 for entry in planned.plan.losses:
                     context.say(f"{entry.loss.object}: {describe_loss(entry.loss)}")
                 previewed = (entry.loss for entry in self._joined.plan.losses if entry.step == step.id)
-                late = arguments_of(step, PlaybookArguments).late
+                late = step_arguments(step, PlaybookArguments).late
                 made.append(self._store.create(planned.plan if late else limit_to_preview(planned.plan, previewed)))
                 self._joined.note("child", step=step.id, job=made[-1].id, command=planned.plan.command)
                 self._carry_out(made[-1], site, context)
@@ -226,9 +226,9 @@ class PlaybookActor(StatelessActor):
         if finding.summary:
             context.say(finding.summary)
 
-    def _carry_out(self, child: Job, site: Site, context: ActContext) -> None:
+    def _carry_out(self, child: Job, site: Site, context: ActionContext) -> None:
         parent = self._joined
-        for text in ending_tickets(site, child.plan(), child.state(), self._store):
+        for text in expiring_tickets(site, child.plan(), child.state(), self._store):
             context.say(text)
         listener = self.operations.listener(child.plan(), context.waiting)
         outcome = run_within(child, site, listener, parent)
@@ -238,7 +238,7 @@ class PlaybookActor(StatelessActor):
                 error.hint = error.hint.replace(child.id, parent.job_id)
             raise error
 
-    def _wait_for(self, step: Step, wait: Wait, context: ActContext) -> None:
+    def _wait_for(self, step: Step, wait: Wait, context: ActionContext) -> None:
         deadline = Deadline(wait.timeout_s)
         while True:
             try:
@@ -251,7 +251,7 @@ class PlaybookActor(StatelessActor):
             if deadline.is_over:
                 raise OperationFailed(
                     f"not within {format_duration(wait.timeout_s)}: {missing}",
-                    where=arguments_of(step, PlaybookArguments).where,
+                    where=step_arguments(step, PlaybookArguments).where,
                     hint="bdops check",
                     code="WAITED_IN_VAIN",
                 )
@@ -303,7 +303,7 @@ class PlaybookActor(StatelessActor):
         path = self._result_path(step)
         try:
             path.parent.mkdir(mode=0o700, exist_ok=True)
-            with replacing(path) as file:
+            with atomic_replace(path) as file:
                 file.write(text.encode())
         except OSError as e:
             raise OperationFailed(

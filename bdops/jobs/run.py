@@ -9,14 +9,14 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any, Protocol, runtime_checkable
 
-from bdops.core.actor import Actor, Borrowed
+from bdops.core.actor import Driver, Override
 from bdops.core.model import Instance
 from bdops.core.plan import Plan, Step
 from bdops.errors import BdopsError, OperationFailed
 from bdops.hosts.ssh import SshPool
 from bdops.jobs.control import Control, Deadline, Paused
 from bdops.jobs.feed import Feed
-from bdops.jobs.fold import JobState, Loan
+from bdops.jobs.fold import JobState, OverrideEntry
 from bdops.jobs.journal import Event, Journal
 from bdops.jobs.lease import Lease
 
@@ -41,7 +41,7 @@ class Run:
     state: JobState
     lease: Lease
     pool: SshPool
-    actors: Mapping[str, Actor[Any]]
+    drivers: Mapping[str, Driver[Any]]
     instances: Mapping[str, Instance]
     control: Control
     waiting: Waiting = lambda step, what: None
@@ -60,8 +60,8 @@ class Run:
 
     def __post_init__(self) -> None:
         self.begun_before = {act: step for step in self.plan.steps for act in self.state.step(step.id).attempts}
-        self.feeds = {name: Feed(actor) for name, actor in self.actors.items()}
-        for actor in self.actors.values():
+        self.feeds = {name: Feed(actor) for name, actor in self.drivers.items()}
+        for actor in self.drivers.values():
             if isinstance(actor, RunsJobs):
                 actor.joined(self)
 
@@ -95,11 +95,11 @@ class Run:
 
     # -- the ledger ----------------------------------------------------------------------------------------
 
-    def loan(self, component: str, object: str, key: str) -> Loan | None:
+    def loan(self, component: str, object: str, key: str) -> OverrideEntry | None:
         found = self.state.loans.get((component, object, key))
         return found if found and not found.restored else None
 
-    def borrow(self, step: Step, object: str, key: str, *, previous: str | None, value: str | None) -> None:
+    def record_override(self, step: Step, object: str, key: str, *, previous: str | None, value: str | None) -> None:
         """Into the journal before the setting is changed. A second borrower keeps the first one's `previous`."""
         with self.lock:
             loan = self.loan(step.component, object, key)
@@ -111,11 +111,11 @@ class Run:
                 component=step.component,
                 object=object,
                 key=key,
-                previous=loan.borrowed.previous if loan else previous,
-                value=loan.borrowed.value if loan else value,
+                previous=loan.override.previous if loan else previous,
+                value=loan.override.value if loan else value,
             )
 
-    def give_back(self, step: Step, object: str, key: str) -> None:
+    def release_override(self, step: Step, object: str, key: str) -> None:
         """The step needs it no more; restored when no other step does."""
         with self.lock:
             loan = self.loan(step.component, object, key)
@@ -132,19 +132,19 @@ class Run:
             if self.loan(step.component, object, key):
                 self.note("kept", step=step.id, component=step.component, object=object, key=key)
 
-    def restore(self, loan: Loan) -> None:
+    def restore(self, loan: OverrideEntry) -> None:
         """Put a setting back and note it, or why it is gone. Raises BdopsError when the server will not have it."""
-        b = loan.borrowed
-        gone = self.actors[b.component].restore(b)
+        b = loan.override
+        gone = self.drivers[b.component].restore(b)
         self.note("restored", component=b.component, object=b.object, key=b.key, **({"gone": gone} if gone else {}))
 
-    def restore_all(self, *, closing: bool = False) -> list[tuple[Borrowed, BdopsError]]:
+    def restore_all(self, *, closing: bool = False) -> list[tuple[Override, BdopsError]]:
         """Put back everything that is still borrowed; what could not be put back, and why.
 
         What an act may be about to change stays in the ledger: put back before that, it would be set after.
         `closing`: the job will not go on, so what a half done step meant to keep is put back too.
         """
-        failed: list[tuple[Borrowed, BdopsError]] = []
+        failed: list[tuple[Override, BdopsError]] = []
         with self.lock:
             half_done = [x for x in self.state.kept if closing and not self.state.step(x.kept_by or "").done]
             for loan in (*self.state.open_loans, *half_done):
@@ -153,7 +153,7 @@ class Run:
                         raise OperationFailed("its step is changing it at this moment", code="NOT_RESTORED")
                     self.restore(loan)
                 except BdopsError as e:
-                    failed.append((loan.borrowed, e))
+                    failed.append((loan.override, e))
         return failed
 
 
@@ -163,7 +163,7 @@ class Context:
 
     run: Run
     step: Step
-    act_id: str
+    action_id: str
     deadline: Deadline
     attempt: int = 1
 
@@ -180,7 +180,7 @@ class Context:
     def accepts(self, rule: str) -> bool:
         return rule in self.run.plan.accepted
 
-    def former_step(self, act: str) -> Step | None:
+    def previous_step(self, act: str) -> Step | None:
         return self.run.begun_before.get(act)
 
     def wait(self, seconds: float) -> None:
@@ -197,7 +197,7 @@ class Context:
     def waiting(self, text: str) -> None:
         self.run.waiting(self.step, text)
 
-    def wish(self, name: str) -> str | None:
+    def get_request(self, name: str) -> str | None:
         try:
             return (self.run.journal.path.parent / name).read_text().strip() or None
         except OSError:
@@ -206,20 +206,20 @@ class Context:
     def say(self, text: str) -> None:
         self.run.note("said", step=self.step.id, text=text)
 
-    def borrow(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
+    def record_override(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
         self.run.lease.check()
-        self.run.borrow(self.step, object, key, previous=previous, value=value)
+        self.run.record_override(self.step, object, key, previous=previous, value=value)
 
-    def borrowed(self, object: str, key: str) -> Borrowed | None:
+    def override(self, object: str, key: str) -> Override | None:
         loan = self.run.loan(self.step.component, object, key)
-        return loan.borrowed if loan else None
+        return loan.override if loan else None
 
-    def has_set(self, object: str, key: str) -> bool:
+    def has_override(self, object: str, key: str) -> bool:
         loan = self.run.state.loans.get((self.step.component, object, key))
         return loan is not None and (not loan.restored or loan.kept_by is not None)
 
     def keep(self, object: str, key: str) -> None:
         self.run.keep(self.step, object, key)
 
-    def give_back(self, object: str, key: str) -> None:
-        self.run.give_back(self.step, object, key)
+    def release_override(self, object: str, key: str) -> None:
+        self.run.release_override(self.step, object, key)

@@ -10,19 +10,19 @@ from pathlib import Path
 from typing import Any
 
 from bdops.arguments import as_json, from_json
-from bdops.core.actor import Actor
-from bdops.core.gate import Permission, Reason, describe, judge
+from bdops.core.actor import Driver
+from bdops.core.gate import Permission, Reason, describe, evaluate
 from bdops.core.plan import EMPTY, GATE, Plan, Step, dump_plan, load_plan
 from bdops.core.redaction import redact_data
 from bdops.core.review import Review
 from bdops.core.shell import quote
 from bdops.core.timeouts import collection_timeout
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 from bdops.errors import BdopsError, ConfigError, Refused, UsageError
-from bdops.files import writing
-from bdops.hosts.service_acts import is_another, read_all_processes
+from bdops.files import write_output_file
+from bdops.hosts.service_acts import is_new_process, read_all_processes
 from bdops.jobs.independent import first_answers
-from bdops.jobs.launch import Site, StalePlan, require_same_clusters, who
+from bdops.jobs.launch import Site, StalePlan, process_identity, require_same_clusters
 from bdops.jobs.planning import READ_TIMEOUT_S, stale_differences
 from bdops.jobs.stopping import start_answer
 from bdops.jobs.store import JobStore
@@ -56,7 +56,7 @@ def with_review(plan: Plan, review: Review) -> Plan:
 def save_plan(plan: Plan, path: Path, *, beside: bytes | None = None) -> None:
     """Write a plan with its digest. `beside` is a JSON object whose keys the file has too. Raises OperationFailed."""
     head = beside.rstrip().removesuffix(b"}").rstrip() + b"," if beside else b"{"
-    with writing(path, "the plan") as file:
+    with write_output_file(path, "the plan") as file:
         file.write(head + f'\n  "digest": "{plan.digest}",\n  "job": {dump_plan(plan)}\n}}\n'.encode())
 
 
@@ -121,7 +121,9 @@ def taken_over(plan: Plan, saved: Plan, *, reason: str | None, inventory: str) -
     """The plan as that of who starts it. Its review keeps whose the `saved` one was, and its digest."""
     review = replace(review_of(saved), saved_digest=saved.digest, saved_by=saved.by)
     options = {**plan.options, "inventory": inventory}
-    return with_review(replace(plan, by=who(), reason=redact_data(reason) or plan.reason, options=options), review)
+    return with_review(
+        replace(plan, by=process_identity(), reason=redact_data(reason) or plan.reason, options=options), review
+    )
 
 
 def require_unused(plan: Plan, store: JobStore) -> None:
@@ -169,8 +171,8 @@ def still_holding(plan: Plan, site: Site, *, unchecked: bool = False) -> Plan:
     changes, baseline = list(_restarted(plan, site)), dict(plan.baseline)
     blind: list[Step] = []
     for component in plan.components:
-        actor, steps = site.actors[component], [s for s in plan.steps if s.component == component]
-        actor.read_for({act for step in steps for act in step.acts})
+        actor, steps = site.drivers[component], [s for s in plan.steps if s.component == component]
+        actor.limit_reads({act for step in steps for act in step.acts})
         actor.focus([s.instance for s in steps if s.instance and s.last_gated >= 0])
         state = actor.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
         down = actor.down(state)
@@ -186,7 +188,7 @@ def still_holding(plan: Plan, site: Site, *, unchecked: bool = False) -> Plan:
     if blind and not unchecked:
         raise Refused(
             f"cannot tell whether {plural(len(blind), 'step')} of this plan would be planned the same now: "
-            f"{listed((f'{s.name} ({s.acts[0]})' for s in blind), 3)}. Nothing was done",
+            f"{format_list((f'{s.name} ({s.acts[0]})' for s in blind), 3)}. Nothing was done",
             hint=f"compare it with a new --dry-run of its command; if that is the same: --accept-risk {UNCHECKED}",
             code="PLAN_UNCHECKED",
         )
@@ -205,12 +207,12 @@ def new_reasons(now: Sequence[Reason], reviewed: Sequence[Reason]) -> list[str]:
     ]
 
 
-def _against(plan: Plan, component: str, actor: Actor[Any], state: Any) -> list[Reason]:
+def _against(plan: Plan, component: str, driver: Driver[Any], state: Any) -> list[Reason]:
     """What the gates refuse now, or let pass only as an accepted risk. The job waits for what passes by itself.
 
     They compare with the measurements of the review: what was lost since is no part of what was agreed to.
     """
-    facts = actor.gate(state, plan.baseline.get(component, {}))
+    facts = driver.gate(state, plan.baseline.get(component, {}))
     answers = []
     # The job asks about an instance that it empties when that is done.
     emptied = {name for s in plan.steps for name in s.taken_down}
@@ -219,10 +221,10 @@ def _against(plan: Plan, component: str, actor: Actor[Any], state: Any) -> list[
         names = {s.instance for s in steps if s.instance and s.last_gated >= 0} - emptied
         names.update(name for s in steps if GATE in s.acts for name in s.together)
         if names:
-            answers.append(judge(facts, names, plan.accepted))
-    answers += (found for _, found in first_answers(actor, component, plan.steps, plan.accepted)[0])
+            answers.append(evaluate(facts, names, plan.accepted))
+    answers += (found for _, found in first_answers(driver, component, plan.steps, plan.accepted)[0])
     stopped = {s.instance for s in plan.steps if s.component == component and s.instance and s.last_gated >= 0}
-    starts, down = actor.next_starts(stopped), actor.down(state)
+    starts, down = driver.check_startup(stopped), driver.down(state)
     answers += [start_answer(s, starts, down, plan.accepted) for s in plan.steps if s.instance in starts]
     return [r for a in answers for r in (*a.accepted, *(r for r in a.reasons if r.verdict is not Permission.WAIT))]
 
@@ -234,7 +236,7 @@ def _restarted(plan: Plan, site: Site) -> Iterator[str]:
         if isinstance(found, BdopsError):
             raise found
         then: Mapping[str, Any] | None = plan.processes[name]
-        if is_another(found.process, then):
+        if is_new_process(found.process, then):
             yield f"{name} was {'restarted' if then else 'started'}"
         elif then and found.process is None:
             yield f"{name} was stopped"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from bdops.core.java_traces import thrown_in
+from bdops.core.java_traces import parse_trace
 
 _ERROR = re.compile(r"\b(ERROR|FATAL|SEVERE|error:)|^Error: |^Exception in thread ")
 _FRAME = re.compile(r"\s*(at \S+\(|\.\.\. \d+ )")
@@ -27,7 +27,7 @@ def cause_of_failure(log: Sequence[str]) -> str:
     """
     errors = [number for number, line in enumerate(log) if _ERROR.search(line)]
     for start, end in reversed(list(zip([0, *errors], [*errors, len(log)], strict=True))):
-        if (start in errors or not errors) and (thrown := thrown_in(log[start:end])):
+        if (start in errors or not errors) and (thrown := parse_trace(log[start:end])):
             return next((cause for cause in reversed(thrown) if not cause.is_bare), thrown[-1]).text
     if errors:
         return log[errors[0]]

@@ -9,9 +9,9 @@ from typing import Any
 
 from bdops.core import gate
 from bdops.core.actor import DONE, Progress, RestartRules, pending
-from bdops.core.gate import Answer, Permission, describe, judge
+from bdops.core.gate import GateResult, Permission, describe, evaluate
 from bdops.core.loss import LOSS_GREW, LossQuery
-from bdops.core.plan import EMPTY, GATE, SERVICE_ACTS, TAKES_DOWN, Step
+from bdops.core.plan import EMPTY, GATE, SERVICE_ACTIONS, TAKES_DOWN, Step
 from bdops.core.shell import quote
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ExitCode, OperationFailed, Refused
@@ -43,7 +43,7 @@ class GateRefused(Refused):
 
     default_code = "GATE_REFUSED"
 
-    def __init__(self, step: Step, answer: Answer, waited_s: float) -> None:
+    def __init__(self, step: Step, answer: GateResult, waited_s: float) -> None:
         first = answer.reasons[0]
         self.overrides = sorted({r.override for r in answer.reasons if r.override})
         waited = f" for {format_duration(waited_s)}" if waited_s >= 1 else ""
@@ -61,7 +61,7 @@ class GateRefused(Refused):
 class LossRefused(GateRefused):
     """An action would destroy something that the operator has not confirmed."""
 
-    def __init__(self, step: Step, answer: Answer) -> None:
+    def __init__(self, step: Step, answer: GateResult) -> None:
         super().__init__(step, answer, 0)
         more = f", and {len(answer.reasons) - 1} more" if len(answer.reasons) > 1 else ""
         self.message = f"{step.name} stopped before an unconfirmed loss: {describe(answer.reasons[0])}{more}"
@@ -77,13 +77,13 @@ class Disturbed(BdopsError):
 def carry_out_step(run: Run, step: Step) -> None:
     """Do what is left of a step. Raises BdopsError when it cannot be finished; LeaveNow when told to leave."""
     began = time.monotonic()
-    actor = run.actors[step.component]
+    actor = run.drivers[step.component]
     run.note("step_started", step=step.id, name=step.name, instance=step.instance)
     for index, act in enumerate(step.acts):
         if act == GATE:
             pass_gate(run, step, act, actor.rules)
             continue
-        if act in run.state.step(step.id).verified and act not in SERVICE_ACTS and not _empty_again(run, step, act):
+        if act in run.state.step(step.id).verified and act not in SERVICE_ACTIONS and not _empty_again(run, step, act):
             continue
         already = _is_done(run, step, act)
         if already:
@@ -97,7 +97,7 @@ def carry_out_step(run: Run, step: Step) -> None:
                 _repeat_what_is_undone(run, step, step.acts[:index])
             _perform(run, step, act, anew=act in run.state.step(step.id).attempts and _is_undone(run, step, act))
         # A new process says that the act was done, not that the server is whole again.
-        if not already or act in SERVICE_ACTS:
+        if not already or act in SERVICE_ACTIONS:
             _wait_until_done(run, step, act, actor.rules)
         run.note("verified", step=step.id, act=act, already=already)
     run.note(
@@ -112,7 +112,7 @@ def carry_out_step(run: Run, step: Step) -> None:
 def _require_confirmed_losses(run: Run, step: Step, act: str) -> None:
     """Measure the action's losses again. Raises LossRefused unless the confirmed plan covers them."""
     query = LossQuery(step, run.plan.steps, begun=act in run.state.step(step.id).attempts, accepted=run.plan.accepted)
-    measured = losses.measure(run.actors[step.component], act, query)
+    measured = losses.measure(run.drivers[step.component], act, query)
     answer = losses.judge_action(run.plan, step, act, measured)
     if answer.reasons:
         raise LossRefused(step, answer)
@@ -130,7 +130,7 @@ def _empty_again(run: Run, step: Step, act: str) -> bool:
 
 
 def _is_undone(run: Run, step: Step, act: str) -> bool:
-    undone = None if act == GATE or act in SERVICE_ACTS else run.actors[step.component].act(step, act).undone
+    undone = None if act == GATE or act in SERVICE_ACTIONS else run.drivers[step.component].act(step, act).undone
     return undone is not None and undone(step)
 
 
@@ -152,11 +152,11 @@ def _require_patient_manager(run: Run, step: Step) -> None:
 
 def _pass_gate_and_files(run: Run, step: Step, act: str) -> None:
     """Raises as `pass_gate`. A file may have been broken since the plan, or while the gate waited."""
-    actor = run.actors[step.component]
+    actor = run.drivers[step.component]
     state = pass_gate(run, step, act, actor.rules)
     fresh = Deadline(FRESH_FOR_S)
     if step.instance and step.instance not in (down := actor.down(state)):
-        starts = actor.next_starts([step.instance])
+        starts = actor.check_startup([step.instance])
         answer = start_answer(step, starts, down, run.plan.accepted)
         if answer.reasons:
             raise GateRefused(step, answer, 0)
@@ -175,7 +175,7 @@ def pass_gate(run: Run, step: Step, act: str, rules: RestartRules) -> Any:
     deadline = Deadline(rules.gate_timeout_s)
     unknown: Deadline | None = None
     while True:
-        run.actors[step.component].focus((step.instance,) if step.instance else step.together)
+        run.drivers[step.component].focus((step.instance,) if step.instance else step.together)
         state = run.feeds[step.component].read()
         look_for_disturbance(run, step.component, state)
         answer = answer_for(run, step, state)
@@ -190,25 +190,25 @@ def pass_gate(run: Run, step: Step, act: str, rules: RestartRules) -> Any:
         run.control.wait(rules.interval_s)
 
 
-def answer_for(run: Run, step: Step, state: Any) -> Answer:
+def answer_for(run: Run, step: Step, state: Any) -> GateResult:
     """May this step's instance go down now, with those others of its component that are being worked on?"""
     asked = {step.instance} if step.instance else set(step.together)
     if not asked:
-        reasons = run.actors[step.component].obstacles(step, run.plan.steps)
-        return gate.answer((step.name,), reasons, run.plan.accepted)
-    facts = run.actors[step.component].gate(state, run.baseline(step.component))
+        reasons = run.drivers[step.component].obstacles(step, run.plan.steps)
+        return gate.gate_result((step.name,), reasons, run.plan.accepted)
+    facts = run.drivers[step.component].gate(state, run.baseline(step.component))
     with run.lock:
         others = {
             s.instance for s in run.in_flight.values() if s.component == step.component and s.instance is not None
         }
-    answer = judge(facts, asked | others, run.plan.accepted, in_flight=others - asked)
+    answer = evaluate(facts, asked | others, run.plan.accepted, in_flight=others - asked)
     # What is said of the others alone their own gates see. One that is down already must not wait for them.
     return replace(answer, reasons=tuple(r for r in answer.reasons if asked.intersection(r.instances)))
 
 
 def look_for_disturbance(run: Run, component: str, state: Any) -> None:
     """Raises Disturbed when an instance is down that is not down on purpose and was not down before."""
-    down = run.actors[component].down(state)
+    down = run.drivers[component].down(state)
     with run.lock:
         mine = {s.instance for s in run.in_flight.values()} | run.state.stopped | set(run.plan.down)
         mine |= {name for s in run.plan.steps for name in s.taken_down}
@@ -232,13 +232,15 @@ def look_for_disturbance(run: Run, component: str, state: Any) -> None:
 
 def settle(run: Run, step: Step, act: str) -> None:
     """See an act that a former run announced to its end on the host, and remove what it left there."""
-    if act in SERVICE_ACTS and act in run.state.step(step.id).attempts and step.instance:
+    if act in SERVICE_ACTIONS and act in run.state.step(step.id).attempts and step.instance:
         timeout_s = _act_timeout_s(run, step, act)
-        services.settle_act(run.pool, run.instances[step.instance], _act_id(run, step, act), timeout_s=timeout_s)
+        services.settle_service_action(
+            run.pool, run.instances[step.instance], _act_id(run, step, act), timeout_s=timeout_s
+        )
 
 
 def _act_timeout_s(run: Run, step: Step, act: str) -> float:
-    return run.actors[step.component].rules.act_timeout_s + (step.stop_takes_s if act in TAKES_DOWN else 0)
+    return run.drivers[step.component].rules.act_timeout_s + (step.stop_takes_s if act in TAKES_DOWN else 0)
 
 
 def _act_id(run: Run, step: Step, act: str) -> str:
@@ -247,7 +249,7 @@ def _act_id(run: Run, step: Step, act: str) -> str:
 
 def _perform(run: Run, step: Step, act: str, *, anew: bool) -> None:
     """Announce, then act. A service act that a former run left on the host is adopted there: it has the same id."""
-    actor = run.actors[step.component]
+    actor = run.drivers[step.component]
     _require_confirmed_losses(run, step, act)
     run.lease.check()
     run.control.check()
@@ -255,11 +257,11 @@ def _perform(run: Run, step: Step, act: str, *, anew: bool) -> None:
     run.note("act_announced", step=step.id, act=act, attempt=attempt, **({"anew": True} if anew else {}))
     timeout_s = _act_timeout_s(run, step, act)
     act_id = _act_id(run, step, act)
-    if act in SERVICE_ACTS:
+    if act in SERVICE_ACTIONS:
         assert step.instance is not None
         if act != "stop":
             run.log_before[step.id] = services.log_tail(run.pool, run.instances[step.instance], LOG_LINES)
-        services.act_on_service(
+        services.run_service_action(
             run.pool,
             run.instances[step.instance],
             act,
@@ -275,19 +277,19 @@ def _perform(run: Run, step: Step, act: str, *, anew: bool) -> None:
 
 def _is_done(run: Run, step: Step, act: str) -> bool:
     """The probe: whether the act need not be done (again). Of a service act the process alone tells."""
-    if act in SERVICE_ACTS:
+    if act in SERVICE_ACTIONS:
         return _process_progress(run, step, act)[0].done
-    own = run.actors[step.component].act(step, act)
-    if own.each_run or own.progress is None:
+    own = run.drivers[step.component].act(step, act)
+    if own.once_per_run or own.progress is None:
         return False
     return _server_progress(run, step, act)[0].done
 
 
 def _server_progress(run: Run, step: Step, act: str) -> tuple[Progress, Any]:
     """By a fresh reading of the server's own API. An act that nothing shows is done once it was carried out."""
-    state, baseline, actor = run.feeds[step.component].read(), run.baseline(step.component), run.actors[step.component]
-    if act in SERVICE_ACTS:
-        return actor.back(state, step, act, baseline), state
+    state, baseline, actor = run.feeds[step.component].read(), run.baseline(step.component), run.drivers[step.component]
+    if act in SERVICE_ACTIONS:
+        return actor.verify_started(state, step, act, baseline), state
     progress = actor.act(step, act).progress
     return progress(state, step, baseline) if progress else DONE, state
 
@@ -295,9 +297,9 @@ def _server_progress(run: Run, step: Step, act: str) -> tuple[Progress, Any]:
 def abandon(run: Run, step: Step) -> None:
     """Cancel what is still going on of a step that is half done, and note what stands of it. Raises BdopsError."""
     for name in step.acts:
-        if name == GATE or name in SERVICE_ACTS:
+        if name == GATE or name in SERVICE_ACTIONS:
             continue
-        cancel = run.actors[step.component].act(step, name).abandon
+        cancel = run.drivers[step.component].act(step, name).abandon
         if cancel and (stands := cancel(step)):
             run.note("said", step=step.id, text=stands)
 
@@ -323,7 +325,7 @@ def _process_progress(run: Run, step: Step, act: str) -> tuple[Progress, Process
         return _Ended(done=False, waiting_for=f"a process; it has ended: {found.status.detail}"), None
     if found.process is None:
         return pending(f"its process starts ({found.status.detail})"), None
-    if act == "restart" and not services.is_another(found.process, planned):
+    if act == "restart" and not services.is_new_process(found.process, planned):
         return pending(f"a new process: {found.process.pid} is the old one"), None
     return DONE, found.process
 
@@ -335,7 +337,7 @@ def _wait_until_done(run: Run, step: Step, act: str, rules: RestartRules) -> Non
     a server that comes and goes is not back. What prepares for a service act is seen once: a gate reads anew after it.
     """
     deadline = Deadline(rules.verify_timeout_s)
-    prepares = any(later in SERVICE_ACTS for later in step.acts[step.acts.index(act) + 1 :])
+    prepares = any(later in SERVICE_ACTIONS for later in step.acts[step.acts.index(act) + 1 :])
     readings = rules.stable_reads if step.instance and not prepares else 1
     process: ProcessIdentity | None = None
     in_a_row = 0
@@ -345,7 +347,7 @@ def _wait_until_done(run: Run, step: Step, act: str, rules: RestartRules) -> Non
         state = None
         try:
             progress = DONE
-            if act in SERVICE_ACTS and process is None:
+            if act in SERVICE_ACTIONS and process is None:
                 progress, process = _process_progress(run, step, act)
                 if act == "stop" and progress.done:
                     return

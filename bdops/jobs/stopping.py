@@ -5,18 +5,18 @@ from __future__ import annotations
 import math
 from collections.abc import Collection, Iterator, Mapping
 
-from bdops.core.actor import NextStart
-from bdops.core.gate import BROKEN_CONFIG, SERVER_RUNS, Answer, Permission, Reason, answer
+from bdops.core.actor import StartupCheck
+from bdops.core.gate import BROKEN_CONFIG, SERVER_RUNS, GateResult, Permission, Reason, gate_result
 from bdops.core.plan import EMPTY, TAKES_DOWN, Step
-from bdops.core.units import format_duration, listed
+from bdops.core.units import format_duration, format_list
 from bdops.drain import STOP_TIMEOUT
 from bdops.hosts.stop_timeouts import StopTimeout
 
 
-def stop_answer(step: Step, timeout: StopTimeout, accepted: Collection[str]) -> Answer:
+def stop_answer(step: Step, timeout: StopTimeout, accepted: Collection[str]) -> GateResult:
     """Refuses where the manager is known to kill the step's server before it has ended."""
     if timeout.seconds is None or timeout.seconds >= step.stop_takes_s:
-        return answer((step.name,), (), accepted)
+        return gate_result((step.name,), (), accepted)
     reason = Reason(
         rule=STOP_TIMEOUT,
         verdict=Permission.REFUSE,
@@ -26,7 +26,7 @@ def stop_answer(step: Step, timeout: StopTimeout, accepted: Collection[str]) -> 
         instances=(step.instance or step.name,),
         acceptable=True,
     )
-    return answer((step.name,), (reason,), accepted)
+    return gate_result((step.name,), (reason,), accepted)
 
 
 def untold_words(step: Step, timeout: StopTimeout) -> str:
@@ -37,7 +37,7 @@ def untold_words(step: Step, timeout: StopTimeout) -> str:
     )
 
 
-def running_answer(step: Step, accepted: Collection[str]) -> Answer:
+def running_answer(step: Step, accepted: Collection[str]) -> GateResult:
     """Refuses a server that the gate takes for down, and whose process runs."""
     reason = Reason(
         rule=SERVER_RUNS,
@@ -47,17 +47,17 @@ def running_answer(step: Step, accepted: Collection[str]) -> Answer:
         instances=(step.instance or step.name,),
         acceptable=True,
     )
-    return answer((step.name,), (reason,), accepted)
+    return gate_result((step.name,), (reason,), accepted)
 
 
 def start_answer(
-    step: Step, starts: Mapping[str, NextStart], down: Collection[str], accepted: Collection[str]
-) -> Answer:
+    step: Step, starts: Mapping[str, StartupCheck], down: Collection[str], accepted: Collection[str]
+) -> GateResult:
     """Refuses to take down a server that serves, and would not start again. One that is emptied is not missed."""
     name = step.instance or step.name
-    fault = starts.get(name, NextStart()).fault
+    fault = starts.get(name, StartupCheck()).fault
     if not fault or name in down or EMPTY in step.acts or TAKES_DOWN.isdisjoint(step.acts):
-        return answer((step.name,), (), accepted)
+        return gate_result((step.name,), (), accepted)
     reason = Reason(
         rule=BROKEN_CONFIG,
         verdict=Permission.REFUSE,
@@ -66,12 +66,12 @@ def start_answer(
         instances=(name,),
         acceptable=True,
     )
-    return answer((step.name,), (reason,), accepted)
+    return gate_result((step.name,), (reason,), accepted)
 
 
-def start_words(starts: Mapping[str, NextStart], down: Collection[str]) -> Iterator[str]:
+def start_words(starts: Mapping[str, StartupCheck], down: Collection[str]) -> Iterator[str]:
     """For the plan: what `start_answer` lets pass."""
     if broken := [name for name, start in starts.items() if start.fault and name in down]:
-        yield f"{listed(broken, 3)} would not start: {starts[broken[0]].fault}"
+        yield f"{format_list(broken, 3)} would not start: {starts[broken[0]].fault}"
     if unseen := [name for name, start in starts.items() if start.unchecked]:
-        yield f"the configuration of {listed(unseen, 3)} is not checked: {starts[unseen[0]].unchecked}"
+        yield f"the configuration of {format_list(unseen, 3)} is not checked: {starts[unseen[0]].unchecked}"

@@ -17,10 +17,10 @@ from pathlib import Path
 
 from bdops.core.plan import Plan, dump_plan, load_plan
 from bdops.core.shell import quote
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import BdopsError, ConfigError, ExitCode, OperationFailed, UsageError
-from bdops.files import replacing
-from bdops.jobs.fold import JobState, fold
+from bdops.files import atomic_replace
+from bdops.jobs.fold import JobState, replay
 from bdops.jobs.journal import last_kind, read_journal
 
 
@@ -61,7 +61,7 @@ class Job:
 
     def state(self) -> JobState:
         """What the journal says now."""
-        return fold(read_journal(self.journal_path))
+        return replay(read_journal(self.journal_path))
 
     def children(self) -> list[Job]:
         """The jobs that steps of this one are (a playbook's), the newest first."""
@@ -69,7 +69,7 @@ class Job:
 
     def leave_wish(self, name: str, value: str) -> None:
         """Ask something of the job, whoever carries it out: it looks for `core.actor.ActContext.wish` now and then."""
-        with replacing(self.folder / name) as file:
+        with atomic_replace(self.folder / name) as file:
             file.write(value.encode())
 
     def is_over(self) -> bool:
@@ -125,7 +125,7 @@ class JobStore:
         folder = self.folder / name
         try:
             folder.mkdir(mode=0o700, parents=True)
-            with replacing(folder / "plan.json") as file:
+            with atomic_replace(folder / "plan.json") as file:
                 file.write(dump_plan(plan).encode())
         except OSError as e:
             raise OperationFailed(
@@ -214,7 +214,7 @@ def _choice(jobs: Sequence[Job], verb: str) -> str:
     for job in jobs[:OFFERED]:
         try:
             plan, status = job.plan(), job.state().status
-            told = f"{plan.cluster}, {status}: {listed((step.name for step in plan.steps), 2)}"
+            told = f"{plan.cluster}, {status}: {format_list((step.name for step in plan.steps), 2)}"
         except BdopsError:
             told = "damaged"
         lines.append(f"`bdops jobs {quote(verb)} {quote(job.id)}` ({told})")

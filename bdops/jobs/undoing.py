@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from bdops.core.actor import Actor
+from bdops.core.actor import Driver
 from bdops.core.plan import Plan, Step, Target
 from bdops.jobs.fold import JobState
 from bdops.jobs.launch import Site
@@ -25,8 +25,8 @@ def undoing_parts(plan: Plan, state: JobState, site: Site, leaves: Callable[[Tar
     """The parts of the plan that undoes this one, as far as it got. `leaves` is told what stays; its note says why."""
     begun = steps_to_undo(plan, state)
 
-    def reversal(actor: Actor[Any], now: Any, _: object) -> tuple[Target, ...]:
-        targets = actor.reversal(now, begun)
+    def reversal(driver: Driver[Any], now: Any, _: object) -> tuple[Target, ...]:
+        targets = driver.reversal(now, begun)
         for one in (one for one in targets if not one.acts):
             leaves(one)
         return tuple(one for one in targets if one.acts)
@@ -36,10 +36,10 @@ def undoing_parts(plan: Plan, state: JobState, site: Site, leaves: Callable[[Tar
     starts = [
         Part(
             component=d.component,
-            actor=site.actors[d.component],
+            driver=site.drivers[d.component],
             instances=d.instances,
             names=names,
-            targets=lambda actor, state, names: actor.targets(state, names, "start"),
+            targets=lambda driver, state, names: driver.targets(state, names, "start"),
             verb="start",
         )
         for d in site.deployments
@@ -48,7 +48,7 @@ def undoing_parts(plan: Plan, state: JobState, site: Site, leaves: Callable[[Tar
     reversals = [
         Part(
             component=d.component,
-            actor=site.actors[d.component],
+            driver=site.drivers[d.component],
             instances=d.instances,
             names=(),
             targets=reversal,

@@ -7,7 +7,7 @@ from contextlib import closing, suppress
 from dataclasses import dataclass, replace
 
 from bdops.core.plan import Plan
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError
 from bdops.hosts.service_acts import read_all_stale
 from bdops.jobs.fold import JobState
@@ -99,5 +99,5 @@ def why_anew(found: Unfinished, site: Site) -> str | None:
         return e.message
     done = [i for d in site.deployments for i in d.instances if i.name in found.done and i.service and i.service.files]
     if stale := sorted(name for name, files in read_all_stale(site.pool, done).items() if files):
-        return f"files of {listed(stale, 4)} changed after it had restarted that"
+        return f"files of {format_list(stale, 4)} changed after it had restarted that"
     return None

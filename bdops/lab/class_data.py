@@ -12,7 +12,7 @@ import subprocess
 from collections.abc import Iterable
 from pathlib import Path
 
-from bdops.files import replacing
+from bdops.files import atomic_replace
 from bdops.folders import private_folder
 from bdops.lab import java
 
@@ -61,5 +61,5 @@ def archive(argv: Iterable[str], pid: int) -> None:
 
 
 def _write(file: Path, text: str) -> None:
-    with replacing(file) as out:
+    with atomic_replace(file) as out:
         out.write(text.encode())

@@ -34,7 +34,7 @@ def find(lab: Lab, name: str) -> Fault:
     return faults[name]
 
 
-def break_it(lab: Lab, name: str, target: str | None) -> Fault:
+def inject(lab: Lab, name: str, target: str | None) -> Fault:
     """Put a fault in; returns when the server shows it. It is remembered before it begins."""
     fault = find(lab, name)
     entry = f"{name} {target}" if target else name
@@ -43,7 +43,7 @@ def break_it(lab: Lab, name: str, target: str | None) -> Fault:
         if record and entry not in record.faults:
             store.change(lab.name, faults=(*record.faults, entry))
     lab.say(f"breaking: {fault.help}")
-    fault.break_it(lab, target)
+    fault.inject(lab, target)
     return fault
 
 

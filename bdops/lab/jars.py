@@ -14,7 +14,7 @@ from xml.sax.saxutils import escape
 
 from bdops.errors import ConfigError, OperationFailed
 from bdops.folders import private_folder
-from bdops.lab.recipe import Say
+from bdops.lab.recipe import ProgressCallback
 
 COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies"
 RESOLVE_TIMEOUT_S = 1800
@@ -48,14 +48,14 @@ class Coordinate:
         return f"{self.artifact}-{self.version}{'-' if self.classifier else ''}{self.classifier}.{self.type}"
 
 
-def folder_of(name: str, artifacts: Sequence[str], cache: Path) -> Path:
+def cache_directory(name: str, artifacts: Sequence[str], cache: Path) -> Path:
     """The cache folder of these artifacts, whether it is there or not; another version is another folder."""
     key = hashlib.sha256("\n".join([COPY, *sorted(artifacts)]).encode()).hexdigest()[:12]
     return cache / "jars" / f"{name}-{key}"
 
 
 def is_resolved(name: str, artifacts: Sequence[str], cache: Path) -> bool:
-    return folder_of(name, artifacts, cache).is_dir()
+    return cache_directory(name, artifacts, cache).is_dir()
 
 
 def pom(name: str, artifacts: Sequence[str]) -> str:
@@ -87,7 +87,7 @@ def pom(name: str, artifacts: Sequence[str]) -> str:
     )
 
 
-def resolve(name: str, artifacts: Sequence[str], *, cache: Path, say: Say) -> Path:
+def resolve(name: str, artifacts: Sequence[str], *, cache: Path, say: ProgressCallback) -> Path:
     """The folder with these artifacts and their runtime dependencies; fetched when it is not there yet.
 
     Safe to call from several processes at once; a killed call leaves nothing that looks finished.
@@ -95,7 +95,7 @@ def resolve(name: str, artifacts: Sequence[str], *, cache: Path, say: Say) -> Pa
     """
     from filelock import FileLock
 
-    folder = folder_of(name, artifacts, cache)
+    folder = cache_directory(name, artifacts, cache)
     if folder.is_dir():
         return folder
     jars = private_folder(folder.parent)

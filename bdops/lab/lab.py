@@ -19,7 +19,7 @@ from bdops.errors import BdopsError, ConfigError, OperationFailed, UsageError
 from bdops.lab import class_data, jars, java, kdc, processes, recipes, store, volumes
 from bdops.lab.hosts import LabHost
 from bdops.lab.network import address
-from bdops.lab.recipe import Program, Release, Say
+from bdops.lab.recipe import Program, ProgressCallback, Release
 from bdops.lab.store import RunningLab, running_labs
 
 if TYPE_CHECKING:
@@ -37,7 +37,7 @@ LINE_LENGTH = 240
 class Lab:
     """One lab, running or not. `say` is told what goes on; calls are safe from several threads."""
 
-    def __init__(self, record: store.LabRecord, say: Say | None = None) -> None:
+    def __init__(self, record: store.LabRecord, say: ProgressCallback | None = None) -> None:
         self.name = record.name
         self.network = record.network
         self.components = record.components
@@ -47,7 +47,7 @@ class Lab:
         self.folder = store.lab_folder(record.name)
         self.runtime = folders.runtime_dir(self.folder)
         self.cache = folders.cache_dir()
-        self.say: Say = say or (lambda line: None)
+        self.say: ProgressCallback = say or (lambda line: None)
         self.hosts = tuple(
             LabHost(
                 name=name,
@@ -62,7 +62,7 @@ class Lab:
         self._abandoned = threading.Event()
 
     @classmethod
-    def open(cls, name: str = "lab", say: Say | None = None) -> Lab:
+    def open(cls, name: str = "lab", say: ProgressCallback | None = None) -> Lab:
         """The lab of this name. Raises ConfigError when there is none."""
         record = store.read(name)
         if record is None:
@@ -90,18 +90,18 @@ class Lab:
         """Which version of a component this lab runs."""
         return recipes.release(component, self._releases.get(component))
 
-    def jars_of(self, component: str) -> Path:
+    def jar_directory(self, component: str) -> Path:
         """The cache folder with the component's artifacts and their dependencies; fetched when it is not there."""
         return jars.resolve(component, self.release(component).artifacts, cache=self.cache, say=self.say)
 
     def class_path(self, component: str) -> str:
-        return jars.class_path(self.jars_of(component))
+        return jars.class_path(self.jar_directory(component))
 
     def artifact(self, component: str, artifact: str) -> Path:
         """The file of one of the release's artifacts, by its artifact id."""
         for one in map(jars.Coordinate.parse, self.release(component).artifacts):
             if one.artifact == artifact:
-                return self.jars_of(component) / one.file_name
+                return self.jar_directory(component) / one.file_name
         raise KeyError(f"{component} has no artifact {artifact}")
 
     def java(

@@ -21,7 +21,7 @@ from bdops.lab.hosts import LabHost, prepare_hosts
 from bdops.lab.inventory import write_inventory
 from bdops.lab.lab import Lab
 from bdops.lab.network import choose_network
-from bdops.lab.recipe import Program, Recipe, Release, Say
+from bdops.lab.recipe import Program, ProgressCallback, Recipe, Release
 
 SUPERVISORD_STOP_S = 15.0
 SERVE_TIMEOUT_S = 120.0
@@ -29,7 +29,7 @@ ASK_TIMEOUT_S = 3.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Up:
+class UpResult:
     """What `up` did: how long each component took to serve, and all of it."""
 
     lab: Lab
@@ -38,14 +38,16 @@ class Up:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Down:
+class DownResult:
     """What `down` did. `killed` are the processes that did not stop in time and got SIGKILL."""
 
     stopped: int
     killed: tuple[str, ...]
 
 
-def up(name: str, components: Sequence[str], *, secure: bool = False, kerberos: bool = False, say: Say) -> Up:
+def up(
+    name: str, components: Sequence[str], *, secure: bool = False, kerberos: bool = False, say: ProgressCallback
+) -> UpResult:
     """Start a lab with these components (none: all), or add them to a lab that runs; returns when all serve.
 
     A component may come with its release: `kafka=3.9-zk`.
@@ -57,12 +59,12 @@ def up(name: str, components: Sequence[str], *, secure: bool = False, kerberos: 
     does not come up. A call that failed or was killed can be repeated, or undone with `down`.
     """
     started = time.monotonic()
-    recipes.wanted(components)
+    recipes.resolve_releases(components)
     with store.locked(name):
         found = store.read(name)
         # A record from before there were releases has none: its components are of the first ones.
         there = {c: recipes.release(c, found.releases.get(c)).name for c in found.components} if found else {}
-        wanted = recipes.wanted(components, there)
+        wanted = recipes.resolve_releases(components, there)
         if secure or (found and found.secure):
             wanted = _secured(wanted, say, all_of_them=not components)
         lab = Lab(_record(name, found, secure=secure, kerberos=kerberos), say)
@@ -82,16 +84,16 @@ def up(name: str, components: Sequence[str], *, secure: bool = False, kerberos: 
         lab = Lab(record, say)
         for component, release in wanted.items():
             if release.artifacts:
-                lab.jars_of(component)
+                lab.jar_directory(component)
         prepare_hosts(lab.folder, lab.hosts)
         if lab.secure:
             security.prepare(lab)
         write_inventory(lab)
         seconds = _start(lab, [recipes.recipe(c) for c in wanted])
-    return Up(lab=lab, seconds=seconds, total_s=time.monotonic() - started)
+    return UpResult(lab=lab, seconds=seconds, total_s=time.monotonic() - started)
 
 
-def _secured(wanted: Mapping[str, Release], say: Say, *, all_of_them: bool) -> dict[str, Release]:
+def _secured(wanted: Mapping[str, Release], say: ProgressCallback, *, all_of_them: bool) -> dict[str, Release]:
     """Those of the wanted that can be secured. Raises UsageError when one cannot that was asked for by its name."""
     unable = [f"{name} {release.name}".strip() for name, release in wanted.items() if not release.securable]
     if not unable:
@@ -199,7 +201,7 @@ class _HostPrograms:
                     self.lab.supervisor(host.name).update()
 
 
-def down(name: str, *, destroy: bool = False, say: Say) -> Down:
+def down(name: str, *, destroy: bool = False, say: ProgressCallback) -> DownResult:
     """Stop every process of a lab and unmount its volumes; with `destroy` remove its data too, for whose sake the
     servers are then not waited for: they are killed.
 
@@ -234,7 +236,7 @@ def down(name: str, *, destroy: bool = False, say: Say) -> Down:
         store.change(name, up=False, faults=())
         if destroy:
             _remove(lab.folder)
-    return Down(stopped=stopped, killed=tuple(killed))
+    return DownResult(stopped=stopped, killed=tuple(killed))
 
 
 def _stop_component(lab: Lab, recipe: Recipe, *, kill: bool) -> tuple[int, list[str]]:
@@ -290,7 +292,7 @@ def _stop_supervisord(host: LabHost) -> list[str]:
 
 def _sweep(lab: Lab) -> list[str]:
     """End what is left of a lab whose supervisord died before its programs."""
-    left = processes.marked(lab.folder)
+    left = processes.lab_processes(lab.folder)
     for host in lab.hosts:
         sshd = processes.from_pid_file(host.sshd_pid_file, host.sshd_config)
         if sshd:
@@ -316,7 +318,7 @@ def _remove(folder: Path) -> None:
     shutil.rmtree(folder)
 
 
-def load(name: str, components: Sequence[str], factor: float, *, say: Say) -> dict[str, float]:
+def load(name: str, components: Sequence[str], factor: float, *, say: ProgressCallback) -> dict[str, float]:
     """Write data into a running lab's components (none: all of it); seconds by component."""
     lab = Lab.open(name, say)
     wanted = list(components) or list(lab.components)
@@ -348,7 +350,7 @@ class ProgramChange:
     note: str = ""
 
 
-def act(name: str, verb: str, instances: Sequence[str], *, say: Say) -> list[ProgramChange]:
+def control_programs(name: str, verb: str, instances: Sequence[str], *, say: ProgressCallback) -> list[ProgramChange]:
     """Start, stop, kill, pause or resume instances (`zk/node2`, `hdfs/node1/namenode`, `node3`).
 
     Start and resume return when the servers serve. Raises UsageError for a name that is none of the lab's, before

@@ -118,7 +118,7 @@ def _memory(to_start: Sequence[Recipe]) -> None:
 def _ports(lab: Lab, to_start: Sequence[Recipe], fresh_hosts: Sequence[str]) -> None:
     wanted = [(lab.host(name).address, SSH_PORT) for name in fresh_hosts]
     wanted += [(lab.host(host).address, port) for r in to_start for host, ports in r.ports.items() for port in ports]
-    busy = busy_ports(wanted, ours={p.pid for p in processes.marked(lab.folder)})
+    busy = busy_ports(wanted, ours={p.pid for p in processes.lab_processes(lab.folder)})
     if busy:
         raise ConfigError(
             "; ".join(busy[:10]),

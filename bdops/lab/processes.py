@@ -67,7 +67,7 @@ def wait_gone(processes: Iterable[Process], timeout_s: float) -> list[Process]:
     return left
 
 
-def marked(folder: Path) -> list[Process]:
+def lab_processes(folder: Path) -> list[Process]:
     """The live processes of the lab in this folder, found by their environment."""
     wanted = f"{MARKER}={folder}".encode()
     found = []

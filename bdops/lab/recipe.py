@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab
 
-Say = Callable[[str], None]
+ProgressCallback = Callable[[str], None]
 """Tells the person at the terminal what is going on; one line."""
 
 Change = Callable[["Lab", str | None], None]
@@ -70,7 +70,7 @@ class Fault:
     name: str
     help: str
     shows: tuple[str, ...]
-    break_it: Change
+    inject: Change
     heal: Change
 
 
@@ -80,11 +80,11 @@ class Faults(list[Fault]):
     def add(self, name: str, *, shows: tuple[str, ...], heal: Change) -> Callable[[Change], Change]:
         """The fault's help is the first sentence of the function's docstring."""
 
-        def added(break_it: Change) -> Change:
-            first = (break_it.__doc__ or name).partition("\n\n")[0].rstrip(".")
+        def added(inject: Change) -> Change:
+            first = (inject.__doc__ or name).partition("\n\n")[0].rstrip(".")
             help = " ".join((first[0].lower() + first[1:]).split())
-            self.append(Fault(name=name, help=help, shows=shows, break_it=break_it, heal=heal))
-            return break_it
+            self.append(Fault(name=name, help=help, shows=shows, inject=inject, heal=heal))
+            return inject
 
         return added
 
@@ -114,11 +114,11 @@ class Recipe:
     ports: Mapping[str, Sequence[int]]
     optional: bool = False
     releases: Sequence[Release] = (Release(),)
-    prepare: Callable[[Lab, Say], None] = lambda lab, say: None
+    prepare: Callable[[Lab, ProgressCallback], None] = lambda lab, say: None
     programs: Callable[[Lab], Sequence[Program]]
-    start: Callable[[Lab, Say], None]
+    start: Callable[[Lab, ProgressCallback], None]
     inventory: Callable[[Lab], Mapping[str, Any]]
-    load: Callable[[Lab, float, Say], None] = lambda lab, factor, say: None
+    load: Callable[[Lab, float, ProgressCallback], None] = lambda lab, factor, say: None
     faults: Sequence[Fault] = ()
-    stop: Callable[[Lab, Say], None] | None = None
+    stop: Callable[[Lab, ProgressCallback], None] | None = None
     healthy: Callable[[Lab], str | None] | None = None

@@ -17,7 +17,7 @@ def available() -> list[str]:
     return [name for name in COMPONENTS if find_spec(f"bdops.components.{name}.lab")]
 
 
-def usual() -> list[str]:
+def default_components() -> list[str]:
     """The components of a plain `lab up`."""
     return [name for name in available() if not recipe(name).optional]
 
@@ -45,13 +45,13 @@ def securable() -> list[str]:
     return [name for name in available() if release(name).securable]
 
 
-def wanted(words: Iterable[str], there: Mapping[str, str] | None = None) -> dict[str, Release]:
+def resolve_releases(words: Iterable[str], there: Mapping[str, str] | None = None) -> dict[str, Release]:
     """The components of these words (`kafka`, `kafka=3.9-zk`; none: the usual) and what they require, in order.
 
     Those that a lab has already keep their releases, which are `there` by component. Raises UsageError for what is no
     component, no release, or another release than the lab has.
     """
-    named = dict(_named(word) for word in words) or dict.fromkeys(usual())
+    named = dict(_named(word) for word in words) or dict.fromkeys(default_components())
     ordered: dict[str, Release] = {}
 
     def add(component: str) -> None:

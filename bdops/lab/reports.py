@@ -7,14 +7,14 @@ from collections.abc import Mapping, Sequence
 from bdops.core.result import Column, Report, Table
 from bdops.core.units import format_duration, plural
 from bdops.lab.faults import KnownFault
-from bdops.lab.operations import Down, ProgramChange, Up
+from bdops.lab.operations import DownResult, ProgramChange, UpResult
 from bdops.lab.recipe import Fault
 from bdops.lab.status import LabStatus
 
 DONE = {"start": "started", "stop": "stopped", "kill": "killed", "pause": "paused", "resume": "resumed"}
 
 
-def up(done: Up) -> Report:
+def up(done: UpResult) -> Report:
     """The lab, where its inventory is, and how long each component took."""
     lab = done.lab
     return Report(
@@ -29,7 +29,7 @@ def _seconds(name: str, title: str, seconds: Mapping[str, float]) -> Table:
     return Table(name=name, columns=(Column("component"), Column("seconds", title, "s")), rows=rows)
 
 
-def down(name: str, done: Down, destroyed: bool) -> Report:
+def down(name: str, done: DownResult, destroyed: bool) -> Report:
     """What was stopped, and what had to be killed."""
     summary = f"lab {name!r} is down: {plural(done.stopped, 'server')} stopped"
     if done.killed:

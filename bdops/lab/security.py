@@ -14,7 +14,7 @@ from ipaddress import ip_address
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from bdops.files import replacing
+from bdops.files import atomic_replace
 from bdops.folders import private_folder
 
 if TYPE_CHECKING:
@@ -61,7 +61,7 @@ def password(lab: Lab, user: str) -> str:
 
 def write_secret(file: Path, text: str | bytes) -> None:
     """Replace a file, which only its owner may read, in one step."""
-    with replacing(file) as out:
+    with atomic_replace(file) as out:
         out.write(text.encode() if isinstance(text, str) else text)
 
 
@@ -71,21 +71,21 @@ def prepare(lab: Lab) -> None:
     wanted = {host.name: (host.name, host.address) for host in lab.hosts} | {CLIENT: (CLIENT,)}
     if ca_file(lab).exists() and all(_pem(folder, name).both.exists() for name in wanted):
         return
-    authority = Authority.make(f"bdops lab {lab.name}")
+    authority = CertificateAuthority.make(f"bdops lab {lab.name}")
     for name, names in wanted.items():
         authority.issue(folder, name, names)
     # Last: while it is not there, a call that was killed is repeated as a whole.
     write_secret(ca_file(lab), authority.pem)
 
 
-class Authority:
+class CertificateAuthority:
     """A certificate authority whose key is in no file: after its certificates are issued nobody can issue more."""
 
     def __init__(self, key: Any, certificate: Any) -> None:
         self._key, self._certificate = key, certificate
 
     @classmethod
-    def make(cls, name: str) -> Authority:
+    def make(cls, name: str) -> CertificateAuthority:
         from cryptography.hazmat.primitives.asymmetric import ec
 
         key = ec.generate_private_key(ec.SECP256R1())

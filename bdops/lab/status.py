@@ -115,7 +115,7 @@ def _serving(lab: Lab, component: str, timeout_s: float) -> Mapping[str, bool | 
     return known.serving(known.read_state(lab.deployment(component), timeout_s=timeout_s))
 
 
-def whole(lab: Lab) -> str | None:
+def health_problem(lab: Lab) -> str | None:
     """None when every server of a lab runs and serves and no fault is in it, else what is wrong."""
     from bdops.lab import recipes
 

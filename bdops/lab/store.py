@@ -11,7 +11,7 @@ from pathlib import Path
 
 from bdops import folders
 from bdops.errors import ConfigError, OperationFailed, UsageError
-from bdops.files import replacing
+from bdops.files import atomic_replace
 from bdops.lab.processes import from_pid_file
 
 FORMAT = 1
@@ -86,7 +86,7 @@ def read(name: str) -> LabRecord | None:
 def write(record: LabRecord) -> None:
     """Replace the record in one step."""
     folder = folders.private_folder(lab_folder(record.name))
-    with replacing(folder / "lab.json") as file:
+    with atomic_replace(folder / "lab.json") as file:
         file.write(json.dumps({"format": FORMAT, **asdict(record)}, indent=2).encode() + b"\n")
 
 
@@ -108,7 +108,7 @@ def names() -> list[str]:
     return sorted(entry.name for entry in folder.iterdir() if (entry / "lab.json").is_file())
 
 
-def usual_name() -> str:
+def default_name() -> str:
     """The lab that is meant where none is named: the one that runs, else the only one there is, else `lab`."""
     for found in ([lab.name for lab in running_labs()], names()):
         if len(found) == 1:

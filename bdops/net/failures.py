@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, NotAuthorised, Unreachable
-from bdops.hosts.lookups import addresses_by_dns
+from bdops.hosts.lookups import resolve_addresses
 
 SHOWN_CHARS = 200
 """So much of what a server says is shown."""
@@ -34,7 +34,7 @@ NO_NAME = "NO_NAME"
 NO_POD = "Kubernetes has no ready pod of that name"
 
 
-def dns_is_away(said: str) -> bool:
+def is_dns_down(said: str) -> bool:
     """Whether nobody answers for a name, by the resolver's words: those of glibc, or of musl."""
     return re.search("temporary failure|try again", said, re.IGNORECASE) is not None
 
@@ -46,7 +46,7 @@ def pod_is_gone(name: str, said: str) -> bool:
     answers, and has no such name, no client reaches it either.
     """
     zone = re.search(r"\.svc(\.[^:]+)?$", name.rstrip("."))
-    return bool(zone and not dns_is_away(said) and addresses_by_dns(f"kubernetes.default{zone[0]}"))
+    return bool(zone and not is_dns_down(said) and resolve_addresses(f"kubernetes.default{zone[0]}"))
 
 
 def unresolved(name: str, said: str) -> tuple[str, str | None]:
@@ -230,7 +230,7 @@ def _caused(error: FailedT, cause: Exception) -> FailedT:
 
 def bad_status(status: int, reason: str, body: bytes, challenge: str, page: str, where: str) -> BdopsError:
     """The error that a status is. `challenge`: the header WWW-Authenticate; `body`: its start is enough."""
-    said = start_of(body)
+    said = body_excerpt(body)
     text = f"HTTP {status} {short_reason(reason)}".rstrip() + f" for {page}"
     if status in (401, 403):
         kerberos = "Negotiate" in challenge
@@ -250,7 +250,7 @@ def short_reason(reason: str) -> str:
     return re.split(r"[?\s]+at ", reason, maxsplit=1)[0][:SHOWN_CHARS]
 
 
-def start_of(body: bytes) -> str:
+def body_excerpt(body: bytes) -> str:
     """The first words of an answer, without the tags of a page."""
     text = body[: 8 * SHOWN_CHARS].decode(errors="replace")
     plain = re.sub(r"(?s)<(style|script|title)\b.*?</\1>|<[^>]*>", " ", text)

@@ -8,7 +8,7 @@ import time
 from contextlib import suppress
 from functools import cache
 
-from bdops.core.door import WEB_QUESTION, Certificate, Sign
+from bdops.core.door import HTTP_PROBE, Certificate, Signature
 from bdops.core.model import Tls
 from bdops.errors import ConfigError
 from bdops.net.failures import PLAIN_TEXT, NoConnection, no_connection
@@ -16,8 +16,8 @@ from bdops.net.tls import tls_context
 
 WEB_SERVER = "a web server"
 SIGNS = (
-    Sign(system="an sshd", ask=WEB_QUESTION, answer=rb"^SSH-"),
-    Sign(system=WEB_SERVER, ask=WEB_QUESTION, answer=rb"^HTTP/"),
+    Signature(system="an sshd", ask=HTTP_PROBE, answer=rb"^SSH-"),
+    Signature(system=WEB_SERVER, ask=HTTP_PROBE, answer=rb"^HTTP/"),
 )
 """Those of no component. They come last: systems that speak HTTP have better ones."""
 ENOUGH_BYTES = 8192

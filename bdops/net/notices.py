@@ -8,13 +8,13 @@ from contextlib import AbstractContextManager
 from dataclasses import asdict
 from typing import Protocol
 
-from bdops.core.board import Owner
+from bdops.core.board import LeaseOwner
 from bdops.errors import BdopsError, StateUnknown
 
 TTL_MS = 60_000
 
 
-class Notices(Protocol):
+class NoteStore(Protocol):
     """Numbered notes that a system keeps, one line of text each. All of it raises BdopsError."""
 
     def now_ms(self) -> int:
@@ -38,19 +38,19 @@ class Notices(Protocol):
         ...
 
 
-class NoticeBoard:
+class NoteJobMarker:
     """A Board of notices. Not for several threads at once.
 
     Of two who come at once one makes the next number. It goes up with each owner: whoever is not the highest has lost.
     """
 
-    def __init__(self, opened: Callable[[], AbstractContextManager[Notices]]) -> None:
+    def __init__(self, opened: Callable[[], AbstractContextManager[NoteStore]]) -> None:
         self._opened = opened
         self._job: str | None = None
         self._number: int | None = None
         self._until_ms = 0
 
-    def post(self, owner: Owner, *, must: bool) -> Owner | None:
+    def post(self, owner: LeaseOwner, *, must: bool) -> LeaseOwner | None:
         with self._opened() as notices:
             now, found = notices.now_ms(), _read(notices)
             newest = max(found, default=0)
@@ -77,7 +77,7 @@ class NoticeBoard:
                     notices.delete(old)
         return None
 
-    def holder(self) -> Owner | None:
+    def holder(self) -> LeaseOwner | None:
         with self._opened() as notices:
             found = _read(notices)
             if not found:
@@ -95,18 +95,18 @@ class NoticeBoard:
             self._job = self._number = None
 
 
-def _written(owner: Owner, until_ms: int) -> str:
+def _written(owner: LeaseOwner, until_ms: int) -> str:
     return json.dumps({**asdict(owner), "until_ms": until_ms})
 
 
-def _read(notices: Notices) -> dict[int, tuple[Owner, int]]:
+def _read(notices: NoteStore) -> dict[int, tuple[LeaseOwner, int]]:
     """Owners by their number, each with the end of its time."""
     found = {}
     for number, note in notices.read().items():
         try:
             fields = json.loads(note)
             until_ms = int(fields.pop("until_ms"))
-            found[number] = Owner(**fields), until_ms
+            found[number] = LeaseOwner(**fields), until_ms
         except (ValueError, TypeError, KeyError, AttributeError):
             raise StateUnknown(
                 f"who works on the cluster is not known: note {number} of its lease is damaged",

@@ -297,7 +297,7 @@ def band(
     return np.where(receivers, np.maximum(low, 0), 0), np.where(receivers, np.maximum(high, 0), 0)
 
 
-def asked_band(
+def requested_band(
     request: Request, measure: Measure, shares: NDArray[np.float64], receivers: NDArray[np.bool_]
 ) -> tuple[NDArray[np.int64], NDArray[np.int64]]:
     """The lowest and highest load that a request allows each node: up to `most_bytes`, else by the tolerance."""

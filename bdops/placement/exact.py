@@ -20,7 +20,7 @@ from bdops.placement.cycle_canceling import domain_counts, settle, total_cost
 from bdops.placement.evenness import Even, most_even
 from bdops.placement.groups import MOST_PAIRS, GroupBands, group_bands
 from bdops.placement.levels import levels_of, places
-from bdops.placement.model import Bound, Layout, Request, Solution, Words
+from bdops.placement.model import Bound, Layout, Request, Solution, Terms
 from bdops.placement.placement import LIMIT, Placed, Placement, Slots, solve
 from bdops.placement.room import disk_room
 from bdops.placement.rows import scattered
@@ -93,7 +93,7 @@ class _Case:
     band: _Band | None
     groups: GroupBands | None
     precise: bool
-    words: Words
+    words: Terms
 
 
 def _band(layout: Layout, request: Request, where: rules.Domains, task: Task) -> tuple[_Band, Even | None]:
@@ -264,7 +264,7 @@ def _likely(problem: Placement) -> NDArray[np.bool_]:
     return likely
 
 
-def _spread(problem: Placement, placed: Placed, words: Words, *, apart: bool) -> tuple[Placed, str]:
+def _spread(problem: Placement, placed: Placed, words: Terms, *, apart: bool) -> tuple[Placed, str]:
     """The placement with its rows spread over update domains that cross zones, which no flow holds for all rows.
 
     Rows that do not compete are each solved exactly. Where they do, those with too many copies in an update domain lose

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 import numpy as np
 from numpy.typing import NDArray
 
-from bdops.placement.domains import Domains, asked_band, current_leaders, domains, even_shares
+from bdops.placement.domains import Domains, current_leaders, domains, even_shares, requested_band
 from bdops.placement.model import Layout, Measure, Request, Solution
-from bdops.placement.rows import added, any_in, as_wide, count_in
+from bdops.placement.rows import added, any_in, count_in, pad_to_width
 
 Loads = dict[Measure, NDArray[np.float64]]
 """Per node, of each measure that is known."""
@@ -46,7 +46,7 @@ class Changes:
 def changes(layout: Layout, copies: NDArray[np.int16]) -> Changes:
     """Compare the new copies of every row with the layout's."""
     width = max(layout.copies.shape[1], copies.shape[1])
-    old, new = as_wide(layout.copies, width), as_wide(copies, width)
+    old, new = pad_to_width(layout.copies, width), pad_to_width(copies, width)
     rows = np.flatnonzero(any_in(old != new))
     old, new = old[rows], new[rows]
     fresh = added(old, new)
@@ -187,7 +187,7 @@ def plan_figures(layout: Layout, request: Request, solution: Solution) -> PlanFi
         before=before,
         after=loads_after(layout, solution.copies),
         shares=shares,
-        bands={m: asked_band(request, m, shares[m], where.receivers) for m in request.balance},
+        bands={m: requested_band(request, m, shares[m], where.receivers) for m in request.balance},
     )
 
 
@@ -201,7 +201,7 @@ def gap(moved: int, bound: int) -> float | None:
     return (moved - bound) / bound if bound else 0.0
 
 
-def gap_in_words(gap: float | None, *, optimal: bool) -> str:
+def format_gap(gap: float | None, *, optimal: bool) -> str:
     """How far a plan is above its bound."""
     if optimal:
         return "nothing: this is the optimum"

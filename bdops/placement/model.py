@@ -21,7 +21,7 @@ Measure = Literal["count", "bytes", "leaders", "bytes-in"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Words:
+class Terms:
     """What a system calls the planner's things, for the sentences that its users read."""
 
     node: str = "node"
@@ -109,7 +109,7 @@ class Layout:
     min_in_sync: NDArray[np.int64] | None = None
     promised: NDArray[np.int64] | None = None
     cluster: str = ""
-    words: Words = Words()
+    words: Terms = Terms()
 
     def __len__(self) -> int:
         return len(self.numbers)

@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 from bdops.placement.figures import loads_before
 from bdops.placement.model import Layout, Request
 from bdops.placement.packing import packed
-from bdops.placement.rows import added, as_wide
+from bdops.placement.rows import added, pad_to_width
 
 _UNKNOWN = np.int64(2**62)
 
@@ -91,8 +91,8 @@ def _arrivals(
 ) -> Iterator[_Arrival]:
     """The new copies of a plan on the disks of each node: each where the most room is left, large ones first."""
     width = max(layout.copies.shape[1], copies.shape[1])
-    new = as_wide(copies, width)
-    row, column = np.nonzero(added(as_wide(layout.copies, width), new))
+    new = pad_to_width(copies, width)
+    row, column = np.nonzero(added(pad_to_width(layout.copies, width), new))
     at, size = new[row, column], layout.size_bytes[row]
     last = np.zeros(len(row), dtype=np.bool_) if first is None else ~first[row]
     order = np.lexsort((row, -size, last, at))

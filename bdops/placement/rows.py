@@ -6,7 +6,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 
-def as_wide(copies: NDArray[np.int16], width: int) -> NDArray[np.int16]:
+def pad_to_width(copies: NDArray[np.int16], width: int) -> NDArray[np.int16]:
     """The same rows, padded to a width that is not less than theirs."""
     missing = width - copies.shape[1]
     return np.pad(copies, ((0, 0), (0, missing)), constant_values=-1) if missing else copies

@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 
 from bdops.placement import domains as rules
 from bdops.placement.model import Layout, Request
-from bdops.placement.rows import as_wide
+from bdops.placement.rows import pad_to_width
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -93,7 +93,7 @@ def arranged(layout: Layout, task: Task, home: NDArray[np.bool_], at: NDArray[np
     What stays keeps its order; what is added takes the places of what goes, then the end.
     """
     width = max(layout.copies.shape[1], int(task.factors.max(initial=0)))
-    out = as_wide(layout.copies, width).copy()
+    out = pad_to_width(layout.copies, width).copy()
     current = layout.copies[task.rows]
     there = current >= 0
     number = task.number[current]

@@ -13,23 +13,23 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.placement.crowding import Crowding
 from bdops.placement.domains import (
     Domains,
-    asked_band,
     current_leaders,
     domains,
     even_shares,
     free_rows,
     lasting_caps,
+    requested_band,
     spread_caps,
     violations,
     wanted_factors,
 )
 from bdops.placement.model import Layout, Measure, Request
 from bdops.placement.room import disk_room
-from bdops.placement.rows import added, as_wide, by_column, count_in
+from bdops.placement.rows import added, by_column, count_in, pad_to_width
 
 _NO_DOMAIN = -2
 """The domain of an empty slot. It equals no node's domain."""
@@ -64,7 +64,7 @@ def aims(layout: Layout, request: Request, where: Domains) -> tuple[Aim, ...]:
                 raise ValueError("bytes-in: the layout has no rates")
             weight = layout.bytes_in.astype(np.float64)
         share = even_shares(layout, request, where, weight, by_capacity=name == "bytes")
-        low, high = asked_band(request, name, share, where.receivers)
+        low, high = requested_band(request, name, share, where.receivers)
         found.append(
             Aim(name=name, weight=weight, share=share, low=low.astype(np.float64), high=high.astype(np.float64))
         )
@@ -102,7 +102,7 @@ class Work:
         )
         self.two_levels = bool((layout.nodes.update_domain >= 0).any())
         self.width = max(layout.copies.shape[1], int(self.factors.max(initial=1)))
-        self.origin = np.ascontiguousarray(as_wide(layout.copies, self.width))
+        self.origin = np.ascontiguousarray(pad_to_width(layout.copies, self.width))
         self.copies = self.origin.copy()
         self.flat = self.copies.reshape(-1)
         self.size = layout.size_bytes
@@ -317,4 +317,4 @@ def _reachable(layout: Layout, request: Request, where: Domains) -> tuple[NDArra
 
 def name_nodes(layout: Layout, indexes: Iterable[int], most: int = 5) -> str:
     """`1, 2, 3 and 4 more`: nodes for sentences."""
-    return listed((layout.nodes.name(index) for index in indexes), most)
+    return format_list((layout.nodes.name(index) for index in indexes), most)

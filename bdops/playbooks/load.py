@@ -12,8 +12,8 @@ from bdops.core.playbook_step import Wait
 from bdops.core.redaction import may_name_secret
 from bdops.core.units import parse_duration, parse_size
 from bdops.errors import ConfigError
-from bdops.inventory.problems import Problems, likely_or_known, position, raise_all
-from bdops.inventory.shape import checked
+from bdops.inventory.problems import Problems, position, raise_all, spelling_hint
+from bdops.inventory.shape import validate_model
 from bdops.playbooks import values
 from bdops.playbooks.edge import ForEachDoc, ParameterDoc, PlaybookDoc, StepDoc, WaitDoc
 from bdops.playbooks.model import (
@@ -53,7 +53,7 @@ def load_playbook(path: Path, operations: Mapping[str, Operation]) -> Playbook:
     if not isinstance(root, dict):
         problems.add((), "expected a mapping with version, help and steps", hint=_STARTER)
     else:
-        doc = checked(PlaybookDoc, plain(root), problems)
+        doc = validate_model(PlaybookDoc, plain(root), problems)
     playbook = _Reader(root, str(path), operations, problems).playbook(path.stem, doc) if doc else None
     for error in errors:
         error.code = INVALID
@@ -227,7 +227,7 @@ class _Reader:
     def _operation(self, path: tuple[Key, ...], doc: StepDoc) -> Operation | None:
         operation = self._operations.get(doc.do or "")
         if operation is None:
-            hint = likely_or_known(doc.do, self._operations, "operations")
+            hint = spelling_hint(doc.do, self._operations, "operations")
             self._problems.add((*path, "do"), f"there is no operation {str(doc.do)[:60]!r}", hint=hint)
             return None
         item = {"item"} if doc.for_each else set()
@@ -235,7 +235,7 @@ class _Reader:
             at: tuple[Key, ...] = (*path, "with", key)
             option = operation.option(key)
             if option is None:
-                hint = likely_or_known(key, (o.key for o in operation.options), "options")
+                hint = spelling_hint(key, (o.key for o in operation.options), "options")
                 self._problems.add(at, f"`{operation.name}` has no such option", hint=hint)
             elif wrong := _mismatch(option, value):
                 self._problems.add(at, wrong)
@@ -261,7 +261,7 @@ class _Reader:
             self._problems.add(path, str(e))
             return frozenset()
         for name in sorted(found - self._known - item):
-            hint = likely_or_known(name, self._known | item, "names")
+            hint = spelling_hint(name, self._known | item, "names")
             self._problems.add(path, f"there is no {name}", hint=hint)
         return found
 

@@ -10,13 +10,13 @@ from dataclasses import asdict, dataclass, replace
 from itertools import chain, count
 from typing import Any
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.core.plan import Step, Target
 from bdops.core.playbook_step import PlaybookArguments, Wait
 from bdops.core.shell import quote
-from bdops.core.shown import shown
+from bdops.core.shown import sanitize
 from bdops.errors import ConfigError, UsageError
-from bdops.inventory.problems import likely_or_known
+from bdops.inventory.problems import spelling_hint
 from bdops.playbooks import values
 from bdops.playbooks.load import INVALID, parse_value
 from bdops.playbooks.model import ForEach, Operation, Parameter, Phase, Playbook, PlaybookStep
@@ -54,7 +54,7 @@ def parameters_of(playbook: Playbook, given: Sequence[str]) -> dict[str, Any]:
         if not equals:
             raise UsageError(f"-e {word}: expected name=value", hint=see)
         if name not in known:
-            hint = likely_or_known(name, known, "parameters")
+            hint = spelling_hint(name, known, "parameters")
             raise UsageError(f"-e {name}: the playbook {playbook.name} has no such parameter", hint=hint)
         if name in found:
             raise UsageError(f"-e {name} is given twice")
@@ -118,7 +118,7 @@ def first_questions(steps: Iterable[Step]) -> list[str]:
     """
     questions = []
     for step in (s for s in steps if s.acts != (SKIP,)):
-        told = arguments_of(step, PlaybookArguments)
+        told = step_arguments(step, PlaybookArguments)
         if told.approve and not told.late:
             questions.append(readable(told.approve))
         elif told.approve or told.wait or (told.do and (not told.reads or told.do == "exec")):
@@ -240,7 +240,7 @@ def _target(
 
 def readable(text: str) -> str:
     """What is shown of a command must not move the cursor, or turn the line around."""
-    return shown(text.replace("\n", " "))
+    return sanitize(text.replace("\n", " "))
 
 
 def _note(args: PlaybookArguments) -> str:

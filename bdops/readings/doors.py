@@ -9,12 +9,12 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from bdops.core.door import Certificate, Door, Sign, Visit
+from bdops.core.door import Certificate, Endpoint, ProbeResult, Signature
 from bdops.core.model import Host, is_ip
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, OperationFailed
 from bdops.hosts.ssh import SshPool
 from bdops.net import listening
-from bdops.net.failures import NO_POD, NoConnection, dns_is_away, pod_is_gone
+from bdops.net.failures import NO_POD, NoConnection, is_dns_down, pod_is_gone
 from bdops.readings.reading import addresses_of, read_all
 
 AT_ONCE = 256
@@ -38,21 +38,23 @@ NO_NAME_HINTS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Caller:
+class ProbeTarget:
     """A door, and whose it is: `prod/kafka`, `node1`."""
 
     subject: str
     server: str
-    door: Door
+    door: Endpoint
 
 
-def visit_all(callers: Sequence[Caller], signs: Sequence[Sign], *, timeout_s: float, waiting_s: float) -> list[Visit]:
+def probe_all(
+    callers: Sequence[ProbeTarget], signatures: Sequence[Signature], *, timeout_s: float, waiting_s: float
+) -> list[ProbeResult]:
     """What came of each door, in their order.
 
     Each has `timeout_s` from its turn on; `waiting_s` is what turns of SSH take.
     """
     names = _names({c.door.address for c in callers if c.door.address}, min(NAMES_S, timeout_s))
-    every = (*signs, *listening.SIGNS)
+    every = (*signatures, *listening.SIGNS)
     tasks = {str(n): partial(_visit, c, names, every, timeout_s) for n, c in enumerate(callers)}
     all_s = timeout_s * (1 + len(callers) / AT_ONCE) + waiting_s + 1
     found = read_all(tasks, timeout_s=all_s, at_once=AT_ONCE)
@@ -62,17 +64,17 @@ def visit_all(callers: Sequence[Caller], signs: Sequence[Sign], *, timeout_s: fl
     return _with_those_down(callers, visits)
 
 
-def _with_those_down(callers: Sequence[Caller], visits: Sequence[Visit]) -> list[Visit]:
+def _with_those_down(callers: Sequence[ProbeTarget], visits: Sequence[ProbeResult]) -> list[ProbeResult]:
     """Where no door of a server is open it is down: the inventory need not say that one is off on purpose."""
     up = {(v.subject, v.server) for v in visits if v.state == "open"}
     off = [
-        v.change is not None and v.change == c.door.no_such_door and (v.subject, v.server) not in up
+        v.change is not None and v.change == c.door.disable_setting and (v.subject, v.server) not in up
         for c, v in zip(callers, visits, strict=True)
     ]
     return [replace(v, change=None) if is_off else v for v, is_off in zip(visits, off, strict=True)]
 
 
-def ssh_door(host: Host, pool: SshPool, *, waiting_s: float) -> Door:
+def ssh_endpoint(host: Host, pool: SshPool, *, waiting_s: float) -> Endpoint:
     """The way to run commands on a host. Behind a jump host its port is nothing that this machine could look at."""
 
     def enter(timeout_s: float) -> str:
@@ -85,9 +87,9 @@ def ssh_door(host: Host, pool: SshPool, *, waiting_s: float) -> Door:
             raise OperationFailed(f"let in, and the shell runs nothing: {said[-1] if said else 'silent'}")
         return f"through {host.ssh.jump}" if host.ssh.jump else ""
 
-    return Door(
+    return Endpoint(
         name="SSH",
-        enter=enter,
+        probe=enter,
         address=None if host.ssh.jump else host.address,
         port=host.ssh.port,
         port_key="ssh.port",
@@ -97,12 +99,12 @@ def ssh_door(host: Host, pool: SshPool, *, waiting_s: float) -> Door:
     )
 
 
-def port_doors(ports: Mapping[str, int | None], address: str) -> list[Door]:
+def port_endpoints(ports: Mapping[str, int | None], address: str) -> list[Endpoint]:
     """Those of a component that tells of none: its ports, at which something must listen."""
-    return [Door(name=key, address=address, port=port, port_key=key) for key, port in ports.items() if port]
+    return [Endpoint(name=key, address=address, port=port, port_key=key) for key, port in ports.items() if port]
 
 
-def not_reached(places: Iterable[tuple[str, int]]) -> list[tuple[str, int]]:
+def unreachable_ports(places: Iterable[tuple[str, int]]) -> list[tuple[str, int]]:
     """Of these hosts and ports, in order, those that take no connection from here."""
 
     def reach(address: str, port: int) -> None:
@@ -128,15 +130,15 @@ def _names(names: Iterable[str], timeout_s: float) -> Names:
 
 
 def _why(name: str, said: str) -> str:
-    if dns_is_away(said):
+    if is_dns_down(said):
         return NO_DNS
     return NO_POD if pod_is_gone(name, said) else "the name does not resolve"
 
 
-def _blank(caller: Caller, names: Names) -> Visit:
+def _blank(caller: ProbeTarget, names: Names) -> ProbeResult:
     door = caller.door
     known = names.get(door.address or "", ())
-    return Visit(
+    return ProbeResult(
         subject=caller.subject,
         server=caller.server,
         door=door.name,
@@ -147,7 +149,7 @@ def _blank(caller: Caller, names: Names) -> Visit:
     )
 
 
-def _visit(caller: Caller, names: Names, signs: Sequence[Sign], timeout_s: float) -> Visit:
+def _visit(caller: ProbeTarget, names: Names, signatures: Sequence[Signature], timeout_s: float) -> ProbeResult:
     door, visit, until = caller.door, _blank(caller, names), time.monotonic() + timeout_s
     if isinstance(why := names.get(door.address or ""), str):
         hint = NO_NAME_HINTS.get(why)
@@ -156,21 +158,21 @@ def _visit(caller: Caller, names: Names, signs: Sequence[Sign], timeout_s: float
         try:
             listening.connected(door.address, door.port, timeout_s=min(CONNECT_S, timeout_s / 2)).close()
         except NoConnection as e:
-            return _unheard(visit, door, e, signs, until)
+            return _unheard(visit, door, e, signatures, until)
         visit = replace(visit, listens=True)
     try:
-        said = door.enter(_left_s(until) * ENTER_SHARE) if door.enter else ""
+        said = door.probe(_left_s(until) * ENTER_SHARE) if door.probe else ""
     except BdopsError as e:
         visit = replace(visit, said=e.message, hint=e.hint, code=e.code)
         # A file or setting that is wrong by itself says nothing of the port.
-        if not isinstance(e, ConfigError) and (door.mend or not isinstance(e, NotAuthorised)):
-            return _explained(visit, door, e, signs, until) if door.address and door.port else visit
+        if not isinstance(e, ConfigError) and (door.suggest_fix or not isinstance(e, NotAuthorised)):
+            return _explained(visit, door, e, signatures, until) if door.address and door.port else visit
         # It is the right port, and the server's words say what is wrong with the login.
         return replace(visit, certificate=_certificate(door, until))
     return replace(visit, state="open", said=said, certificate=_certificate(door, until))
 
 
-def _certificate(door: Door, until: float) -> Certificate | None:
+def _certificate(door: Endpoint, until: float) -> Certificate | None:
     if not door.tls or not door.address or not door.port:
         return None
     try:
@@ -179,21 +181,25 @@ def _certificate(door: Door, until: float) -> Certificate | None:
         return None
 
 
-def _unheard(visit: Visit, door: Door, error: NoConnection, signs: Sequence[Sign], until: float) -> Visit:
+def _unheard(
+    visit: ProbeResult, door: Endpoint, error: NoConnection, signatures: Sequence[Signature], until: float
+) -> ProbeResult:
     """Nothing takes connections there. Another port of that host may be the right one."""
     if not isinstance(error.cause, ConnectionRefusedError):
         return replace(visit, listens=False, said=error.message, hint=_hint_of_silence(door))
-    change = _other_port(door, signs, until) or door.no_such_door
+    change = _other_port(door, signatures, until) or door.disable_setting
     return replace(visit, listens=False, said=error.message, change=change, hint="does it run? Is this its port?")
 
 
-def _hint_of_silence(door: Door) -> str:
+def _hint_of_silence(door: Endpoint) -> str:
     hint = "is the host up? Does a firewall let us through?"
     proxy = next((name for name in PROXIES if os.environ.get(name)), None)
-    return f"{hint} bdops does not go through the proxy of `{proxy}`" if door.is_web and proxy else hint
+    return f"{hint} bdops does not go through the proxy of `{proxy}`" if door.is_http and proxy else hint
 
 
-def _explained(visit: Visit, door: Door, error: BdopsError, signs: Sequence[Sign], until: float) -> Visit:
+def _explained(
+    visit: ProbeResult, door: Endpoint, error: BdopsError, signatures: Sequence[Signature], until: float
+) -> ProbeResult:
     """Why we are not in, by what listens there, and the line of the inventory that would be right."""
     assert door.address
     assert door.port
@@ -201,19 +207,19 @@ def _explained(visit: Visit, door: Door, error: BdopsError, signs: Sequence[Sign
         shown = listening.shown_certificate(door.address, door.port, door.tls, timeout_s=_left_s(until, LOOK_S))
     except NoConnection:
         return visit
-    system = _system(door.address, door.port, signs, tls=shown is not None, timeout_s=_left_s(until, LOOK_S))
+    system = _system(door.address, door.port, signatures, tls=shown is not None, timeout_s=_left_s(until, LOOK_S))
     # A paused server says nothing at all: neither that it speaks TLS nor that it does not.
     heard = shown is not None or system is not None
     visit = replace(visit, speaks=_spoken(system, shown) if heard else None, certificate=shown)
-    if system and door.system and system != door.system and not (door.is_web and system == listening.WEB_SERVER):
-        change = _other_port(door, signs, until) or f"{door.port_key}: the port of {door.system}"
+    if system and door.system and system != door.system and not (door.is_http and system == listening.WEB_SERVER):
+        change = _other_port(door, signatures, until) or f"{door.port_key}: the port of {door.system}"
         return replace(visit, said=f"this is {system}", change=change)
-    if door.mend and (line := door.mend(error.code, shown is not None, _left_s(until))):
+    if door.suggest_fix and (line := door.suggest_fix(error.code, shown is not None, _left_s(until))):
         return replace(visit, change=line)
-    return replace(visit, change=tls_line(door, shown)) if heard else visit
+    return replace(visit, change=suggest_tls_setting(door, shown)) if heard else visit
 
 
-def tls_line(door: Door, shown: Certificate | None) -> str | None:
+def suggest_tls_setting(door: Endpoint, shown: Certificate | None) -> str | None:
     """The inventory's line where it has TLS wrong, or the address that the certificate is not for. Pure."""
     if shown is None:
         return door.without_tls if door.tls else None
@@ -230,7 +236,7 @@ def _spoken(system: str | None, shown: Certificate | None) -> str:
     return f"{system or 'something unknown'}, {'over TLS' if shown else 'in plain text'}"
 
 
-def _other_port(door: Door, signs: Sequence[Sign], until: float) -> str | None:
+def _other_port(door: Endpoint, signatures: Sequence[Signature], until: float) -> str | None:
     """Where else on the host this system answers, of the ports that it often has."""
     assert door.address
     for port in door.usual_ports:
@@ -239,19 +245,19 @@ def _other_port(door: Door, signs: Sequence[Sign], until: float) -> str | None:
                 shown = listening.shown_certificate(door.address, port, None, timeout_s=_left_s(until, LOOK_S))
             except NoConnection:
                 continue
-            system = _system(door.address, port, signs, tls=shown is not None, timeout_s=_left_s(until, LOOK_S))
+            system = _system(door.address, port, signatures, tls=shown is not None, timeout_s=_left_s(until, LOOK_S))
             if system == door.system:
                 return f"{door.port_key}: {port}"
     return None
 
 
-def _system(address: str, port: int, signs: Sequence[Sign], *, tls: bool, timeout_s: float) -> str | None:
+def _system(address: str, port: int, signatures: Sequence[Signature], *, tls: bool, timeout_s: float) -> str | None:
     """Whose port it is, by what it answers to each question that the signs have, asked at once."""
-    questions = {str(n): ask for n, ask in enumerate(dict.fromkeys(s.ask for s in signs))}
+    questions = {str(n): ask for n, ask in enumerate(dict.fromkeys(s.ask for s in signatures))}
     look = partial(listening.answer_to, address=address, port=port, tls=tls, timeout_s=timeout_s)
     found = read_all({n: partial(look, ask) for n, ask in questions.items()}, timeout_s=timeout_s + 0.5)
     answers = {questions[n]: answer for n, answer in found.values.items()}
-    return next((s.system for s in signs if s.is_in(answers.get(s.ask, b""))), None)
+    return next((s.system for s in signatures if s.is_in(answers.get(s.ask, b""))), None)
 
 
 def _left_s(until: float, most_s: float = 60.0) -> float:

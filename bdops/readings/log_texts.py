@@ -33,12 +33,12 @@ from bdops.core.log_messages import (
     NOT_THE_PARENT,
     STOPPED,
     TINY_HEAP,
-    Trouble,
+    LogRule,
 )
 
 if TYPE_CHECKING:
     from bdops.core.log_search import Matcher
-    from bdops.core.parts import Parts
+    from bdops.core.parts import SubsystemTable
 
 _FAILURE = re.compile(r"(?i)(?:fail(?:ed)? to|unable to|can ?not|could not) \w+ \w")
 _SHARED = {
@@ -52,7 +52,7 @@ _SHARED = {
 
 
 @cache
-def read_troubles(component: str) -> Mapping[str, tuple[Trouble, ...]]:
+def load_rules(component: str) -> Mapping[str, tuple[LogRule, ...]]:
     """What the logs of a component can tell, by the names of the lists."""
     page = get_data(f"bdops.components.{component}", "logs.yaml") or b""
     with suppress(FileNotFoundError):
@@ -64,11 +64,11 @@ def read_troubles(component: str) -> Mapping[str, tuple[Trouble, ...]]:
     def filled(text: str) -> str:
         return re.sub(r"\{([A-Z_]+)\}", lambda name: filled(words[name[1]]), text)
 
-    def trouble(entry: Mapping[str, Any]) -> Trouble:
+    def trouble(entry: Mapping[str, Any]) -> LogRule:
         marks, pattern = entry["marks"], entry.get("pattern", "")
         marks = (marks,) if isinstance(marks, str) else marks
         texts = {key: filled(entry[key]) for key in ("advice", "alone", "within", "frame") if key in entry}
-        return Trouble(
+        return LogRule(
             **{
                 **entry,
                 **texts,
@@ -97,9 +97,9 @@ def _in_both_cases(marks: Sequence[str]) -> tuple[str, ...]:
 
 
 @cache
-def read_parts(component: str) -> Parts:
+def load_subsystems(component: str) -> SubsystemTable:
     """What bdops knows of the parts of a component."""
-    from bdops.core.parts import Part, Parts
+    from bdops.core.parts import Subsystem, SubsystemTable
 
     page = _loaded(get_data(f"bdops.components.{component}", "parts.yaml") or b"")
 
@@ -109,12 +109,12 @@ def read_parts(component: str) -> Parts:
         return joined | own
 
     shared = page.pop("all", {})
-    parts = tuple(Part(**fields(shared | part)) for part in page.pop("parts"))
+    parts = tuple(Subsystem(**fields(shared | part)) for part in page.pop("parts"))
     notes: dict[str, Any] = {
-        name: tuple(tuple(Part(**fields(note)) for note in each) for each in page.pop(name, ()))
+        name: tuple(tuple(Subsystem(**fields(note)) for note in each) for each in page.pop(name, ()))
         for name in ("leads", "notes", "ids")
     }
-    return Parts(system=component, parts=parts, **(fields(page) | notes))
+    return SubsystemTable(system=component, parts=parts, **(fields(page) | notes))
 
 
 def _loaded(page: bytes) -> Any:

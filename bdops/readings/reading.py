@@ -17,7 +17,7 @@ from bdops.errors import BdopsError
 
 
 @dataclass(frozen=True, slots=True)
-class Readings:
+class Collected:
     """`values` holds what was read in time; `unread` why each of the others was not, by the same names.
 
     late: those of `unread` that did not answer in time; the others did, or failed here.
@@ -28,7 +28,7 @@ class Readings:
     late: frozenset[str] = frozenset()
 
 
-def why_unread(error: BaseException) -> str:
+def describe_error(error: BaseException) -> str:
     """One line for people: an error of ours as it is, another with its type."""
     if isinstance(error, BdopsError):
         return f"{error.message} ({error.where})" if error.where else error.message
@@ -38,7 +38,7 @@ def why_unread(error: BaseException) -> str:
     return f"{type(error).__name__}: {text[0]}" if text else type(error).__name__
 
 
-def read_all(tasks: Mapping[str, Callable[[], Any]], *, timeout_s: float, at_once: int | None = None) -> Readings:
+def read_all(tasks: Mapping[str, Callable[[], Any]], *, timeout_s: float, at_once: int | None = None) -> Collected:
     """Call all tasks at once, or so many; return when all have answered or `timeout_s` has passed.
 
     A task that fails or is late is in `unread` with the reason. Threads are daemons: a late one never
@@ -71,10 +71,10 @@ def read_all(tasks: Mapping[str, Callable[[], Any]], *, timeout_s: float, at_onc
         if error is None:
             values[name] = value
         else:
-            unread[name] = why_unread(error)
+            unread[name] = describe_error(error)
     late = [name for name in tasks if name not in values and name not in unread]
     unread |= dict.fromkeys(late, f"no answer within {format_duration(timeout_s)}")
-    return Readings(values, unread, frozenset(late))
+    return Collected(values, unread, frozenset(late))
 
 
 def addresses_of(name: str) -> frozenset[str]:

@@ -6,12 +6,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack
 from functools import partial
 
-from bdops.core.log_evidence import RECENT_S, LogEnd
+from bdops.core.log_evidence import RECENT_S, LogTail
 from bdops.core.model import Host, Instance
 from bdops.errors import StateUnknown
-from bdops.hosts.logs import recent_end
+from bdops.hosts.logs import read_recent_log
 from bdops.hosts.ssh import SshPool
-from bdops.readings.reading import Readings, read_all
+from bdops.readings.reading import Collected, read_all
 
 SERVERS = 24
 BYTES = 256 << 10
@@ -20,7 +20,9 @@ AT_ONCE = 8
 """sshd drops connections when more than ten wait to be let in, also on a jump host."""
 
 
-def read_ends(instances: Sequence[Instance], hosts: Mapping[str, Iterable[Host]], *, timeout_s: float) -> Readings:
+def read_log_tails(
+    instances: Sequence[Instance], hosts: Mapping[str, Iterable[Host]], *, timeout_s: float
+) -> Collected:
     """A `LogEnd` of each of these instances, by its name, in their order; back by `timeout_s`. Never raises.
 
     `hosts` are those of each cluster: a jump host is named there.
@@ -31,9 +33,9 @@ def read_ends(instances: Sequence[Instance], hosts: Mapping[str, Iterable[Host]]
         return read_all(tasks, timeout_s=timeout_s, at_once=AT_ONCE)
 
 
-def _end_of(pool: SshPool, instance: Instance, timeout_s: float) -> LogEnd:
-    found = recent_end(pool, instance, size_bytes=BYTES, within_s=RECENT_S, timeout_s=timeout_s)
+def _end_of(pool: SshPool, instance: Instance, timeout_s: float) -> LogTail:
+    found = read_recent_log(pool, instance, size_bytes=BYTES, within_s=RECENT_S, timeout_s=timeout_s)
     if found is None:
         raise StateUnknown("no log that the SSH user may read was found: see `log_dir` in the inventory")
     lines, quiet_s = found
-    return LogEnd(server=instance.name, system=instance.component, lines=lines, quiet_s=quiet_s)
+    return LogTail(server=instance.name, system=instance.component, lines=lines, quiet_s=quiet_s)

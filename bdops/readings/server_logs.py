@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Sequence
 from contextlib import suppress
 from functools import partial
 
-from bdops.core.log_messages import LogMessages, ServerLog, telling
+from bdops.core.log_messages import LogRules, ServerLog, relevant_log_lines
 from bdops.core.model import Deployment, Instance
 from bdops.core.redaction import redact
 from bdops.errors import StateUnknown
@@ -21,7 +21,7 @@ SERVERS = 16
 
 
 def read_logs(
-    deployment: Deployment, down: Collection[str], known: LogMessages, *, timeout_s: float
+    deployment: Deployment, down: Collection[str], known: LogRules, *, timeout_s: float
 ) -> tuple[ServerLog, ...]:
     """What bdops knows in the log of each of these instances; back by `timeout_s`.
 
@@ -35,7 +35,7 @@ def read_logs(
     return tuple(found.values.get(i.name) or ServerLog(name=i.name, error=found.unread[i.name]) for i in wanted)
 
 
-def _log_of(pool: SshPool, instance: Instance, known: LogMessages) -> ServerLog:
+def _log_of(pool: SshPool, instance: Instance, known: LogRules) -> ServerLog:
     """What its service manager has, which alone knows how it ended, and what it wrote itself."""
     if not getattr(instance.settings, "log_dir", None):
         service_of(instance)  # Who says nothing of the host may have no way to it: a pod, a managed service.
@@ -46,7 +46,7 @@ def _log_of(pool: SshPool, instance: Instance, known: LogMessages) -> ServerLog:
     own = own_log(pool, instance, LINES, more=JVM_LINES, named=named_in(journal, known))
     if not journal and not own:
         raise StateUnknown("no log of it of the last 30 days is on its host: see `log_dir` in the inventory")
-    told = (*telling(own, known), *telling(journal, known))
+    told = (*relevant_log_lines(own, known), *relevant_log_lines(journal, known))
     return ServerLog(name=instance.name, lines=each_once([redact(line) for line in told]))
 
 
@@ -61,7 +61,7 @@ def since_started(lines: Sequence[str]) -> Sequence[str]:
     return lines[starts[-1] :] if starts else lines
 
 
-def named_in(journal: Iterable[str], known: LogMessages) -> str | None:
+def named_in(journal: Iterable[str], known: LogRules) -> str | None:
     """The path of the server's own log, where its service's journal names it."""
     paths = [line.partition(known.place)[2].strip() for line in journal if known.place and known.place in line]
     return next((path for path in reversed(paths) if path.startswith("/") and path.endswith(".log")), None)

@@ -15,8 +15,8 @@ from typing import Any
 from bdops.core.redaction import redact_data
 from bdops.core.shell import command
 from bdops.errors import ConfigError, ConfigErrors
-from bdops.files import writing
-from bdops.user_files.reading import parse_json, read_file, refuse_newer
+from bdops.files import write_output_file
+from bdops.user_files.reading import parse_json, read_file, reject_newer_version
 
 VERSION = 1
 """The newest `version` of a state file that this bdops reads, for all components."""
@@ -25,7 +25,7 @@ VERSION = 1
 def save_state(state: Any, path: Path) -> None:
     """Write a component's state as JSON, whole or not at all, readable by its owner alone. Raises OperationFailed."""
     data = _adapter(state.__class__).dump_json(redact_data(state), indent=1, exclude_none=True)
-    with writing(path, "the state") as file:
+    with write_output_file(path, "the state") as file:
         file.write(data + b"\n")
 
 
@@ -53,7 +53,7 @@ def parse_state(head: Any, path: Path, types: Mapping[str, type]) -> Any:
     from pydantic import ValidationError
 
     if isinstance(head, dict):
-        refuse_newer(head.get("version"), VERSION, "the state file", str(path), code="STATE_INVALID")
+        reject_newer_version(head.get("version"), VERSION, "the state file", str(path), code="STATE_INVALID")
     name = head.get("component") if isinstance(head, dict) else None
     if not isinstance(name, str) or name not in types:
         raise ConfigError(

@@ -9,13 +9,13 @@ from functools import partial
 from typing import Any
 
 from bdops.core.cause import Place
-from bdops.core.checks import Check, CheckResult, Severity, needed_readings, run_checks, worst
+from bdops.core.checks import Check, CheckResult, Severity, required_fields, run_checks, worst
 from bdops.core.component import Component, Observation
-from bdops.core.conclusion import Silence, Survey, conclude
-from bdops.core.in_hand import InHand, without_planned
+from bdops.core.conclusion import Outage, Survey, summarize_results
+from bdops.core.in_hand import PlannedWork, mute_planned_work
 from bdops.core.model import CheckOverride, Cluster, Deployment, Mute
 from bdops.core.uses import causes_elsewhere
-from bdops.core.why import Causes, all_causation
+from bdops.core.why import CauseGraph, merge_causation
 from bdops.readings.check_texts import from_outside
 from bdops.readings.reading import read_all
 
@@ -44,17 +44,25 @@ class Subject:
 
 
 def survey(
-    subjects: Sequence[Subject], *, timeout_s: float, now: datetime, in_hand: Callable[[], Sequence[InHand]] = tuple
+    subjects: Sequence[Subject],
+    *,
+    timeout_s: float,
+    now: datetime,
+    in_hand: Callable[[], Sequence[PlannedWork]] = tuple,
 ) -> Survey:
     """Read every subject's state concurrently and run its checks. A reader that hangs costs its own checks only.
 
     `in_hand` tells, once all is read, what running jobs have in hand: that is no alarm.
     """
-    return observation(subjects, timeout_s=timeout_s, now=now, in_hand=in_hand).survey
+    return observe(subjects, timeout_s=timeout_s, now=now, in_hand=in_hand).survey
 
 
-def observation(
-    subjects: Sequence[Subject], *, timeout_s: float, now: datetime, in_hand: Callable[[], Sequence[InHand]] = tuple
+def observe(
+    subjects: Sequence[Subject],
+    *,
+    timeout_s: float,
+    now: datetime,
+    in_hand: Callable[[], Sequence[PlannedWork]] = tuple,
 ) -> Observation:
     """As `survey`, with the states that were judged."""
     tasks: dict[str, Callable[[], Any]] = {s.label: partial(_read, s, timeout_s) for s in subjects}
@@ -69,25 +77,27 @@ def observation(
         else:
             found = _all_unknown(subject, readings.unread[label])
         results += [_only(result, subject.names) for result in found]
-    whole = conclude(without_planned(results, in_hand(), now), places(subjects), now)
-    asked = {name: at for s in subjects for name, at in places([s]).items() if not s.names or name in s.names}
+    whole = summarize_results(mute_planned_work(results, in_hand(), now), instance_locations(subjects), now)
+    asked = {
+        name: at for s in subjects for name, at in instance_locations([s]).items() if not s.names or name in s.names
+    }
     read = {s.label: (s.component, states[s.label]) for s in subjects if s.label in states}
     uses = {s.cluster: s.target.uses for s in subjects if isinstance(s.target, Cluster) and s.target.uses}
     whole = replace(whole, places=asked, uses=uses, silent=_silent(read.values()))
     if uses:
-        causation = all_causation(s.component.causation for s in subjects)
-        whole = replace(whole, causes_elsewhere=causes_elsewhere(Causes.in_survey(whole, causation)))
+        causation = merge_causation(s.component.causation for s in subjects)
+        whole = replace(whole, causes_elsewhere=causes_elsewhere(CauseGraph.in_survey(whole, causation)))
     return Observation(whole, read)
 
 
-def judge_states(saved: Sequence[tuple[Component[Any], Any]]) -> Survey:
+def check_states(saved: Sequence[tuple[Component[Any], Any]]) -> Survey:
     """Run the checks on states, each with its component and their defaults: what `--state FILE` answers."""
     results = [r for component, state in saved for r in run_checks(component.checks, state, component=component.name)]
-    where = {name: place for _, state in saved for name, place in places_in(state).items()}
-    return replace(conclude(results, where, max(state.taken_at for _, state in saved)), silent=_silent(saved))
+    where = {name: place for _, state in saved for name, place in state_locations(state).items()}
+    return replace(summarize_results(results, where, max(state.taken_at for _, state in saved)), silent=_silent(saved))
 
 
-def _silent(read: Iterable[tuple[Component[Any], Any]]) -> dict[str, Silence]:
+def _silent(read: Iterable[tuple[Component[Any], Any]]) -> dict[str, Outage]:
     """The subjects of which nothing answers, if they are several and no system answers. Hosts may."""
     found = {}
     for component, state in read:
@@ -98,7 +108,7 @@ def _silent(read: Iterable[tuple[Component[Any], Any]]) -> dict[str, Silence]:
     return found if len(found) > 1 else {}
 
 
-def places_in(state: Any) -> dict[str, Place]:
+def state_locations(state: Any) -> dict[str, Place]:
     """Host and rack of the instances that a component's state expects."""
     return {
         getattr(e, "instance", e.name): Place(
@@ -109,7 +119,7 @@ def places_in(state: Any) -> dict[str, Place]:
     }
 
 
-def places(subjects: Iterable[Subject]) -> dict[str, Place]:
+def instance_locations(subjects: Iterable[Subject]) -> dict[str, Place]:
     """Host and rack of every instance of the subjects."""
     return {
         instance.name: Place(
@@ -130,14 +140,14 @@ def _deadline_s(subject: Subject, timeout_s: float) -> float:
     """Hosts take turns: of a cluster that has many the last one begins later."""
     if not isinstance(subject.target, Cluster):
         return timeout_s
-    from bdops.hosts.ssh import turns_s  # Checks of healthy servers need no SSH.
+    from bdops.hosts.ssh import queue_time_s  # Checks of healthy servers need no SSH.
 
-    return timeout_s + turns_s(len(subject.target.hosts), timeout_s)
+    return timeout_s + queue_time_s(len(subject.target.hosts), timeout_s)
 
 
 def _read(subject: Subject, timeout_s: float) -> Any:
     overrides, _ = _settings(subject)
-    readings = needed_readings(subject.component.checks, overrides)
+    readings = required_fields(subject.component.checks, overrides)
     return subject.component.read_state(subject.target, timeout_s=timeout_s, readings=readings)  # type: ignore[arg-type]
 
 

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from bdops.core.shown import shown
+from bdops.core.shown import sanitize
 from bdops.core.units import format_duration, format_size
 
 BAR_WIDTH = 16
@@ -30,7 +30,7 @@ def format_cell(value: Any, unit: str, now: datetime | None = None) -> str:
         return value.isoformat(sep=" ", timespec="seconds")
     if isinstance(value, (int, float)):
         return _number(value, unit)
-    return shown(str(value))
+    return sanitize(str(value))
 
 
 def _number(value: float, unit: str) -> str:

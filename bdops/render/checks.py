@@ -13,11 +13,11 @@ from bdops.core.checks import CheckResult, Finding, Severity, worst
 from bdops.core.conclusion import Survey
 from bdops.core.redaction import Verbatim
 from bdops.core.shell import quote
-from bdops.core.shown import all_shown, shown
-from bdops.core.units import listed, plural
+from bdops.core.shown import sanitize, sanitize_all
+from bdops.core.units import format_list, plural
 from bdops.render.cells import folded_names
 from bdops.render.envelope import envelope, write_envelope
-from bdops.render.page import DIM, GREEN, MAGENTA, RED, YELLOW, Page
+from bdops.render.page import DIM, GREEN, MAGENTA, RED, YELLOW, TextWriter
 from bdops.render.summary import cause_words, summary_line
 from bdops.render.values import plain
 
@@ -52,13 +52,13 @@ def show_survey(survey: Survey, output: str, *, command: str, verbose: int, stre
     elif output == "nagios":
         from bdops.render.nagios import nagios_text
 
-        stream.write(Verbatim(nagios_text(all_shown(_without_findings(survey)))))
+        stream.write(Verbatim(nagios_text(sanitize_all(_without_findings(survey)))))
     elif output == "prometheus":
         from bdops.render.prometheus import prometheus_text
 
         stream.write(Verbatim(prometheus_text(survey)))
     else:
-        _write_table(_shown_except_findings(survey), verbose, Page(stream))
+        _write_table(_shown_except_findings(survey), verbose, TextWriter(stream))
 
 
 def _without_findings(survey: Survey) -> Survey:
@@ -67,12 +67,12 @@ def _without_findings(survey: Survey) -> Survey:
 
 def _shown_except_findings(survey: Survey) -> Survey:
     """There may be 100,000 findings. `_write_result` redacts and escapes only the few that it prints."""
-    safe = all_shown(_without_findings(survey))
+    safe = sanitize_all(_without_findings(survey))
     pairs = zip(safe.results, survey.results, strict=True)
     return replace(safe, results=tuple(replace(result, objects=raw.objects) for result, raw in pairs))
 
 
-def _write_table(survey: Survey, verbose: int, page: Page) -> None:
+def _write_table(survey: Survey, verbose: int, page: TextWriter) -> None:
     if survey.cause:
         page.line(cause_words(survey.cause))
     for line in survey.causes_elsewhere:
@@ -95,7 +95,7 @@ def _write_table(survey: Survey, verbose: int, page: Page) -> None:
     page.line(summary_line(survey))
 
 
-def _write_silence(survey: Survey, page: Page) -> Sequence[CheckResult]:
+def _write_silence(survey: Survey, page: TextWriter) -> Sequence[CheckResult]:
     """One block where nothing answers. Returns the results that tell more, such as what a log or a disk says."""
 
     def says_so(result: CheckResult) -> bool:
@@ -107,7 +107,7 @@ def _write_silence(survey: Survey, page: Page) -> Sequence[CheckResult]:
     if not alarms or alarms != {r.subject for r in survey.results if says_so(r)}:
         return survey.results
     whole = all(r.subject in survey.silent for r in survey.results)
-    page.line("nothing answers" if whole else f"nothing answers of {listed(list(survey.silent))}")
+    page.line("nothing answers" if whole else f"nothing answers of {format_list(list(survey.silent))}")
     for subject, silence in survey.silent.items():
         name, error = next(iter(silence.errors.items()))
         first = f"{name.rpartition('/')[2]}: {error}"
@@ -131,13 +131,13 @@ def _write_silence(survey: Survey, page: Page) -> Sequence[CheckResult]:
     ]
 
 
-def _write_result(result: CheckResult, verbose: int, page: Page) -> None:
+def _write_result(result: CheckResult, verbose: int, page: TextWriter) -> None:
     page.line(f"  {painted(result.severity, page)} {result.code}: {result.summary}", hang=len(_UNDER) - 2)
     left = len(result.objects)
     groups = [[finding] for finding in result.objects] if verbose else _like_ones(result.objects)
     for group in groups if verbose else groups[:SHOWN_LINES]:
-        finding = all_shown(group[0])
-        blames = f" [{listed(finding.blames, 4)}]" if _blames_others(finding) else ""
+        finding = sanitize_all(group[0])
+        blames = f" [{format_list(finding.blames, 4)}]" if _blames_others(finding) else ""
         page.line(f"{_UNDER}{_folded(group)}: {finding.detail}{blames}")
         left -= len(group)
     if left:
@@ -149,13 +149,13 @@ def _write_result(result: CheckResult, verbose: int, page: Page) -> None:
         page.hint(result.hint, len(_UNDER))
 
 
-def _write_unasked(results: Sequence[CheckResult], page: Page) -> None:
+def _write_unasked(results: Sequence[CheckResult], page: TextWriter) -> None:
     """Checks that could not be asked, in one block: mostly one reason keeps all of them from it."""
     reasons = list(dict.fromkeys(_READINGS.sub("", result.summary) for result in results))
     more = f" (and {plural(len(reasons) - SHOWN_REASONS, 'more reason')})" if len(reasons) > SHOWN_REASONS else ""
     count = plural(len(results), "check")
     page.line(f"  {painted(Severity.UNKNOWN, page)} {count} could not be asked; -v shows each")
-    page.line(f"{_UNDER}{listed([r.code for r in results], SHOWN_LINES)}")
+    page.line(f"{_UNDER}{format_list([r.code for r in results], SHOWN_LINES)}")
     page.line(f"{_UNDER}{'; '.join(reasons[:SHOWN_REASONS])}{more}")
     if hint := next((r.hint for r in results if r.hint), None):
         page.hint(hint, len(_UNDER))
@@ -180,7 +180,7 @@ def _like_ones(findings: Sequence[Finding]) -> list[list[Finding]]:
 
 def _folded(group: Sequence[Finding]) -> str:
     """`prod/kafka/node[1-3]`; of many the first ones and their number."""
-    names = [shown(finding.object) for finding in group[:FOLDED_NAMES]]
+    names = [sanitize(finding.object) for finding in group[:FOLDED_NAMES]]
     if len(names) == 1:
         return names[0]
     text = folded_names(names)
@@ -189,6 +189,6 @@ def _folded(group: Sequence[Finding]) -> str:
     return f"{text[:FOLDED_CHARACTERS]}... ({len(group)})"
 
 
-def painted(severity: Severity, page: Page) -> str:
+def painted(severity: Severity, page: TextWriter) -> str:
     """The severity as a word of one width."""
     return page.painted(severity.value.upper(), _COLOURS[severity]) + " " * (8 - len(severity.value))

@@ -8,20 +8,20 @@ from collections.abc import Sequence
 from itertools import groupby
 from typing import TextIO
 
-from bdops.core.door import Visit
-from bdops.core.shown import all_shown
+from bdops.core.door import ProbeResult
+from bdops.core.shown import sanitize_all
 from bdops.core.units import plural
-from bdops.render.page import DIM, GREEN, MAGENTA, RED, Page
+from bdops.render.page import DIM, GREEN, MAGENTA, RED, TextWriter
 
 _COLOURS = {"open": GREEN, "shut": RED, "none": MAGENTA}
 _OF_ONE_HOST = re.compile(r"SHA256:\S+")
 """In messages that are otherwise the same for many hosts."""
 
 
-def show_doors(visits: Sequence[Visit], *, verbose: int, stream: TextIO | None = None) -> None:
+def show_doors(visits: Sequence[ProbeResult], *, verbose: int, stream: TextIO | None = None) -> None:
     """Print a block for each component and for the hosts. With `verbose` each server has lines of its own."""
-    page = Page(stream or sys.stdout)
-    for subject, group in groupby(all_shown(list(visits)), key=lambda v: v.subject):
+    page = TextWriter(stream or sys.stdout)
+    for subject, group in groupby(sanitize_all(list(visits)), key=lambda v: v.subject):
         page.line(subject)
         lines = like_ones(list(group), apart=bool(verbose))
         heads = [(_doors(same), _servers(same)) for same in lines]
@@ -35,7 +35,7 @@ def show_doors(visits: Sequence[Visit], *, verbose: int, stream: TextIO | None =
     page.line(summary(visits))
 
 
-def summary(visits: Sequence[Visit]) -> str:
+def summary(visits: Sequence[ProbeResult]) -> str:
     """`3 of 14 doors are shut`."""
     counted = [v for v in visits if v.state != "none"]
     shut = sum(v.state == "shut" for v in counted)
@@ -44,16 +44,16 @@ def summary(visits: Sequence[Visit]) -> str:
     return f"{shut} of {plural(len(counted), 'door')} {'is' if shut == 1 else 'are'} shut"
 
 
-def like_ones(visits: Sequence[Visit], *, apart: bool = False) -> list[list[Visit]]:
+def like_ones(visits: Sequence[ProbeResult], *, apart: bool = False) -> list[list[ProbeResult]]:
     """Those of which the same is to be said together, the shut ones last; `apart`: each server for itself. Pure.
 
     First the servers of one door; then the doors that are shut to the same servers for the same reason.
     """
-    by_door: dict[tuple[object, ...], list[Visit]] = {}
+    by_door: dict[tuple[object, ...], list[ProbeResult]] = {}
     for v in visits:
         key: tuple[object, ...] = (v.door, v.port, v.state, v.login, _reason(v), v.change, v.server if apart else None)
         by_door.setdefault(key, []).append(v)
-    groups: dict[tuple[object, ...], list[Visit]] = {}
+    groups: dict[tuple[object, ...], list[ProbeResult]] = {}
     for key, same in by_door.items():
         first = same[0]
         why = (_reason(first), first.change, *(v.server for v in same)) if first.state == "shut" else key
@@ -64,23 +64,23 @@ def like_ones(visits: Sequence[Visit], *, apart: bool = False) -> list[list[Visi
     )
 
 
-def _reason(visit: Visit) -> str:
+def _reason(visit: ProbeResult) -> str:
     return _OF_ONE_HOST.sub("", visit.said.replace(visit.address or "\0", ""))
 
 
-def _doors(same: Sequence[Visit]) -> str:
+def _doors(same: Sequence[ProbeResult]) -> str:
     """`clients 2181, AdminServer 8080`."""
     return ", ".join(dict.fromkeys(f"{v.door} {v.port}" if v.port else v.door for v in same))
 
 
-def _servers(same: Sequence[Visit]) -> str:
+def _servers(same: Sequence[ProbeResult]) -> str:
     """`node[1-3]`; of processes `node[1-3]/datanode`."""
     from ClusterShell.NodeSet import RESOLVER_NOGROUP, NodeSet
 
     return str(NodeSet.fromlist([v.server for v in same if v.server], resolver=RESOLVER_NOGROUP)) or "all"
 
 
-def _words(same: Sequence[Visit], verbose: int) -> str:
+def _words(same: Sequence[ProbeResult], verbose: int) -> str:
     first = same[0]
     if first.state == "none":
         return "the inventory says that there are no logins"
@@ -89,7 +89,7 @@ def _words(same: Sequence[Visit], verbose: int) -> str:
     return "; ".join(word for word in found if word) or "answers"
 
 
-def _advice(same: Sequence[Visit]) -> str | None:
+def _advice(same: Sequence[ProbeResult]) -> str | None:
     first = same[0]
     if first.state != "shut":
         return None
@@ -99,7 +99,7 @@ def _advice(same: Sequence[Visit]) -> str | None:
     return f"hint: {first.hint}{f' (for {first.server})' if differ else ''}" if first.hint else None
 
 
-def _certificates(same: Sequence[Visit]) -> str:
+def _certificates(same: Sequence[ProbeResult]) -> str:
     """The one that ends first. Not every server need have shown its own in time."""
     ends = {v.certificate.until: v.certificate for v in same if v.certificate and v.certificate.until}
     if not ends:
@@ -111,7 +111,7 @@ def _certificates(same: Sequence[Visit]) -> str:
     return f"certificate {trust}{by}, until {until:%Y-%m-%d}"
 
 
-def _more(visit: Visit) -> list[str]:
+def _more(visit: ProbeResult) -> list[str]:
     found = [f"at {visit.address}"] if visit.address else []
     if visit.resolves_to:
         found[-1] += f" ({', '.join(visit.resolves_to)})"

@@ -11,23 +11,23 @@ def show_traceback(error: BaseException) -> None:
     """Print the traceback of a bug. Users paste it into reports, so it is redacted like all other output."""
     from traceback import format_exception
 
-    from bdops.core.shown import shown
+    from bdops.core.shown import sanitize
 
-    sys.stderr.write(shown("".join(format_exception(error)), lines=True))
+    sys.stderr.write(sanitize("".join(format_exception(error)), lines=True))
 
 
 def show_error(error: BdopsError, output: str, command: str) -> None:
     """Print one error, or each of several: what, where, and the next command."""
-    from bdops.core.shown import shown
-    from bdops.render.page import Page
+    from bdops.core.shown import sanitize
+    from bdops.render.page import TextWriter
 
     errors = error.errors if isinstance(error, ConfigErrors) else [error]
-    page = Page(sys.stderr)
+    page = TextWriter(sys.stderr)
     for one in errors:
         where = f"{one.where}: " if one.where else ""
-        page.line(shown(f"bdops: {where}{one.message}", lines=True))
+        page.line(sanitize(f"bdops: {where}{one.message}", lines=True))
         if one.hint:
-            page.hint(shown(one.hint, lines=True), 2)
+            page.hint(sanitize(one.hint, lines=True), 2)
     if output in ("json", "yaml"):
         from bdops.render.envelope import envelope, write_envelope
 
@@ -35,4 +35,4 @@ def show_error(error: BdopsError, output: str, command: str) -> None:
         listed = [{"code": e.code, "message": e.message, "hint": e.hint, "where": e.where} for e in errors]
         write_envelope(envelope(command, status, error.data, listed), output, sys.stdout)
     elif output == "nagios":
-        print(shown(f"BDOPS UNKNOWN - {errors[0].message.replace('|', '/')}"))
+        print(sanitize(f"BDOPS UNKNOWN - {errors[0].message.replace('|', '/')}"))

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import islice
 
 from bdops.core.result import Report
-from bdops.core.review import Figures, Sheet
+from bdops.core.review import SavedReport, SavedTable
 from bdops.render.report import format_cell
 from bdops.render.values import plain
 
@@ -14,10 +14,10 @@ KEPT_ROWS = 2000
 """Of a table that is kept with a plan or put on a page."""
 
 
-def figures_of(report: Report) -> Figures:
+def save_report(report: Report) -> SavedReport:
     """A report as it is kept. Tables whose rows come one by one are left out: reading them would use them up."""
     sheets = [
-        Sheet(
+        SavedTable(
             title=table.title or table.name.replace("_", " "),
             columns=table.columns,
             rows=tuple({c.key: plain(row.get(c.key)) for c in table.columns} for row in islice(table.rows, KEPT_ROWS)),
@@ -26,7 +26,7 @@ def figures_of(report: Report) -> Figures:
         for table in report.tables
         if isinstance(table.rows, Sequence) and table.rows
     ]
-    return Figures(
+    return SavedReport(
         summary=report.summary,
         facts={name: format_cell(value, "") for name, value in report.facts.items() if not name.startswith("_")},
         sheets=tuple(sheets),

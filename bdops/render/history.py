@@ -10,19 +10,19 @@ from typing import Any, TextIO
 
 from bdops.core.changes import Change, Episode, Flap
 from bdops.core.conclusion import Survey
-from bdops.core.past import Past
-from bdops.core.shown import all_shown
+from bdops.core.past import HistorySummary
+from bdops.core.shown import sanitize_all
 from bdops.core.trend import Forecast
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.render.checks import SHOWN_LINES, painted
 from bdops.render.envelope import envelope, write_envelope
-from bdops.render.page import Page
+from bdops.render.page import TextWriter
 from bdops.render.summary import summary_line
 from bdops.render.values import plain
 
 
 def show_past(
-    survey: Survey, past: Past, output: str, *, command: str, verbose: int, stream: TextIO | None = None
+    survey: Survey, past: HistorySummary, output: str, *, command: str, verbose: int, stream: TextIO | None = None
 ) -> None:
     """Print what the past says of a run of checks, as table, json or yaml."""
     stream = stream or sys.stdout
@@ -40,13 +40,13 @@ def show_past(
         }
         write_envelope(envelope(command, survey.severity.value, data), output, stream)
         return
-    page = Page(stream)
-    for line in _lines(all_shown(past), verbose, page):
+    page = TextWriter(stream)
+    for line in _lines(sanitize_all(past), verbose, page):
         page.line(line)
     page.line(summary_line(survey))
 
 
-def _lines(past: Past, verbose: int, page: Page) -> list[str]:
+def _lines(past: HistorySummary, verbose: int, page: TextWriter) -> list[str]:
     if past.first_at is None:
         return ["no run was recorded before this one: `bdops check --record` from cron makes a history"]
     lines = [f"{plural(past.runs, 'recorded run')}, the first at {_time(past.first_at)}"]
@@ -61,7 +61,7 @@ def _lines(past: Past, verbose: int, page: Page) -> list[str]:
     return lines if len(lines) > 1 else [*lines, "nothing changed"]
 
 
-def _change(change: Change, verbose: int, page: Page) -> list[str]:
+def _change(change: Change, verbose: int, page: TextWriter) -> list[str]:
     was = f"was {change.before.value}, since {_time(change.since)}" if change.before is not change.after else "still so"
     lines = [f"{painted(change.after, page)} {change.subject} {change.code}: {was}: {change.summary}"]
     for word, names in (("new", change.appeared), ("gone", change.gone), ("changed", change.changed)):
@@ -71,7 +71,7 @@ def _change(change: Change, verbose: int, page: Page) -> list[str]:
 
 
 def _listed(names: Sequence[str], verbose: int) -> str:
-    return listed(names, len(names) if verbose else SHOWN_LINES)
+    return format_list(names, len(names) if verbose else SHOWN_LINES)
 
 
 def _episode(episode: Episode) -> str:

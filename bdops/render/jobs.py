@@ -15,10 +15,10 @@ from bdops.core.gate import Reason, describe
 from bdops.core.loss import describe_amount
 from bdops.core.plan import Plan, Step
 from bdops.core.result import Column, Report, Table
-from bdops.core.shown import shown
+from bdops.core.shown import sanitize
 from bdops.core.units import format_duration, plural
-from bdops.render.page import Page
-from bdops.render.status import line_of, progress_text
+from bdops.render.page import TextWriter
+from bdops.render.status import get_status_line, progress_text
 
 MAX_VALUE = 160
 """Characters of a setting that are shown in a line of progress."""
@@ -119,7 +119,7 @@ class JobProgress:
         tells_why: bool = True,
     ) -> None:
         self._stream = stream or sys.stderr
-        self._status = line_of(self._stream)
+        self._status = get_status_line(self._stream)
         self._verbose = verbose
         self._left_s = left_s
         self._due_at: float | None = None
@@ -159,7 +159,7 @@ class JobProgress:
     def say(self, text: str) -> None:
         """One line. Whoever reads it may be gone, as with a closed terminal: the job goes on all the same."""
         with self._lock, suppress(OSError):
-            Page(self._stream).line(shown(text, lines=True))
+            TextWriter(self._stream).line(sanitize(text, lines=True))
             self._stream.flush()
 
     def close(self) -> None:
@@ -244,9 +244,9 @@ class JobProgress:
     def _detail(self, event: Mapping[str, Any]) -> str | None:
         """What is said with `-v`. A log has no status line, so it gets waves and acts in any case."""
         kind = event["event"]
-        if kind == "wave_started" and (self._verbose or not line_of(sys.stderr)):
+        if kind == "wave_started" and (self._verbose or not get_status_line(sys.stderr)):
             return f"wave {self._wave}: {', '.join(event['names'])}"
-        if kind == "act_announced" and (self._verbose or not line_of(sys.stderr)):
+        if kind == "act_announced" and (self._verbose or not get_status_line(sys.stderr)):
             return f"{self._names.get(event.get('step', ''), '')}: {event['act']}"
         if kind == "borrowed" and self._verbose:
             return f"borrowed {event['object']} {event['key']}: was {_brief(event['previous'])}"

@@ -7,33 +7,33 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import chain, islice, pairwise, repeat, takewhile
 
-from bdops.core.java_traces import thrown_in
-from bdops.core.log_entries import FATAL, Entry, bare_error, longest_pause, time_of
+from bdops.core.java_traces import parse_trace
+from bdops.core.log_entries import FATAL, Entry, bare_error, longest_pause, parse_time
 from bdops.core.log_messages import (
     LAST_WORDS,
     NOT_THE_CAUSE,
     UNKNOWN,
-    LogMessages,
-    Trouble,
+    LogRule,
+    LogRules,
     as_written,
-    beneath,
-    chief_of,
     entries_since_start,
-    error_of,
+    error_text,
     explain,
     failures_in,
-    gravest,
+    interpret_unknown_error,
     is_foreign,
     is_known,
-    reading,
-    runs,
+    most_relevant_entry,
+    most_severe,
+    resolve_wrapped_error,
+    split_runs,
 )
 from bdops.core.log_search import Tail, blocks
-from bdops.core.log_text import plain, searchable, shortened
-from bdops.core.native_stacks import AGAIN, FIRST_FRAME, native_threads_in, without_a_standstill
+from bdops.core.log_text import plain, searchable, shorten_line
+from bdops.core.native_stacks import AGAIN, FIRST_FRAME, describe_no_stall, parse_native_threads
 from bdops.core.result import Column, Report, Table
 from bdops.core.shell import command
-from bdops.core.thread_dumps import STATE, Thread, most_frequent, threads_in, troubles_in, without_margin
+from bdops.core.thread_dumps import STATE, Thread, find_thread_problems, most_frequent, parse_threads, without_margin
 from bdops.core.units import format_duration, plural
 from bdops.errors import UsageError
 
@@ -89,16 +89,16 @@ _COLUMNS = (
 )
 
 Row = dict[str, str | int | None]
-MessagesOf = Callable[[str], LogMessages | None]
+MessagesOf = Callable[[str], LogRules | None]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Log:
     """A log that was read. `last`: its gravest entry, and how many follow that. `threads`: of a dump."""
 
-    known: LogMessages
+    known: LogRules
     system: str
-    told: Sequence[tuple[Trouble, int, str]]
+    told: Sequence[tuple[LogRule, int, str]]
     end: Sequence[str]
     entries: Sequence[Entry]
     last: tuple[Entry, int] | None
@@ -117,7 +117,7 @@ class _Log:
     def only_wraps(self) -> bool:
         return bool(self.told) and all(one.wraps for one, _, _ in self.told)
 
-    def has_the_cause(self, trouble: Trouble, times: int, error: str) -> bool:
+    def has_the_cause(self, trouble: LogRule, times: int, error: str) -> bool:
         """Whether a message that fits many causes is of an error whose cause another message tells, as often.
 
         Not where it is itself the deepest cause, and the other message is only in what wraps that.
@@ -129,11 +129,11 @@ class _Log:
         return trouble in vague and any(one.lines_in(part) for one in sure if one not in (*vague, *harmless))
 
     def reading(self, entry: Entry) -> tuple[str, ...]:
-        return reading(entry.text, self.known, system=self.system).sentences
+        return interpret_unknown_error(entry.text, self.known, system=self.system).sentences
 
 
 def log_report(
-    lines: Iterable[str], known: LogMessages | None, system: str = "", messages_of: MessagesOf = lambda system: None
+    lines: Iterable[str], known: LogRules | None, system: str = "", messages_of: MessagesOf = lambda system: None
 ) -> Report:
     """What a log tells since the server's last start, the gravest first. Raises UsageError where none is known."""
     if known is None:
@@ -156,7 +156,7 @@ def log_report(
 class _Recorder:
     """Keeps the end of a log, and its thread dump, while the lines pass through."""
 
-    def __init__(self, known: LogMessages) -> None:
+    def __init__(self, known: LogRules) -> None:
         self._start = known.start
         self.end = Tail(max_lines=END_LINES, max_chars=END_CHARS)
         self.dump = Tail(max_lines=DUMP_LINES, max_chars=DUMP_CHARS)
@@ -182,7 +182,7 @@ class _Recorder:
             self.dump.extend([*above[-1 if STATE in block[first] else -END_LINES :], *block[first:]])
 
 
-def _read(lines: Iterable[str], known: LogMessages, system: str) -> _Log:
+def _read(lines: Iterable[str], known: LogRules, system: str) -> _Log:
     recorder = _Recorder(known)
     told = list(explain(chain.from_iterable(map(recorder.record, without_margin(blocks(lines)))), known))
     end, dump = recorder.end.lines(), recorder.dump.lines()
@@ -192,9 +192,11 @@ def _read(lines: Iterable[str], known: LogMessages, system: str) -> _Log:
         error = bare_error(end) if told else None
         told = [said for said in told if not error or said[0].lines_in(error.text)]
     # A dump that entries of a log follow is of a moment that is over.
-    threads = threads_in(dump) if foreign and any(STATE in line for line in end) else []
+    threads = parse_threads(dump) if foreign and any(STATE in line for line in end) else []
     is_native = foreign and any(line.startswith(FIRST_FRAME) for line in end)
-    told += troubles_in(dump if is_native else end, threads, known.troubles().get("waits", ())) if foreign else []
+    told += (
+        find_thread_problems(dump if is_native else end, threads, known.troubles().get("waits", ())) if foreign else []
+    )
     told += known.slow_steps([line for raw in end for line in plain(raw)])
     return _Log(
         known=known,
@@ -202,7 +204,7 @@ def _read(lines: Iterable[str], known: LogMessages, system: str) -> _Log:
         told=told,
         end=end,
         entries=entries,
-        last=gravest(entries),
+        last=most_severe(entries),
         threads=threads,
         is_foreign=foreign,
         has_start=recorder.has_start,
@@ -215,8 +217,8 @@ def _rows(log: _Log) -> list[Row]:
     """Wrappers of one error, which say the same, are one row."""
     rows: dict[tuple[str, str], Row] = {}
     for trouble, times, line in log.told:
-        error = error_of(trouble, line, log.entries)
-        read = beneath(trouble, error, log.known)
+        error = error_text(trouble, line, log.entries)
+        read = resolve_wrapped_error(trouble, error, log.known)
         advice = ". ".join((read.advice_in_both_cases, *_of_last_error(log, trouble))).replace("\n", " ")
         # Its own advice stays: it may warn that a write has gone through.
         shown = f"{SAME_ERROR}. {advice}" if log.has_the_cause(trouble, times, error) else advice
@@ -234,13 +236,13 @@ def _rows(log: _Log) -> list[Row]:
 def _row(means: str, times: int, line: str, advice: str, error: str) -> Row:
     """Return a row whose evidence is the time of the entry, the matched line, and the deepest cause below that."""
     first, *below = error.split("\n")
-    causes = [shortened(thrown.text) for thrown in thrown_in(below)[-1:]]
+    causes = [shorten_line(thrown.text) for thrown in parse_trace(below)[-1:]]
     cause = [f"Caused by: {text}" for text in causes if text not in line]
-    evidence = " ".join(filter(None, (time_of(first), line, *cause)))
+    evidence = " ".join(filter(None, (parse_time(first), line, *cause)))
     return {"means": means, "times": times, "line": line, "evidence": evidence, "advice": advice}
 
 
-def _of_last_error(log: _Log, trouble: Trouble) -> tuple[str, ...]:
+def _of_last_error(log: _Log, trouble: LogRule) -> tuple[str, ...]:
     """What the last error adds to a message that says little."""
     if log.last is None or trouble.wraps:
         return ()
@@ -248,7 +250,7 @@ def _of_last_error(log: _Log, trouble: Trouble) -> tuple[str, ...]:
     if not log.is_vague:
         return log.reading(entry) if trouble.key == UNKNOWN and trouble is log.told[0][0] else ()
     own = next((one for one, _, _ in log.told if one.lines_in(entry.text)), None)
-    causes = thrown_in(entry.lines[1:])
+    causes = parse_trace(entry.lines[1:])
     says_more = bool(causes) and not any(mark in causes[-1].text for mark in trouble.marks)
     return _read_on(log, entry) if trouble is own and says_more else ()
 
@@ -305,9 +307,9 @@ def _summary(log: _Log) -> str:
 def _last_words(entry: Entry) -> str:
     """Its deepest cause, unless that says nothing without what wraps it."""
     if told := _THRIFT_MESSAGE.search(entry.lines[0]):
-        return shortened(told[2].replace("\\'", "'"))
+        return shorten_line(told[2].replace("\\'", "'"))
     trace = entry.trace
-    return shortened(trace[-1].text) if trace and not trace[-1].is_bare else entry.shown
+    return shorten_line(trace[-1].text) if trace and not trace[-1].is_bare else entry.shown
 
 
 def _instead(log: _Log) -> str:
@@ -322,8 +324,8 @@ def _instead(log: _Log) -> str:
             f"{most_frequent(log.threads)}Look for many with the same stack, and for "
             f"`Found one Java-level deadlock`. {AGAIN}"
         )
-    if log.is_foreign and (native := native_threads_in(log.end)):
-        return without_a_standstill(native)
+    if log.is_foreign and (native := parse_native_threads(log.end)):
+        return describe_no_stall(native)
     if log.has_progress and not any(one.trace for one in log.entries):
         return NO_SLOW_STEP
     if not log.is_foreign:
@@ -335,7 +337,7 @@ def _instead(log: _Log) -> str:
 
 def _of_the_run_before(log: _Log) -> Iterator[str]:
     """A service manager starts a server again before anybody reads why it ended."""
-    before = [[], *runs(log.end, log.known)][-2]
+    before = [[], *split_runs(log.end, log.known)][-2]
     last_words = [line for entry in entries_since_start(before, log.known)[-LAST_WORDS:] for line in entry.lines]
     told = next(explain(last_words, log.known), None)
     if told and told[0] not in log.known.troubles().get("harmless", ()):
@@ -382,7 +384,7 @@ def _without_error(log: _Log) -> str:
     warnings = [one for one in log.entries if one.is_warning]
     thrown = [one for one in warnings if one.trace or _FAILED.search(one.text)]
     thrown = thrown or [one for one in log.entries if one.trace] or failures_in(log.entries, log.known)
-    chief = chief_of(thrown or warnings)
+    chief = most_relevant_entry(thrown or warnings)
     ending = [NEVER_STARTED] if _ends_during_start(log) else []
     if chief is None:
         seconds, before = longest_pause(log.entries) or (0, None)

@@ -8,7 +8,7 @@ import platform
 
 from bdops.core.conclusion import Survey
 from bdops.core.extras import install_hint
-from bdops.core.past import Past
+from bdops.core.past import HistorySummary
 from bdops.core.redaction import redact
 from bdops.errors import ConfigError, OperationFailed
 from bdops.render.checks import show_survey
@@ -19,7 +19,7 @@ MAX_BODY = 8000
 """Characters: chats cut, or refuse, what is longer."""
 
 
-def news_text(survey: Survey, news: Past) -> tuple[str, str]:
+def news_text(survey: Survey, news: HistorySummary) -> tuple[str, str]:
     """The title and the body: what changed, or, where nothing was recorded before, what is not ok."""
     out = io.StringIO()
     if news.first_at is None:

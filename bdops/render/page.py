@@ -19,7 +19,7 @@ _WORD = re.compile(rf"( *)({_COMMAND}|{_AMOUNT}|[^ ]+)")
 """A command is one word: half of one that is pasted into a shell is another command."""
 
 
-def columns_of(stream: TextIO) -> int | None:
+def terminal_columns(stream: TextIO) -> int | None:
     """How wide the terminal is (COLUMNS, else its own size); None for what is no terminal."""
     if not stream.isatty():
         return None
@@ -31,7 +31,7 @@ def columns_of(stream: TextIO) -> int | None:
         return USUAL_COLUMNS
 
 
-def width_of(text: str) -> int:
+def display_width(text: str) -> int:
     """The columns that a text takes on a terminal."""
     text = _CODE.sub("", text)
     if text.isascii():
@@ -44,25 +44,25 @@ def wrapped(text: str, width: int, hang: int = 0) -> list[str]:
 
     It breaks at spaces alone. A longer word starts a line and is left to the terminal, so it can be copied whole.
     """
-    if width_of(text) <= width:
+    if display_width(text) <= width:
         return [text]
     lines = [""]
     for gap, word in _WORD.findall(text):
-        size = width_of(word)
+        size = display_width(word)
         is_label = lines[-1].strip() == "hint:" and size > width
-        if not lines[-1] or is_label or width_of(lines[-1]) + len(gap) + size <= width:
+        if not lines[-1] or is_label or display_width(lines[-1]) + len(gap) + size <= width:
             lines[-1] += gap + word
         else:
             lines.append(" " * max(0, min(hang, width - size)) + word)
     return lines
 
 
-class Page:
+class TextWriter:
     """A stream that people read."""
 
     def __init__(self, stream: TextIO) -> None:
         self.stream = stream
-        self.width = columns_of(stream)
+        self.width = terminal_columns(stream)
         self._colour = bool(self.width) and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
 
     def painted(self, text: str, code: str) -> str:

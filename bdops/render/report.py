@@ -9,11 +9,11 @@ from typing import Any, TextIO
 
 from bdops.core.redaction import redact_data
 from bdops.core.result import Column, Report, Table
-from bdops.core.shown import shown
+from bdops.core.shown import sanitize
 from bdops.errors import UsageError
 from bdops.render.cells import format_cell
 from bdops.render.envelope import envelope, write_envelope
-from bdops.render.page import Page
+from bdops.render.page import TextWriter
 from bdops.render.table import spaced, write_table
 
 __all__ = ["format_cell", "show_report"]
@@ -51,7 +51,7 @@ def show_report(
         _require_columns(report.tables, columns)
     facts = {name: value for name, value in redact_data(report.facts).items() if not name.startswith("_")}
     width = max((len(name) for name in facts), default=0)
-    page = Page(stream)
+    page = TextWriter(stream)
     now = datetime.now(UTC) if page.width and not verbose else None
     for name, value in facts.items():
         text = format_cell(value, "", now)
@@ -63,7 +63,7 @@ def show_report(
             page.line(table.title)
         write_table(table, chosen[table.name], page, whole=bool(verbose or columns), now=now)
     if report.summary:
-        page.line(shown(report.summary))
+        page.line(sanitize(report.summary))
 
 
 def _chosen(table: Table, names: Sequence[str], verbose: int) -> list[Column]:

@@ -16,7 +16,7 @@ from bdops.core.checks import CheckResult, Finding, Severity, worst
 from bdops.core.listing import Listing, Values
 from bdops.core.result import Table
 from bdops.core.shell import quote
-from bdops.core.why import Causation, Causes, Explained, problems_of
+from bdops.core.why import Causation, CauseGraph, Explanation, find_problems
 from bdops.errors import BdopsError
 from bdops.render.cells import format_cell
 from bdops.render.watch import View
@@ -254,15 +254,15 @@ def _object(place: Place, view: View, causation: Causation) -> Page:
         holders += [name for row in rows for name in listing.servers(state, row) if name]
     found = [(r, f) for r, f in _findings(view, place.subject) if f.object == place.name]
     lines += [_line(f.severity, f"{r.code}: {f.detail}") for r, f in found] or ["No check finds fault with it now."]
-    problems = problems_of(_results(view, _cluster(place.subject)))
+    problems = find_problems(_results(view, _cluster(place.subject)))
     mine = (p for p in problems if (p.subject, p.object) == (place.subject, place.name))
-    causes = (cause for one in Causes(problems, causation).explain(mine) for cause in one.because)
+    causes = (cause for one in CauseGraph(problems, causation).explain(mine) for cause in one.because)
     lines += dict.fromkeys(line for cause in causes if cause.objects != (place.name,) for line in _chain(cause, 0))
     names = dict.fromkeys((*(name for _, f in found for name in f.blames), *holders))
     return replace(_of_servers(names, view), lines=tuple(lines), empty="no server is named for it")
 
 
-def _chain(cause: Explained, depth: int) -> Iterator[str]:
+def _chain(cause: Explanation, depth: int) -> Iterator[str]:
     yield f"{'  ' * depth}because {cause.code} {', '.join(cause.objects[:3])}: {cause.detail}"
     for further in cause.because:
         yield from _chain(further, depth + 1)

@@ -8,7 +8,7 @@ from rich.cells import cell_len
 from rich.text import Text
 
 from bdops.core.checks import Severity
-from bdops.core.shown import shown
+from bdops.core.shown import sanitize
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError
 from bdops.render.screen_pages import MAX_ROWS, Page, Place, Row, log_of
@@ -45,11 +45,11 @@ KEYS = (
 def head(view: View) -> Text:
     """How everything stands, and how old that is."""
     if view.survey is None:
-        return Text(shown(view.error), style="bold red") if view.error else Text("checking for the first time...")
+        return Text(sanitize(view.error), style="bold red") if view.error else Text("checking for the first time...")
     state = "checking..." if view.is_checking else f"checked {format_duration(max(1, int(view.age_s)))} ago"
     if view.error:
-        return Text(f"the last check failed, so this is old: {shown(view.error)}", style="bold red")
-    return Text.assemble((shown(summary_line(view.survey)), _STYLES[view.survey.severity]), (f" ({state})", "dim"))
+        return Text(f"the last check failed, so this is old: {sanitize(view.error)}", style="bold red")
+    return Text.assemble((sanitize(summary_line(view.survey)), _STYLES[view.survey.severity]), (f" ({state})", "dim"))
 
 
 def tabs_line(pages: Sequence[Place], here: Place) -> Text:
@@ -63,20 +63,22 @@ def tabs_line(pages: Sequence[Place], here: Place) -> Text:
 
 def log_head(server: str, source: str, *, is_held: bool) -> Text:
     return Text.assemble(
-        ("HELD: s goes on  " if is_held else "", "bold"), (server, "bold"), (f" {shown(source)}", "dim")
+        ("HELD: s goes on  " if is_held else "", "bold"), (server, "bold"), (f" {sanitize(source)}", "dim")
     )
 
 
 def lines(said: Iterable[str]) -> Text:
     """A line that begins with a severity has it in its colour."""
-    text = Text("\n").join(Text(shown(line), style="dim" if line.startswith("hint: ") else "") for line in said if line)
+    text = Text("\n").join(
+        Text(sanitize(line), style="dim" if line.startswith("hint: ") else "") for line in said if line
+    )
     for severity, style in _STYLES.items():
         text.highlight_regex(rf"(?m)^{severity.value.upper()}\b", style)
     return text
 
 
 def log_line(line: str) -> Text:
-    text = Text(shown(line.expandtabs(4)))
+    text = Text(sanitize(line.expandtabs(4)))
     text.highlight_regex(r"\b(ERROR|FATAL)\b", "bold red")
     text.highlight_regex(r"\bWARN(ING)?\b", "yellow")
     return text
@@ -87,7 +89,7 @@ def jobs(found: Sequence[JobLine]) -> Text:
     told = [", ".join(filter(None, (f"job {j.status}", j.progress, j.in_hand, j.job))) for j in found]
     if len(told) > SHOWN_JOBS:
         told[SHOWN_JOBS - 1 :] = [f"and {len(told) - SHOWN_JOBS + 1} more jobs: :jobs shows all"]
-    return Text("\n".join(map(shown, told)), "cyan")
+    return Text("\n".join(map(sanitize, told)), "cyan")
 
 
 def notes(page: Page, wanted: str, *, only_bad: bool, is_wider: bool) -> list[str]:
@@ -118,10 +120,10 @@ def keys(kind: str, row: Row | None) -> str:
 def foot(way: Sequence[str], said: Sequence[str], message: str, typed: str, usable: str) -> Text:
     """Where one is, and below it the keys, a message, or the line that is typed. Of a long way the end is shown."""
     steps = " > ".join(way if len(way) <= 4 else ("...", *way[-3:]))
-    first = Text.assemble((shown(steps), "bold"), (shown("".join(f"  [{note}]" for note in said)), "yellow"))
-    second = Text(shown(message), "bold red") if message else Text(usable, "dim")
+    first = Text.assemble((sanitize(steps), "bold"), (sanitize("".join(f"  [{note}]" for note in said)), "yellow"))
+    second = Text(sanitize(message), "bold red") if message else Text(usable, "dim")
     if typed:
-        second = Text.assemble(shown(typed), (" ", "reverse"), (f" {ASKED.get(typed, '')}", "dim"))
+        second = Text.assemble(sanitize(typed), (" ", "reverse"), (f" {ASKED.get(typed, '')}", "dim"))
     return Text("\n").join((first, second))
 
 
@@ -141,7 +143,7 @@ def laid_out(columns: Sequence[str], rows: Sequence[Row], width: int) -> tuple[l
 
     The first column names the row, and is cut only if it fills the screen. Where room is short, empty columns go.
     """
-    cells = [[shown(cell) for cell in row.cells] for row in rows]
+    cells = [[sanitize(cell) for cell in row.cells] for row in rows]
     whole = {n: max(len(title), *(cell_len(row[n]) for row in cells)) for n, title in enumerate(columns)}
     if sum(whole.values()) + PADDING * len(whole) > width:
         whole = {n: w for n, w in whole.items() if n == 0 or any(row[n] not in ("-", "") for row in cells)}

@@ -12,9 +12,9 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from typing import Any, TextIO, cast
 
-from bdops.core.shown import shown
+from bdops.core.shown import sanitize
 from bdops.core.units import format_duration
-from bdops.render.page import USUAL_COLUMNS, columns_of, width_of
+from bdops.render.page import USUAL_COLUMNS, display_width, terminal_columns
 
 TICK_S = 0.2
 """The line is first drawn after this time, so a quick command shows none."""
@@ -61,7 +61,7 @@ class StatusLine:
         with self._lock:
             if told is None and self._doing:
                 told = f"{self._doing} ... {elapsed(time.monotonic() - self._started)}"
-            text = _cut(shown(told or ""), (columns_of(self._terminal) or USUAL_COLUMNS) - _SPARE)
+            text = _cut(sanitize(told or ""), (terminal_columns(self._terminal) or USUAL_COLUMNS) - _SPARE)
             if text != self._drawn and progress == self.progress and not self._in_a_line and self._is_ours():
                 self._drawn = text
                 self._put(_ERASE + text)
@@ -130,7 +130,7 @@ def status_line() -> Iterator[None]:
         sys.stdout, sys.stderr = before
 
 
-def line_of(stream: TextIO) -> StatusLine | None:
+def get_status_line(stream: TextIO) -> StatusLine | None:
     """The status line of a stream; None where it has none, as in a pipe."""
     return getattr(stream, "status_line", None)
 
@@ -147,9 +147,9 @@ def elapsed(seconds: float) -> str:
 
 
 def _cut(text: str, width: int) -> str:
-    if width_of(text) <= width:
+    if display_width(text) <= width:
         return text
     text = text[:width]
-    while text and width_of(text) > width - 3:
+    while text and display_width(text) > width - 3:
         text = text[:-1]
     return f"{text}..."

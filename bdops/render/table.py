@@ -11,9 +11,9 @@ from typing import Any
 
 from bdops.core.redaction import Verbatim, redact_data
 from bdops.core.result import Column, Table
-from bdops.core.shown import shown
+from bdops.core.shown import sanitize
 from bdops.render.cells import folded_names, format_cell
-from bdops.render.page import BOLD, DIM, GREEN, RED, YELLOW, Page, width_of, wrapped
+from bdops.render.page import BOLD, DIM, GREEN, RED, YELLOW, TextWriter, display_width, wrapped
 
 STREAM_AFTER_ROWS = 500
 """A table is laid out by its first rows; those that follow are printed as they come, at the same widths."""
@@ -45,7 +45,9 @@ class Layout:
     left_out: tuple[int, ...]
 
 
-def write_table(table: Table, columns: Sequence[Column], page: Page, *, whole: bool, now: datetime | None) -> None:
+def write_table(
+    table: Table, columns: Sequence[Column], page: TextWriter, *, whole: bool, now: datetime | None
+) -> None:
     """Write the rows. `whole`: no column is left out and no rows are folded. With `now`, times are shown as ages."""
     folds = page.width and table.fold and not whole
     source = _folded(table.rows, table.fold, columns) if folds else table.rows
@@ -53,7 +55,7 @@ def write_table(table: Table, columns: Sequence[Column], page: Page, *, whole: b
     first = list(islice(rows, STREAM_AFTER_ROWS))
     if not first:
         if table.empty:
-            page.line(shown(table.empty, lines=True))
+            page.line(sanitize(table.empty, lines=True))
     elif page.width:
         _write_fitted(columns, layout(columns, first, page.width, whole=whole), chain(first, rows), page)
     else:
@@ -73,13 +75,13 @@ def layout(columns: Sequence[Column], rows: Sequence[Sequence[str]], room: int, 
     numbers = range(len(columns))
     cells = [{row[i] for row in rows} for i in numbers]
     titles = [_title(c) for c in columns]
-    full = [max(map(width_of, cells[i])) for i in numbers]
-    titled = {i: max(full[i], width_of(titles[i])) for i in numbers}
+    full = [max(map(display_width, cells[i])) for i in numbers]
+    titled = {i: max(full[i], display_width(titles[i])) for i in numbers}
     if _fits(titled, room):
         return Layout(titled, (), ())
     wanted = {i: max(full[i], _two_lines(titles[i])) for i in numbers}
     least = {
-        i: max(_two_lines(titles[i]), *(width_of(x) for cell in cells[i] for x in _lines(cell, NARROWEST_TEXT)))
+        i: max(_two_lines(titles[i]), *(display_width(x) for cell in cells[i] for x in _lines(cell, NARROWEST_TEXT)))
         for i in numbers
     }
     widths = dict(least)
@@ -126,27 +128,29 @@ def _title(column: Column) -> str:
 def _two_lines(title: str) -> int:
     """The width of a title on two lines."""
     words = title.split()
-    return min(max(width_of(" ".join(words[:n])), width_of(" ".join(words[n:]))) for n in range(len(words) + 1))
+    return min(
+        max(display_width(" ".join(words[:n])), display_width(" ".join(words[n:]))) for n in range(len(words) + 1)
+    )
 
 
 def _lines(cell: str, width: int) -> list[str]:
     """Sentences break at spaces, and lists after commas."""
-    if width_of(cell) <= width or " " in cell:
+    if display_width(cell) <= width or " " in cell:
         return wrapped(cell, width)
     lines = [""]
     for item in _ITEM.findall(cell):
-        if lines[-1] and width_of(lines[-1] + item) > width:
+        if lines[-1] and display_width(lines[-1] + item) > width:
             lines.append("")
         lines[-1] += item
     return lines
 
 
-def _write_fitted(columns: Sequence[Column], fit: Layout, rows: Iterable[Sequence[str]], page: Page) -> None:
+def _write_fitted(columns: Sequence[Column], fit: Layout, rows: Iterable[Sequence[str]], page: TextWriter) -> None:
     def write(parts: Sequence[Sequence[str]], paints: Sequence[str]) -> None:
         for line in zip_longest(*parts, fillvalue=""):
             cells = []
             for (i, width), text, paint in zip(fit.widths.items(), line, paints, strict=True):
-                pad, painted = " " * (width - width_of(text)), page.painted(text, paint)
+                pad, painted = " " * (width - display_width(text)), page.painted(text, paint)
                 cells.append(pad + painted if columns[i].unit in _TO_THE_RIGHT else painted + pad)
             page.stream.write(Verbatim((" " * GAP).join(cells).rstrip() + "\n"))
 
@@ -173,7 +177,7 @@ def _packed(texts: Sequence[str], width: int) -> list[str]:
     """As many texts on a line as fit it whole."""
     lines: list[str] = []
     for text in texts:
-        if lines and width_of(both := f"{lines[-1]}   {text}") <= width:
+        if lines and display_width(both := f"{lines[-1]}   {text}") <= width:
             lines[-1] = both
         else:
             lines.append(text)

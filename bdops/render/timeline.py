@@ -8,9 +8,9 @@ from dataclasses import asdict
 from itertools import groupby
 
 from bdops.core.result import Column, Report, Table
-from bdops.core.shown import all_shown
-from bdops.core.timeline import Happening, Timeline
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.shown import sanitize_all
+from bdops.core.timeline import Timeline, TimelineEvent
+from bdops.core.units import format_duration, format_list, plural
 
 SHOWN_OBJECTS = 4
 LONGEST_VALUE = 200
@@ -30,7 +30,7 @@ def timeline_report(found: Timeline) -> Report:
 
 def timeline_lines(found: Timeline, *, width: int | None, verbose: int) -> Iterator[str]:
     """For people, day by day in this machine's zone. Lines are broken at `width`; None: never."""
-    found = all_shown(found)
+    found = sanitize_all(found)
     kinds = max((len(h.kind) for h in found.happenings), default=0)
     for day, happenings in groupby(found.happenings, lambda h: f"{h.at.astimezone():%A, %Y-%m-%d}"):
         yield day
@@ -46,7 +46,7 @@ def timeline_lines(found: Timeline, *, width: int | None, verbose: int) -> Itera
         yield from _broken("- ", f"{sentence}.", width)
 
 
-def _words(h: Happening, verbose: int) -> str:
+def _words(h: TimelineEvent, verbose: int) -> str:
     names = [name.removeprefix(f"{h.subject}/") for name in h.objects]
     what = h.what if verbose or len(h.what) <= LONGEST_VALUE else f"{h.what[:LONGEST_VALUE]}..."
     more = [f"by {h.by}"] if h.by else []
@@ -54,7 +54,7 @@ def _words(h: Happening, verbose: int) -> str:
         more.append(f"job {h.job}")
     if h.not_before and not h.job and (gap_s := (h.at - h.not_before).total_seconds()) > PLAIN_GAP_S:
         more.append(f"up to {format_duration(gap_s)} earlier")
-    whose = listed(names, len(names) if verbose else SHOWN_OBJECTS)
+    whose = format_list(names, len(names) if verbose else SHOWN_OBJECTS)
     return f"{h.subject} {whose}: {what}" + (f" ({', '.join(more)})" if more else "")
 
 

@@ -10,7 +10,7 @@ from typing import Any, TextIO
 from bdops.core.changes import Change
 from bdops.core.component import Component
 from bdops.core.conclusion import Survey
-from bdops.core.shown import all_shown
+from bdops.core.shown import sanitize_all
 from bdops.render.summary import summary_line
 
 
@@ -41,7 +41,7 @@ class View:
 
 def write_lines(view: View, changed: Sequence[Change], now: datetime, stream: TextIO) -> None:
     """One round without a terminal: the summary, each change since the round before, and each job."""
-    view, changed = all_shown(replace(view, states={})), all_shown(tuple(changed))
+    view, changed = sanitize_all(replace(view, states={})), sanitize_all(tuple(changed))
     moment = f"{now.astimezone():%H:%M:%S}"
     if view.error:
         stream.write(f"{moment} {view.error}\n")

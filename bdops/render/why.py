@@ -7,14 +7,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, TextIO
 
 from bdops.core.checks import WORTH_A_LOOK, CheckResult, Severity, worst
-from bdops.core.log_evidence import Logged
+from bdops.core.log_evidence import LogEvidence
 from bdops.core.result import Report
 from bdops.core.shell import command
-from bdops.core.shown import all_shown, shown
-from bdops.core.units import format_duration, listed, plural
-from bdops.core.why import Explained
+from bdops.core.shown import sanitize, sanitize_all
+from bdops.core.units import format_duration, format_list, plural
+from bdops.core.why import Explanation
 from bdops.render.checks import painted
-from bdops.render.page import Page
+from bdops.render.page import TextWriter
 
 SHOWN_OBJECTS = 5
 SHOWN_LOGGED = 5
@@ -22,28 +22,33 @@ LOOK = "worth a look: "
 
 
 def write_why(
-    explained: Sequence[Explained], notes: Sequence[str], *, verbose: int, stream: TextIO, logged: Sequence[Logged] = ()
+    explained: Sequence[Explanation],
+    notes: Sequence[str],
+    *,
+    verbose: int,
+    stream: TextIO,
+    logged: Sequence[LogEvidence] = (),
 ) -> None:
     """Write explanations for people, the symptom first; then what is `logged` by servers that no finding blames.
 
     `notes` are lines of what else is to be known.
     """
-    page = Page(stream)
+    page = TextWriter(stream)
     told: dict[tuple[str, ...], str] = {}
-    for one in all_shown(tuple(explained)):
+    for one in sanitize_all(tuple(explained)):
         _write(one, "", "", page, verbose, told)
-    _write_logged(all_shown(tuple(logged)), "", page, verbose)
+    _write_logged(sanitize_all(tuple(logged)), "", page, verbose)
     for line in (line for note in notes for line in re.split(r"\n(?=- )", note)):
-        page.line(shown(line))
+        page.line(sanitize(line))
     if explained:
         page.line(f"More causes and steps: {command('bdops docs', _roots(explained[0])[0].code)}")
 
 
 def why_report(
-    explained: Sequence[Explained],
+    explained: Sequence[Explanation],
     notes: Sequence[str],
     *,
-    logged: Sequence[Logged] = (),
+    logged: Sequence[LogEvidence] = (),
     read: Sequence[str] = (),
     unread: Mapping[str, str] | None = None,
     unanswered: Sequence[str] = (),
@@ -58,7 +63,7 @@ def why_report(
     logs = {"read": list(read), "unread": dict(unread or {}), "logged": [_plain_logged(one) for one in logged]}
     facts = {"_notes": list(notes), "_why": [_plain(one) for one in explained], "_logs": logs}
     if unanswered and not explained:
-        summary = f"bdops cannot tell what is wrong: no check of {listed(unanswered)} has an answer"
+        summary = f"bdops cannot tell what is wrong: no check of {format_list(unanswered)} has an answer"
         return Report(status="unknown", summary=summary, facts=facts)
     return Report(
         status=worst(map(_gravest, explained)).value,
@@ -72,7 +77,7 @@ def worth_a_look(results: Iterable[CheckResult]) -> list[str]:
     return [f"{LOOK}{r.subject} {r.code}: {said}" for r in results for said in r.summary.split(WORTH_A_LOOK)[1:]]
 
 
-def _without_findings(logged: Sequence[Logged], notes: Sequence[str], troubled: Sequence[str]) -> str:
+def _without_findings(logged: Sequence[LogEvidence], notes: Sequence[str], troubled: Sequence[str]) -> str:
     none = "no finding names it" if troubled else "no check finds anything wrong"
     if not logged and any(note.startswith(LOOK) for note in notes):
         return f"{none}, but see above what is worth a look"
@@ -80,10 +85,10 @@ def _without_findings(logged: Sequence[Logged], notes: Sequence[str], troubled: 
         return "nothing that bdops could read is wrong with it"
     first = logged[0]
     said = f"says that {first.means}" if first.means else "has a message that bdops does not know"
-    return f"{none}, but the log of {listed(first.servers, 2)} {said} ({_how_often(first)})"
+    return f"{none}, but the log of {format_list(first.servers, 2)} {said} ({_how_often(first)})"
 
 
-def _summary(explained: Sequence[Explained]) -> str:
+def _summary(explained: Sequence[Explanation]) -> str:
     counts: dict[tuple[str, str], int] = {}
     critical = []
     for one in explained:
@@ -100,16 +105,18 @@ def _summary(explained: Sequence[Explained]) -> str:
     return f"{plural(total, 'finding')}, {len(counts)} last causes; {code} {names} explains {count}{gravest}"
 
 
-def _gravest(one: Explained) -> Severity:
+def _gravest(one: Explanation) -> Severity:
     """A cause can be graver than its symptom: a dead server, whose data still has two copies."""
     return worst((one.severity, *map(_gravest, one.because)))
 
 
-def _roots(one: Explained) -> list[Explained]:
+def _roots(one: Explanation) -> list[Explanation]:
     return [root for cause in one.because for root in _roots(cause)] if one.because else [one]
 
 
-def _write(one: Explained, lead: str, via: str, page: Page, verbose: int, told: dict[tuple[str, ...], str]) -> None:
+def _write(
+    one: Explanation, lead: str, via: str, page: TextWriter, verbose: int, told: dict[tuple[str, ...], str]
+) -> None:
     """`told` has each finding and each hint that is on the page, with the objects that it came with."""
     severity = painted(one.severity, page)
     link = f" ({via})" if via else ""
@@ -130,7 +137,7 @@ def _write(one: Explained, lead: str, via: str, page: Page, verbose: int, told: 
     _write_logged(one.logged, indent, page, verbose)
 
 
-def _write_logged(logged: Sequence[Logged], indent: str, page: Page, verbose: int) -> None:
+def _write_logged(logged: Sequence[LogEvidence], indent: str, page: TextWriter, verbose: int) -> None:
     some = logged if verbose else logged[:SHOWN_LOGGED]
     for one in some:
         page.line(f"{indent}{logged_words(one)}", hang=len(indent) + 4)
@@ -140,17 +147,17 @@ def _write_logged(logged: Sequence[Logged], indent: str, page: Page, verbose: in
         page.line(f"{indent}and {len(logged) - len(some)} more in the logs: -v shows them")
 
 
-def logged_words(one: Logged) -> str:
+def logged_words(one: LogEvidence) -> str:
     """Whose log says what, how often and when."""
-    return f"log of {listed(one.servers, 3)} ({_how_often(one)}): {one.means or 'not a known message'}"
+    return f"log of {format_list(one.servers, 3)} ({_how_often(one)}): {one.means or 'not a known message'}"
 
 
-def _how_often(one: Logged) -> str:
+def _how_often(one: LogEvidence) -> str:
     when = "" if one.age_s is None else f", last {format_duration(max(1, one.age_s))} ago"
     return f"{plural(one.times, 'time')}{when}"
 
 
-def _plain_logged(one: Logged) -> Mapping[str, Any]:
+def _plain_logged(one: LogEvidence) -> Mapping[str, Any]:
     return {
         "servers": list(one.servers),
         "means": one.means,
@@ -167,7 +174,7 @@ def _names(objects: Sequence[str], verbose: int) -> str:
     return ", ".join(shown) + (f" and {more} more" if more else "")
 
 
-def _plain(one: Explained) -> Mapping[str, Any]:
+def _plain(one: Explanation) -> Mapping[str, Any]:
     return {
         "subject": one.subject,
         "code": one.code,

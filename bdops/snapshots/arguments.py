@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class OfSnapshot:
+class SnapshotArgs:
     """Every such step: the snapshot, and where it is."""
 
     id: str
@@ -15,7 +15,7 @@ class OfSnapshot:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Creation(OfSnapshot):
+class CreateArgs(SnapshotArgs):
     """Who wants a snapshot, and why. With `hold`, it is held for that reason until somebody releases it."""
 
     by: str | None = None
@@ -24,14 +24,14 @@ class Creation(OfSnapshot):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Dated(OfSnapshot):
+class DatedArgs(SnapshotArgs):
     """With the time of the snapshot, as its name may be used again. None: an older bdops made the plan."""
 
     taken_at: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Deletion(Dated):
+class DeleteArgs(DatedArgs):
     """A snapshot that goes, and what may be `lost` with it: in no good one any more.
 
     `kept` names the snapshots that replace it. None: an older bdops made the plan.
@@ -43,21 +43,21 @@ class Deletion(Dated):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Marking(Dated):
+class MarkArgs(DatedArgs):
     """What is noted of a snapshot: see record.marked."""
 
     mark: Mapping[str, str]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Tested(OfSnapshot):
+class RestoreTestArgs(SnapshotArgs):
     """Any step of a restore test. `mark` is recorded if it passes; the tests of a prune have none."""
 
     mark: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ServerDrill(OfSnapshot):
+class TempServerArgs(SnapshotArgs):
     """The server of its own that proves a snapshot: its folder on this machine, and with what it is run."""
 
     java: str

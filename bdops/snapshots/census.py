@@ -23,7 +23,7 @@ EVERY_LOSS = "*"
 
 
 @dataclass(frozen=True, slots=True)
-class Measure:
+class Measurement:
     """The `amount` of `unit` that a snapshot has of one `object`, such as `index orders`. None means unknown.
 
     `identity` changes when the object is deleted and created again.
@@ -46,13 +46,13 @@ class Measure:
 
 
 @dataclass(frozen=True, slots=True)
-class Census:
+class Measurements:
     """The measures of one snapshot, or the `error` that kept it from being read.
 
     The snapshot lists every object whose name starts with `lists_all`, so an unlisted object did not exist.
     """
 
-    measures: Sequence[Measure] = ()
+    measures: Sequence[Measurement] = ()
     lists_all: str | None = None
     error: str | None = None
 
@@ -73,7 +73,7 @@ class Drop:
     kind: Kind
     snapshot: str
     seen_in: str
-    measure: Measure
+    measure: Measurement
     reason: str
     forgettable: bool = False
     share: float = 0
@@ -90,10 +90,10 @@ class Drop:
     @property
     def token(self) -> str:
         """The name under which a release of the object is recorded."""
-        return token_of(self.object)
+        return short_digest(self.object)
 
 
-def token_of(text: str) -> str:
+def short_digest(text: str) -> str:
     """Return a short digest for a mark: Elasticsearch stores only 1,024 bytes."""
     return hashlib.sha256(text.encode(errors="backslashreplace")).hexdigest()[:8]
 
@@ -103,16 +103,16 @@ def is_refilled(before: int | None, left: int) -> bool:
     return before is not None and before > 0 and left < LOST_SHARE * before
 
 
-Series = Sequence[tuple[str, Measure]]
+Series = Sequence[tuple[str, Measurement]]
 """The measures of one object in one unit, each with its snapshot, the oldest first."""
 
 
-def drops(censuses: Mapping[str, Census], before_losses: Collection[str] = ()) -> list[Drop]:
+def drops(censuses: Mapping[str, Measurements], before_losses: Collection[str] = ()) -> list[Drop]:
     """Return every drop among these snapshots, which are given the oldest first.
 
     `before_losses` are the snapshots that precede a loss which no remaining snapshot shows.
     """
-    series: dict[tuple[str, str], list[tuple[str, Measure]]] = {}
+    series: dict[tuple[str, str], list[tuple[str, Measurement]]] = {}
     for id, census in censuses.items():
         for measure in census.measures:
             series.setdefault((measure.object, measure.unit), []).append((id, measure))
@@ -139,7 +139,7 @@ def _limited(found: Sequence[Drop], place: Mapping[str, int]) -> list[Drop]:
     ]
 
 
-def _with_forgettable(found: Sequence[Drop], censuses: Mapping[str, Census]) -> list[Drop]:
+def _with_forgettable(found: Sequence[Drop], censuses: Mapping[str, Measurements]) -> list[Drop]:
     """Mark the drops of objects that are still deleted, and the slight declines of a total that these explain."""
     last_in = {measure.object: id for id, census in censuses.items() for measure in census.measures}
     deleted = {d.object for d in found if d.kind == "deleted" and d.snapshot == last_in[d.object]}
@@ -152,8 +152,8 @@ def _with_forgettable(found: Sequence[Drop], censuses: Mapping[str, Census]) -> 
     return [replace(drop, forgettable=True) if is_forgettable(drop) else drop for drop in found]
 
 
-def _deleted(censuses: Mapping[str, Census]) -> Iterator[Drop]:
-    last_in: dict[str, tuple[str, Measure]] = {}
+def _deleted(censuses: Mapping[str, Measurements]) -> Iterator[Drop]:
+    last_in: dict[str, tuple[str, Measurement]] = {}
     for id, census in censuses.items():
         present = {measure.object: (id, measure) for measure in census.measures}
         if census.lists_all is not None:

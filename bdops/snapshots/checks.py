@@ -12,7 +12,7 @@ HOUR_S = 3600.0
 DAY_S = 86400.0
 AGE = Threshold("age", "s", 26 * HOUR_S, 52 * HOUR_S)
 """Of the newest good snapshot. The default of `snapshot_max_age_h` in the inventory is the same."""
-PROVED_AGE = Threshold("proved_age", "s", None, None)
+RESTORE_TEST_AGE = Threshold("proved_age", "s", None, None)
 """No limit by default: not everybody holds drills. `backup_proved_max_age_d` in the inventory sets it."""
 
 
@@ -24,7 +24,7 @@ def age_limit(limits: Limits, max_age_h: float) -> Threshold:
     return replace(threshold, warning=max_age_h * HOUR_S, critical=2 * max_age_h * HOUR_S)
 
 
-def judge_newest(
+def evaluate_snapshot_age(
     where: str, newest: str | None, newest_at: datetime | None, taken_at: datetime, threshold: Threshold, metric: str
 ) -> tuple[Finding, tuple[Metric, ...]]:
     """The newest good snapshot of one place; the finding may be OK. `metric` is its age's name."""
@@ -35,14 +35,14 @@ def judge_newest(
     return Finding(where, threshold.severity(age_s), text), (threshold.metric(round(age_s), metric),)
 
 
-def judge_proof(
+def evaluate_restore_test_age(
     where: str, proved_at: datetime | None, taken_at: datetime, limits: Limits, max_age_d: float | None
 ) -> Verdict:
     """The verdict of a *_BACKUP_PROVED_AGE check: a warning past so many days, critical past twice as many.
 
     Without a limit the age is told, and nothing is held against it.
     """
-    threshold = limits[PROVED_AGE.name]
+    threshold = limits[RESTORE_TEST_AGE.name]
     if threshold.warning is None and threshold.critical is None and max_age_d is not None:
         threshold = replace(threshold, warning=max_age_d * DAY_S, critical=2 * max_age_d * DAY_S)
     asked = threshold.warning is not None or threshold.critical is not None

@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 from pathlib import Path
 
-from bdops.files import PARTIAL, PRIVATE, RANDOM_BYTES, partial_of
+from bdops.files import PARTIAL, PRIVATE, RANDOM_BYTES, partial_file_target
 
 HEAD_BYTES = 1 << 20
 
@@ -31,7 +31,7 @@ def claim(file: Path, head: bytes, size: int) -> None:
 
 
 def claims_on(file: Path) -> list[Path]:
-    beside = (one for one in file.parent.iterdir() if partial_of(one.name) == file.name)
+    beside = (one for one in file.parent.iterdir() if partial_file_target(one.name) == file.name)
     return [one for one in beside if one.is_file() and not one.stat().st_size]
 
 

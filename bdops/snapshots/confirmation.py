@@ -5,12 +5,12 @@ from __future__ import annotations
 import time
 from collections.abc import Collection, Iterable, Sequence
 
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.errors import BdopsError, OperationFailed, Refused
-from bdops.snapshots.arguments import Deletion
+from bdops.snapshots.arguments import DeleteArgs
 from bdops.snapshots.census import Drop
 from bdops.snapshots.holds import drops_of, reason_of
-from bdops.snapshots.record import SOME_OF, Reliance, SnapshotRecord, Vault, in_order
+from bdops.snapshots.record import SOME_OF, Reliance, Repository, SnapshotRecord, oldest_first
 from bdops.snapshots.targets import require_unneeded
 
 UNCONFIRMED = "KEPT_SNAPSHOT_UNCONFIRMED"
@@ -70,7 +70,7 @@ def reliances(ordered: Sequence[SnapshotRecord], going: Collection[str], drops: 
     ]
 
 
-def problem_of(vault: Vault, record: SnapshotRecord) -> BdopsError | None:
+def problem_of(vault: Repository, record: SnapshotRecord) -> BdopsError | None:
     """Return why a snapshot is not confirmed. The codes GONE and DAMAGED are definite; any other means unknown."""
     key, began = (record.destination, record.id, record.taken_at.isoformat()), time.monotonic()
     if began < _confirmed_until.get(key, 0):
@@ -103,14 +103,14 @@ def require_confirmed(problems: Iterable[tuple[str, BdopsError | None]], *, acce
             )
 
 
-def deletable(
-    vault: Vault, planned: Deletion, context: ActContext, *, free: str = "`snapshot need --none` first"
+def confirm_deletion(
+    vault: Repository, planned: DeleteArgs, context: ActionContext, *, free: str = "`snapshot need --none` first"
 ) -> SnapshotRecord | None:
     """Read the snapshots again just before a deletion, and return the one to delete; None if it is gone already.
 
     `free` says how a need ends. Raises OperationFailed if the snapshot must stay.
     """
-    known = in_order(vault.records())
+    known = oldest_first(vault.records())
     record = next((other for other in known if other.id == planned.id), None)
     if record is None:
         return None

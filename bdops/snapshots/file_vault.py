@@ -8,35 +8,35 @@ from datetime import datetime
 from pathlib import Path
 from typing import Self
 
-from bdops.arguments import arguments_of
-from bdops.core.actor import Act, ActContext
+from bdops.arguments import step_arguments
+from bdops.core.actor import Action, ActionContext
 from bdops.core.model import Deployment
 from bdops.core.plan import Step, Target
 from bdops.core.shell import command
 from bdops.errors import OperationFailed, Refused
-from bdops.snapshots.arguments import Deletion
-from bdops.snapshots.census import Census, Measure
-from bdops.snapshots.confirmation import deletable
-from bdops.snapshots.folder import SnapshotFolder
+from bdops.snapshots.arguments import DeleteArgs
+from bdops.snapshots.census import Measurement, Measurements
+from bdops.snapshots.confirmation import confirm_deletion
+from bdops.snapshots.folder import SnapshotDirectory
 from bdops.snapshots.holds import hold_before_losses
-from bdops.snapshots.places import default_folder
+from bdops.snapshots.places import default_directory
 from bdops.snapshots.record import CLEAN_UP, DELETE, Reliance, SnapshotRecord, left_out_since
-from bdops.snapshots.restore_tests import testing
+from bdops.snapshots.restore_tests import recording_failures
 
 
 @dataclass(frozen=True, slots=True)
-class FileVault:
+class FileRepository:
     """The snapshots of a deployment in a folder on this machine (or mounted on it)."""
 
-    files: SnapshotFolder
+    files: SnapshotDirectory
     deployment: Deployment
 
     @classmethod
     def of(cls, folder: Path | str | None, deployment: Deployment) -> Self:
         """Those in a folder; in one of bdops' own where none is named."""
         cluster, component = deployment.cluster, deployment.component
-        where = Path(folder).expanduser().absolute() if folder else default_folder(cluster, component)
-        return cls(SnapshotFolder(where, component, cluster), deployment)
+        where = Path(folder).expanduser().absolute() if folder else default_directory(cluster, component)
+        return cls(SnapshotDirectory(where, component, cluster), deployment)
 
     @property
     def destination(self) -> str:
@@ -48,7 +48,7 @@ class FileVault:
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
         return left_out_since(records)
 
-    def why_oldest_alone(self) -> str | None:
+    def deletion_order_constraint(self) -> str | None:
         return None
 
     def require_free(self, id: str) -> None:
@@ -77,31 +77,31 @@ class FileVault:
             e.hint = f"Mark it as failed with `{command('bdops', *words)}`, then prune again."
             raise
 
-    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
         return {record.id: self.census_of(record) for record in records}
 
-    def census_of(self, record: SnapshotRecord) -> Census:
+    def census_of(self, record: SnapshotRecord) -> Measurements:
         """Measure one snapshot. By default only the size of its file is known."""
-        return Census((Measure("the snapshot", "bytes", record.size_bytes),))
+        return Measurements((Measurement("the snapshot", "bytes", record.size_bytes),))
 
-    def act(self, step: Step, name: str) -> Act:
+    def act(self, step: Step, name: str) -> Action:
         """The actions that are the same for all such vaults: DELETE, MARK and CLEAN_UP."""
         return self.files.deletion(self._delete) if name == DELETE else self.files.act(name)
 
-    def creation(self, perform: Callable[[Step, ActContext], None]) -> Act:
+    def creation(self, perform: Callable[[Step, ActionContext], None]) -> Action:
         """CREATE, carried out by `perform`, after which the last snapshots from before a loss are held."""
 
-        def create(step: Step, context: ActContext) -> None:
+        def create(step: Step, context: ActionContext) -> None:
             perform(step, context)
             hold_before_losses(self, context.say)
 
         return self.files.creation(create)
 
-    def testing(self, act: Act) -> Act:
+    def testing(self, act: Action) -> Action:
         """An action of a restore test that runs a throw-away server."""
-        return testing(act, self.mark, self.files.act(CLEAN_UP).perform)
+        return recording_failures(act, self.mark, self.files.act(CLEAN_UP).perform)
 
-    def _delete(self, step: Step, context: ActContext) -> None:
-        planned = arguments_of(step, Deletion)
-        deletable(self, planned, context)
+    def _delete(self, step: Step, context: ActionContext) -> None:
+        planned = step_arguments(step, DeleteArgs)
+        confirm_deletion(self, planned, context)
         self.files.remove(planned.id)

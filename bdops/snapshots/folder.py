@@ -21,16 +21,24 @@ from io import RawIOBase
 from pathlib import Path
 from typing import Any
 
-from bdops.arguments import arguments_of, from_json
-from bdops.core.actor import DONE, Act, ActContext, Progress, pending
+from bdops.arguments import from_json, step_arguments
+from bdops.core.actor import DONE, Action, ActionContext, Progress, pending
 from bdops.core.plan import Step
 from bdops.core.redaction import redact
 from bdops.errors import BdopsError, ConfigError, OperationFailed, UsageError
-from bdops.files import PARTIAL, RANDOM_BYTES, partial_of, replacing, sync_folder
+from bdops.files import PARTIAL, RANDOM_BYTES, atomic_replace, partial_file_target, sync_folder
 from bdops.registry import settings
 from bdops.snapshots import claims, throwaway
-from bdops.snapshots.arguments import Creation, Marking, OfSnapshot, ServerDrill
-from bdops.snapshots.record import CLEAN_UP, MARK, SnapshotRecord, marked, next_sequence, snapshot_act, with_mark
+from bdops.snapshots.arguments import CreateArgs, MarkArgs, SnapshotArgs, TempServerArgs
+from bdops.snapshots.record import (
+    CLEAN_UP,
+    MARK,
+    SnapshotRecord,
+    mark_progress,
+    next_sequence,
+    snapshot_action,
+    with_mark,
+)
 from bdops.snapshots.targets import require_as_planned
 
 FORMAT, VERSION = "bdops_backup", 1
@@ -43,14 +51,14 @@ _NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_-]{0,199}")
 _TIMES = ("taken_at", "proved_at", "failed_drill_at")
 
 
-def checked_name(name: str) -> str:
+def validate_name(name: str) -> str:
     """The name, if it is fit for files; raises UsageError. It has no dots, so `NAME.*` belongs to one snapshot."""
     if not _NAME.fullmatch(name):
         raise UsageError(f"--name {name}: letters, digits, - and _, at most 200 of them")
     return name
 
 
-class Hashed:
+class HashingReader:
     """A file that is hashed as it is read."""
 
     def __init__(self, source: RawIOBase) -> None:
@@ -69,7 +77,7 @@ class Hashed:
 
 
 @dataclass(frozen=True, slots=True)
-class SnapshotFolder:
+class SnapshotDirectory:
     """The snapshots of one component of one cluster in a folder; those of others in it are not seen."""
 
     folder: Path
@@ -179,8 +187,12 @@ class SnapshotFolder:
             return []
         except OSError as e:
             raise self._error(e, "read", "DESTINATION_UNREADABLE") from None
-        mine = (file for file in there if (partial_of(file.name) or file.name) in names and not self._is_foreign(file))
-        return sorted(mine, key=lambda file: (file.name != names[0], bool(partial_of(file.name)), file.name))
+        mine = (
+            file
+            for file in there
+            if (partial_file_target(file.name) or file.name) in names and not self._is_foreign(file)
+        )
+        return sorted(mine, key=lambda file: (file.name != names[0], bool(partial_file_target(file.name)), file.name))
 
     def strays(self) -> tuple[str, ...]:
         """Files of snapshots that a killed job has left here, and that no record tells of."""
@@ -191,7 +203,7 @@ class SnapshotFolder:
         known = {n.removesuffix(".json") for n in names if n.endswith(".json")}
         mine = self._endings
         whole = (n for n in names if n.endswith(mine) and n[0] != "." and n.partition(".")[0] not in known)
-        partial = (n for n in names if (partial_of(n) or "").endswith(mine))
+        partial = (n for n in names if (partial_file_target(n) or "").endswith(mine))
         return tuple(sorted({*whole, *partial}))
 
     def verify(self, record: SnapshotRecord) -> None:
@@ -200,7 +212,7 @@ class SnapshotFolder:
             pass
 
     @contextmanager
-    def opened(self, record: SnapshotRecord) -> Iterator[Hashed]:
+    def opened(self, record: SnapshotRecord) -> Iterator[HashingReader]:
         """The file of a snapshot, to be read once: at the end all of it is held against its digest.
 
         Raises OperationFailed (BACKUP_DAMAGED), also instead of the ValueError of a reader that does not understand
@@ -208,7 +220,7 @@ class SnapshotFolder:
         """
         file = self.file_of(record)
         with self.reading(file), file.open("rb", buffering=0) as source:
-            hashed = Hashed(source)
+            hashed = HashingReader(source)
             try:
                 yield hashed
             except ValueError:
@@ -216,7 +228,7 @@ class SnapshotFolder:
                 raise
             self._compare(record, hashed)
 
-    def _compare(self, record: SnapshotRecord, hashed: Hashed) -> None:
+    def _compare(self, record: SnapshotRecord, hashed: HashingReader) -> None:
         while hashed.read(CHUNK_BYTES):
             pass
         if (found := hashed.sha256()) != record.state[SHA256]:
@@ -264,7 +276,7 @@ class SnapshotFolder:
                 )
             self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
             self._require_own(file)
-            with replacing(file) as out:
+            with atomic_replace(file) as out:
                 for chunk in chunks:
                     digest.update(chunk)
                     size += len(chunk)
@@ -371,7 +383,7 @@ class SnapshotFolder:
 
     # -- the acts of jobs that are the same for all ---------------------------------------------------------------
 
-    def create(self, args: Creation, make: Callable[[SnapshotRecord], SnapshotRecord], **more: Any) -> SnapshotRecord:
+    def create(self, args: CreateArgs, make: Callable[[SnapshotRecord], SnapshotRecord], **more: Any) -> SnapshotRecord:
         """Carry CREATE out: `make` writes the file, and gives the record that is asked for back with what it is now.
 
         Raises what that raises; that there was to be one is noted.
@@ -409,33 +421,33 @@ class SnapshotFolder:
         self.write(record)
         return record
 
-    def act(self, name: str) -> Act:
+    def act(self, name: str) -> Action:
         """MARK or CLEAN_UP."""
         acts = {
-            MARK: snapshot_act(
+            MARK: snapshot_action(
                 self._mark,
-                lambda step: marked(self.find(_id(step)), arguments_of(step, Marking).mark),
+                lambda step: mark_progress(self.find(_id(step)), step_arguments(step, MarkArgs).mark),
             ),
-            CLEAN_UP: snapshot_act(
+            CLEAN_UP: snapshot_action(
                 lambda step, _: throwaway.remove(_server_folder(step)),
-                lambda step: throwaway.removed(_server_folder(step)),
+                lambda step: throwaway.removal_progress(_server_folder(step)),
                 lambda step: throwaway.remove(_server_folder(step)),
             ),
         }
         return acts[name]
 
-    def creation(self, perform: Callable[[Step, ActContext], None]) -> Act:
+    def creation(self, perform: Callable[[Step, ActionContext], None]) -> Action:
         """CREATE, carried out by `perform`. What is half written goes with its job."""
-        return snapshot_act(perform, lambda step: self.created(_id(step)), self._discard)
+        return snapshot_action(perform, lambda step: self.created(_id(step)), self._discard)
 
-    def deletion(self, perform: Callable[[Step, ActContext], None]) -> Act:
+    def deletion(self, perform: Callable[[Step, ActionContext], None]) -> Action:
         """DELETE, carried out by `perform`."""
-        return snapshot_act(
+        return snapshot_action(
             perform, lambda step: self.removed(_id(step)), lambda step: self.discard_unfinished(_id(step))
         )
 
-    def _mark(self, step: Step, context: ActContext) -> None:
-        planned = arguments_of(step, Marking)
+    def _mark(self, step: Step, context: ActionContext) -> None:
+        planned = step_arguments(step, MarkArgs)
         require_as_planned(self.find(planned.id), planned)
         self.mark(planned.id, planned.mark)
 
@@ -481,11 +493,11 @@ def _remove(path: Path) -> None:
 
 
 def _id(step: Step) -> str:
-    return arguments_of(step, OfSnapshot).id
+    return step_arguments(step, SnapshotArgs).id
 
 
 def _server_folder(step: Step) -> Path:
-    return Path(arguments_of(step, ServerDrill).folder)
+    return Path(step_arguments(step, TempServerArgs).folder)
 
 
 def _to_json(record: SnapshotRecord) -> dict[str, Any]:

@@ -5,22 +5,22 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 from bdops.errors import BdopsError
-from bdops.snapshots.census import EVERY_LOSS, Census, Drop, drops
-from bdops.snapshots.record import BEFORE_RESTORE, SnapshotRecord, Vault, in_order
+from bdops.snapshots.census import EVERY_LOSS, Drop, Measurements, drops
+from bdops.snapshots.record import BEFORE_RESTORE, Repository, SnapshotRecord, oldest_first
 
 BEFORE_LOSS = "the last snapshot before a loss"
 MAX_TOKENS = 64
 """A release of more losses than this is recorded as a release of all."""
 
 
-def census_of(vault: Vault, records: Iterable[SnapshotRecord]) -> Mapping[str, Census]:
+def census_of(vault: Repository, records: Iterable[SnapshotRecord]) -> Mapping[str, Measurements]:
     """Measure the good snapshots among these. Raises BdopsError."""
-    return vault.census([record for record in in_order(records) if record.good])
+    return vault.census([record for record in oldest_first(records) if record.good])
 
 
-def all_drops(records: Iterable[SnapshotRecord], censuses: Mapping[str, Census]) -> list[Drop]:
+def all_drops(records: Iterable[SnapshotRecord], censuses: Mapping[str, Measurements]) -> list[Drop]:
     """Return the drops among the good snapshots, and those that appear without the untrusted snapshots."""
-    good = [r for r in in_order(records) if r.good and r.id in censuses]
+    good = [r for r in oldest_first(records) if r.good and r.id in censuses]
     trusted = {r.id: censuses[r.id] for r in good if r.trusted}
     before_losses = {r.id for r in good if _precedes_hidden_loss(r, trusted)}
     found = drops({r.id: censuses[r.id] for r in good}, before_losses)
@@ -35,7 +35,7 @@ def _precedes_hidden_loss(record: SnapshotRecord, present: Collection[str]) -> b
     return hold.startswith(BEFORE_LOSS) and not any(word != record.id and word in present for word in hold.split())
 
 
-def open_drops(records: Sequence[SnapshotRecord], censuses: Mapping[str, Census]) -> list[Drop]:
+def open_drops(records: Sequence[SnapshotRecord], censuses: Mapping[str, Measurements]) -> list[Drop]:
     """Return the drops that nobody has released."""
     released = {r.id: r.released for r in records}
     return [d for d in all_drops(records, censuses) if not {d.token, EVERY_LOSS}.intersection(released[d.snapshot])]
@@ -56,7 +56,7 @@ def reason_of(found: Sequence[Drop]) -> str:
     return f"{what}: {first.reason[:400]}" + (f" (and {others} more)" if others else "")
 
 
-def hold_before_losses(vault: Vault, say: Callable[[str], None]) -> None:
+def hold_before_losses(vault: Repository, say: Callable[[str], None]) -> None:
     """After a snapshot was made, hold the last snapshots from before a loss. A prune finds them again if this fails."""
     try:
         ours = [record for record in vault.records() if record.by is not None]
@@ -69,7 +69,7 @@ def hold_before_losses(vault: Vault, say: Callable[[str], None]) -> None:
         say(f"the new snapshot could not be compared with the older snapshots: {e.message}")
 
 
-def drops_of(vault: Vault, record: SnapshotRecord, records: Sequence[SnapshotRecord]) -> list[Drop]:
+def drops_of(vault: Repository, record: SnapshotRecord, records: Sequence[SnapshotRecord]) -> list[Drop]:
     """Return the drops that keep this snapshot. Raises BdopsError."""
     series = [other for other in records if other.by is not None or record.by is None]
     return [drop for drop in open_drops(series, census_of(vault, series)) if drop.snapshot == record.id]
@@ -85,7 +85,7 @@ def tokens(found: Collection[Drop], record: SnapshotRecord, *, restore: bool = F
 def marks_before_deleting(
     records: Sequence[SnapshotRecord],
     going: Collection[str],
-    censuses: Mapping[str, Census],
+    censuses: Mapping[str, Measurements],
     disregards: Callable[[Drop], bool],
 ) -> list[tuple[SnapshotRecord, Mapping[str, str]]]:
     """Return the marks that preserve what only the deleted snapshots show.
@@ -93,7 +93,7 @@ def marks_before_deleting(
     A loss becomes a hold when the snapshots that show it go, as after an index was emptied and filled again.
     A release passes to the older snapshot that would otherwise become the last from before the same loss.
     """
-    staying = {r.id: r for r in in_order(records) if r.id not in going}
+    staying = {r.id: r for r in oldest_first(records) if r.id not in going}
     before, after = open_drops(records, censuses), open_drops(list(staying.values()), censuses)
     visible = {(d.snapshot, d.object) for d in after if d.definite}
     hidden = (d for d in before if d.definite and (d.snapshot, d.object) not in visible)
@@ -102,7 +102,7 @@ def marks_before_deleting(
         for id, found in by_snapshot(d for d in hidden if not disregards(d)).items()
         if not staying[id].held
     ]
-    place = {r.id: number for number, r in enumerate(in_order(records))}
+    place = {r.id: number for number, r in enumerate(oldest_first(records))}
     ended = set(all_drops(records, censuses)) - set(before)
     released = {d.object: place[d.snapshot] for d in sorted(ended, key=lambda drop: place[drop.snapshot])}
     known = {(d.snapshot, d.object) for d in before}

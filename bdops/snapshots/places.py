@@ -10,7 +10,7 @@ from bdops.core.model import Deployment
 from bdops.registry import component as component_of
 
 
-def default_folder(cluster: str, component: str) -> Path:
+def default_directory(cluster: str, component: str) -> Path:
     """Where snapshots go that no setting gives a place: this user's state folder, on this machine alone."""
     base = os.environ.get("BDOPS_STATE_DIR")
     if base:

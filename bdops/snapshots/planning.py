@@ -11,11 +11,11 @@ from fnmatch import fnmatchcase
 from bdops.core.plan import Target
 from bdops.errors import BdopsError, UsageError
 from bdops.snapshots import holds
-from bdops.snapshots.arguments import Creation
-from bdops.snapshots.census import Census, Drop
+from bdops.snapshots.arguments import CreateArgs
+from bdops.snapshots.census import Drop, Measurements
 from bdops.snapshots.confirmation import GONE, problem_of, reliances, replacements, require_confirmed
-from bdops.snapshots.file_vault import FileVault
-from bdops.snapshots.record import SnapshotRecord, Vault, corrected_times, for_retention, in_order
+from bdops.snapshots.file_vault import FileRepository
+from bdops.snapshots.record import Repository, SnapshotRecord, corrected_times, for_retention, oldest_first
 from bdops.snapshots.retention import DELETED, Fate, Keep, decide, either, oldest_alone
 from bdops.snapshots.targets import (
     create_target,
@@ -29,7 +29,7 @@ from bdops.snapshots.targets import (
 
 
 @dataclass(frozen=True, slots=True)
-class Occasion:
+class RequestInfo:
     """Who asks for something, why, and when. Snapshots keep it, and names have the time in them."""
 
     by: str
@@ -52,21 +52,21 @@ class Proposal:
     replaces: str | None = None
 
 
-def creation(vault: Vault, args: Creation, note: str) -> Proposal:
+def plan_creation(vault: Repository, args: CreateArgs, note: str) -> Proposal:
     """Make a snapshot. Raises Refused when there is one of that name."""
     require_new(vault.records(), args.id)
-    if isinstance(vault, FileVault):
+    if isinstance(vault, FileRepository):
         vault.require_free(args.id)
     return Proposal((create_target(args, note),))
 
 
-def create(vault: Vault, id: str, asked: Occasion, note: str) -> Proposal:
+def create(vault: Repository, id: str, asked: RequestInfo, note: str) -> Proposal:
     """Make a snapshot of which the vault need know no more. `note` is what comes before its place in the plan."""
-    args = Creation(id=id, destination=vault.destination, by=asked.by, reason=asked.reason)
-    return creation(vault, args, f"{note} {vault.destination}")
+    args = CreateArgs(id=id, destination=vault.destination, by=asked.by, reason=asked.reason)
+    return plan_creation(vault, args, f"{note} {vault.destination}")
 
 
-def holding(vault: Vault, id: str, reason: str | None) -> Proposal:
+def plan_hold(vault: Repository, id: str, reason: str | None) -> Proposal:
     """Hold a snapshot for a reason, or (None) release it from every hold that it has at present."""
     known = vault.records()
     record = find_record(known, id)
@@ -79,7 +79,7 @@ def holding(vault: Vault, id: str, reason: str | None) -> Proposal:
     return Proposal((mark_target(record, mark, note),))
 
 
-def parts_of(given: Sequence[str] | None, known: Sequence[str], default: Sequence[str]) -> tuple[str, ...]:
+def select_parts(given: Sequence[str] | None, known: Sequence[str], default: Sequence[str]) -> tuple[str, ...]:
     """The parts of `--part`, in their order. Raises UsageError for one that there is not."""
     if wrong := [p for p in given or () if p not in known]:
         raise UsageError(f"--part {wrong[0]}", hint=f"one of {', '.join(known)}")
@@ -87,7 +87,7 @@ def parts_of(given: Sequence[str] | None, known: Sequence[str], default: Sequenc
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Pruning:
+class PrunePlan:
     """What becomes of each snapshot. `lost`: see targets.lost_with; `others`: how many were not asked about.
 
     `kept` names the snapshots that replace each deleted snapshot. The restore `tests` pass and the `marks` are
@@ -119,7 +119,7 @@ class _Rule:
     forget_deleted: bool
     ignore_losses: Sequence[str]
     gone: Mapping[str, bool]
-    censuses: Mapping[str, Census]
+    censuses: Mapping[str, Measurements]
     now: datetime
 
     def fates(self, records: Sequence[SnapshotRecord]) -> tuple[Fate, ...]:
@@ -169,7 +169,7 @@ class _Rule:
         """The snapshot before a held snapshot that has gone bad is the next best copy of what was to be kept."""
         found: dict[str, str] = {}
         previous = None
-        for record in in_order(records):
+        for record in oldest_first(records):
             if record.trusted:
                 previous = record.id
             elif record.held and previous:
@@ -178,7 +178,7 @@ class _Rule:
 
 
 def plan_prune(
-    vault: Vault,
+    vault: Repository,
     cluster: str,
     rule: Keep,
     *,
@@ -188,7 +188,7 @@ def plan_prune(
     ignore_losses: Sequence[str] = (),
     accept_unconfirmed: bool = False,
     now: datetime | None = None,
-) -> Pruning:
+) -> PrunePlan:
     """Which snapshots go by a rule. `match`: only those with such names; `forget_deleted`: see record.for_retention.
 
     No snapshot stays for a loss of an object that matches a pattern of `ignore_losses`.
@@ -198,7 +198,7 @@ def plan_prune(
     chosen = to_prune(every, cluster, match)
     censuses = holds.census_of(vault, chosen)
     unread = {id: census.error for id, census in censuses.items() if census.error}
-    chosen = in_order(replace(r, status="unknown", error=unread[r.id]) if r.id in unread else r for r in chosen)
+    chosen = oldest_first(replace(r, status="unknown", error=unread[r.id]) if r.id in unread else r for r in chosen)
     chosen_ids = {r.id for r in chosen}
     others = [r for r in every if r.id not in chosen_ids]
     applied = _Rule(
@@ -224,7 +224,7 @@ def plan_prune(
         chosen = [replace(r, failed_drill=gone[r.id], needed=gone[r.id]) if r.id in gone else r for r in chosen]
     require_confirmed(((id, problems[id]) for id in sorted(relied_on)), accepted=accept_unconfirmed)
     marks = holds.marks_before_deleting(chosen, going, censuses, applied.disregards) if going else []
-    return Pruning(
+    return PrunePlan(
         fates=fates,
         lost=lost_with(fates, (*chosen, *others)),
         others=0 if match else len(others),
@@ -234,8 +234,8 @@ def plan_prune(
     )
 
 
-def _in_safe_order(vault: Vault, fates: tuple[Fate, ...], others: Sequence[SnapshotRecord]) -> tuple[Fate, ...]:
-    if any(not f.stays and f.snapshot.good for f in fates) and (why := vault.why_oldest_alone()):
+def _in_safe_order(vault: Repository, fates: tuple[Fate, ...], others: Sequence[SnapshotRecord]) -> tuple[Fate, ...]:
+    if any(not f.stays and f.snapshot.good for f in fates) and (why := vault.deletion_order_constraint()):
         return oldest_alone(fates, (r.taken_at for r in others if r.good), why)
     return fates
 

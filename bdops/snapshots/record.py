@@ -12,9 +12,9 @@ from datetime import datetime, timedelta
 from itertools import pairwise
 from typing import Any, Literal, Protocol
 
-from bdops.core.actor import DONE, Act, ActContext, Progress, pending
+from bdops.core.actor import DONE, Action, ActionContext, Progress, pending
 from bdops.core.plan import Step, Target
-from bdops.snapshots.census import Census
+from bdops.snapshots.census import Measurements
 from bdops.snapshots.retention import Candidate
 
 Status = Literal["complete", "partial", "failed", "running", "unknown"]
@@ -22,8 +22,8 @@ Status = Literal["complete", "partial", "failed", "running", "unknown"]
 `unknown`: its record cannot be read, so it neither counts nor is deleted."""
 
 CREATE, DELETE, MARK, RESTORE = "snapshot-create", "snapshot-delete", "snapshot-mark", "snapshot-restore"
-DRILL, COMPARE, CLEAN_UP = "drill-restore", "drill-compare", "drill-clean-up"
-SNAPSHOT_ACTS = frozenset({CREATE, DELETE, MARK, RESTORE, DRILL, COMPARE, CLEAN_UP})
+RESTORE_TEST, COMPARE, CLEAN_UP = "drill-restore", "drill-compare", "drill-clean-up"
+SNAPSHOT_ACTIONS = frozenset({CREATE, DELETE, MARK, RESTORE, RESTORE_TEST, COMPARE, CLEAN_UP})
 """The acts that a vault carries out: see Vault.act."""
 
 IN_PART = "in_part"
@@ -152,7 +152,7 @@ def corrected_times(records: Sequence[SnapshotRecord]) -> dict[str, datetime]:
     return times
 
 
-def in_order(records: Iterable[SnapshotRecord]) -> list[SnapshotRecord]:
+def oldest_first(records: Iterable[SnapshotRecord]) -> list[SnapshotRecord]:
     """Return the snapshots in the order in which they were made, the oldest first."""
     known = list(records)
     times = corrected_times(known)
@@ -164,14 +164,14 @@ def next_sequence(records: Iterable[SnapshotRecord]) -> int:
 
 
 def newest_good(records: Iterable[SnapshotRecord]) -> SnapshotRecord | None:
-    return next((r for r in reversed(in_order(records)) if r.good), None)
+    return next((r for r in reversed(oldest_first(records)) if r.good), None)
 
 
 def newest_trusted(records: Iterable[SnapshotRecord]) -> SnapshotRecord | None:
-    return next((r for r in reversed(in_order(records)) if r.trusted), None)
+    return next((r for r in reversed(oldest_first(records)) if r.trusted), None)
 
 
-def newest_proved(records: Iterable[SnapshotRecord]) -> SnapshotRecord | None:
+def newest_tested(records: Iterable[SnapshotRecord]) -> SnapshotRecord | None:
     """The one whose last proof is the newest."""
     proved = [(r.proved_at, r.id, r) for r in records if r.trusted and r.proved_at is not None]
     return max(proved, key=lambda p: p[:2])[2] if proved else None
@@ -182,7 +182,9 @@ def newest_with(records: Iterable[SnapshotRecord], has: Callable[[SnapshotRecord
 
     Those whose restore test failed come last. Before them come those that saved what a restore replaced.
     """
-    good = sorted((r for r in reversed(in_order(records)) if r.good), key=lambda r: (not r.trusted, r.precedes_restore))
+    good = sorted(
+        (r for r in reversed(oldest_first(records)) if r.good), key=lambda r: (not r.trusted, r.precedes_restore)
+    )
     return next((r for r in good if has(r)), None)
 
 
@@ -224,17 +226,17 @@ def with_mark(record: SnapshotRecord, mark: Mapping[str, Any]) -> SnapshotRecord
         case "needed":
             return replace(record, needed=mark.get("why") or None)
         case "failed":
-            at, limits = datetime.fromisoformat(mark["at"]), limits_of(combined(record, mark))
+            at, limits = datetime.fromisoformat(mark["at"]), restore_test_limits(merge_test_marks(record, mark))
             return replace(record, failed_drill=mark["error"], failed_drill_at=at, failed_limits=limits)
         case "proved":
-            if covers_failure(limits_of(mark), record):
+            if covers_failure(restore_test_limits(mark), record):
                 record = replace(record, failed_drill=None, failed_drill_at=None, failed_limits=())
-            at, limits = datetime.fromisoformat(mark["at"]), limits_of(combined(record, mark))
+            at, limits = datetime.fromisoformat(mark["at"]), restore_test_limits(merge_test_marks(record, mark))
             return replace(record, proved_at=at, proof=mark.get("how"), proved_limits=limits)
     return record
 
 
-def limits_of(mark: Mapping[str, Any]) -> tuple[str, ...]:
+def restore_test_limits(mark: Mapping[str, Any]) -> tuple[str, ...]:
     return tuple(mark.get(LIMITS, "").split())
 
 
@@ -243,9 +245,9 @@ def covers_failure(limits: Collection[str], record: SnapshotRecord) -> bool:
     return set(limits) <= set(record.failed_limits)
 
 
-def combined(record: SnapshotRecord, mark: Mapping[str, str]) -> dict[str, str]:
+def merge_test_marks(record: SnapshotRecord, mark: Mapping[str, str]) -> dict[str, str]:
     """Return the mark of a restore test as it is stored, so that it also stands for the earlier mark of its kind."""
-    limits = set(limits_of(mark))
+    limits = set(restore_test_limits(mark))
     if mark["kind"] == "failed" and record.failed_drill:
         limits &= set(record.failed_limits)
     if mark["kind"] == "proved" and record.proved_at and limits >= set(record.proved_limits):
@@ -253,7 +255,7 @@ def combined(record: SnapshotRecord, mark: Mapping[str, str]) -> dict[str, str]:
     return {**mark, LIMITS: " ".join(sorted(limits))}
 
 
-def marked(record: SnapshotRecord | None, wanted: Mapping[str, Any]) -> Progress:
+def mark_progress(record: SnapshotRecord | None, wanted: Mapping[str, Any]) -> Progress:
     """Whether a mark is recorded. A snapshot that is gone needs none."""
     if record is None:
         return DONE
@@ -274,7 +276,7 @@ class Reliance:
     series: Mapping[str, Sequence[SnapshotRecord]]
 
 
-class Vault(Protocol):
+class Repository(Protocol):
     """One deployment's snapshots in one destination, and the acts of jobs that change them."""
 
     @property
@@ -290,7 +292,7 @@ class Vault(Protocol):
         """What is in these snapshots and in the cluster no more; whether anybody could miss it. Raises BdopsError."""
         ...
 
-    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
         """Measure these good snapshots, which are given the oldest first. Raises BdopsError."""
         ...
 
@@ -309,19 +311,19 @@ class Vault(Protocol):
         """Record a mark (see `with_mark`) with a snapshot. Raises BdopsError."""
         ...
 
-    def why_oldest_alone(self) -> str | None:
+    def deletion_order_constraint(self) -> str | None:
         """Why a snapshot may only go when none is older; None: any may go. Raises BdopsError."""
         ...
 
-    def act(self, step: Step, name: str) -> Act:
+    def act(self, step: Step, name: str) -> Action:
         """One of SNAPSHOT_ACTS, as far as this vault has it."""
         ...
 
 
-def snapshot_act(
-    perform: Callable[[Step, ActContext], None],
+def snapshot_action(
+    perform: Callable[[Step, ActionContext], None],
     progress: Callable[[Step], Progress] | None = None,
     abandon: Callable[[Step], str | None] | None = None,
-) -> Act:
+) -> Action:
     """An act whose progress shows in the snapshots, not in the cluster's state."""
-    return Act(perform, progress and (lambda state, step, baseline: progress(step)), abandon=abandon)
+    return Action(perform, progress and (lambda state, step, baseline: progress(step)), abandon=abandon)

@@ -10,9 +10,9 @@ from typing import Any
 from bdops.core.result import Column, Report, Table
 from bdops.core.units import format_duration, plural
 from bdops.errors import BdopsError, ConfigError
-from bdops.snapshots.folder import SnapshotFolder
-from bdops.snapshots.planning import Pruning
-from bdops.snapshots.record import SnapshotRecord, in_order, newest_proved, newest_trusted
+from bdops.snapshots.folder import SnapshotDirectory
+from bdops.snapshots.planning import PrunePlan
+from bdops.snapshots.record import SnapshotRecord, newest_tested, newest_trusted, oldest_first
 from bdops.snapshots.retention import DELETED
 from bdops.snapshots.targets import find_record, told_lost
 
@@ -60,8 +60,8 @@ def verified_report(
     )
 
 
-def verified_files(
-    files: SnapshotFolder,
+def verification_report(
+    files: SnapshotDirectory,
     id: str | None,
     verify: Callable[[SnapshotRecord], Mapping[str, Any]],
     columns: Sequence[str],
@@ -80,7 +80,7 @@ def verified_files(
 
 def records_report(records: Sequence[SnapshotRecord], now: datetime, destination: str) -> Report:
     """One row a snapshot, the newest first, and where they were looked for."""
-    ordered = in_order(records)[::-1]
+    ordered = oldest_first(records)[::-1]
     rows = [
         {
             "snapshot": r.id,
@@ -97,7 +97,7 @@ def records_report(records: Sequence[SnapshotRecord], now: datetime, destination
         }
         for r in ordered
     ]
-    good, proved = newest_trusted(ordered), newest_proved(ordered)
+    good, proved = newest_trusted(ordered), newest_tested(ordered)
     columns = (
         Column("snapshot"), Column("status"), Column("taken_at", unit="time", minor=True),
         Column("age_s", "age", unit="s"), Column("duration_s", "took", unit="s", minor=True),
@@ -139,7 +139,7 @@ def record_report(record: SnapshotRecord) -> Report:
     return Report(facts=facts)
 
 
-def pruning_report(found: Pruning) -> Report:
+def pruning_report(found: PrunePlan) -> Report:
     """Why each snapshot stays or goes."""
     rows = [
         {

@@ -6,14 +6,14 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from bdops.arguments import arguments_of
-from bdops.core.actor import Act, ActContext
+from bdops.arguments import step_arguments
+from bdops.core.actor import Action, ActionContext
 from bdops.core.plan import Step
 from bdops.core.redaction import redact
 from bdops.errors import BdopsError, FailedCleanly, OperationFailed
-from bdops.snapshots.arguments import Tested
+from bdops.snapshots.arguments import RestoreTestArgs
 from bdops.snapshots.confirmation import UNCONFIRMED
-from bdops.snapshots.record import LIMITS, SnapshotRecord, covers_failure, in_order
+from bdops.snapshots.record import LIMITS, SnapshotRecord, covers_failure, oldest_first
 
 MAX_ERROR = 300
 _OF_THE_JOB = frozenset({"LEASE_LOST", "JOURNAL_UNWRITABLE"})
@@ -22,34 +22,36 @@ _NOT_TESTED = frozenset({"SNAPSHOT_CHANGED", "FLINK_DRILL_COMMITS", "RESTORE_NOT
 """Refusals before the snapshot is read."""
 
 
-def testing(
-    act: Act, mark: Callable[[str, Mapping[str, str]], None], clean_up: Callable[[Step, ActContext], None]
-) -> Act:
+def recording_failures(
+    act: Action, mark: Callable[[str, Mapping[str, str]], None], clean_up: Callable[[Step, ActionContext], None]
+) -> Action:
     """Wrap an action of a restore test. `mark` is the vault's, and `clean_up` removes the restored copy.
 
     A server that does not respond only pauses the job, since the test has no result yet.
     """
 
-    def perform(step: Step, context: ActContext) -> None:
+    def perform(step: Step, context: ActionContext) -> None:
         try:
             act.perform(step, context)
         except OperationFailed as e:
             if e.code in _OF_THE_JOB:
                 raise
             if e.code not in _NOT_TESTED:
-                _record(mark, arguments_of(step, Tested), e, context)
+                _record(mark, step_arguments(step, RestoreTestArgs), e, context)
             try:
                 clean_up(step, context)
             except BdopsError as left:
                 context.say(f"the restored copy could not be removed: {left.message}")
                 raise e from left
-            raise FailedCleanly(e.message, where=e.where, hint=_hint(e, arguments_of(step, Tested)), code=e.code) from e
+            raise FailedCleanly(
+                e.message, where=e.where, hint=_hint(e, step_arguments(step, RestoreTestArgs)), code=e.code
+            ) from e
 
     return replace(act, perform=perform)
 
 
 def _record(
-    mark: Callable[[str, Mapping[str, str]], None], test: Tested, error: BdopsError, context: ActContext
+    mark: Callable[[str, Mapping[str, str]], None], test: RestoreTestArgs, error: BdopsError, context: ActionContext
 ) -> None:
     id, at, limits = test.id, datetime.now(UTC).isoformat(timespec="seconds"), test.mark.get(LIMITS, "")
     try:
@@ -60,7 +62,7 @@ def _record(
         context.say(f"{id} does not count as good until this restore test, or a full one, passes")
 
 
-def _hint(error: BdopsError, test: Tested) -> str:
+def _hint(error: BdopsError, test: RestoreTestArgs) -> str:
     """Return the error's hint, unless it is about a job that is still open."""
     if error.code == "RESTORE_NOT_ALLOCATED" and not test.mark:
         return f"Make room for the restore test, or skip it with --accept-risk {UNCONFIRMED}."
@@ -71,10 +73,10 @@ def _hint(error: BdopsError, test: Tested) -> str:
     return "Fix the cause and test this snapshot again by name, or make a new snapshot and test it."
 
 
-def open_failure(records: Iterable[SnapshotRecord]) -> str | None:
+def unresolved_failure(records: Iterable[SnapshotRecord]) -> str | None:
     """Describe the newest failed restore test, unless a newer snapshot has since passed a test that covers it."""
     passed: list[SnapshotRecord] = []
-    for record in reversed(in_order(records)):
+    for record in reversed(oldest_first(records)):
         if record.failed_drill and not any(_supersedes(newer, record) for newer in passed):
             return f"the drill of {record.id} failed: {record.failed_drill}"
         if record.trusted and record.proved_at:

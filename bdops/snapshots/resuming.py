@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING, TypeVar
 from bdops.errors import BdopsError, OperationFailed
 
 if TYPE_CHECKING:
-    from bdops.core.actor import ActContext
+    from bdops.core.actor import ActionContext
 
 Saved = TypeVar("Saved")
 NOT_SAVED = "RESTORE_NOT_SAVED"
 NOT_SAVED_RULE = {NOT_SAVED: "a resumed restore cannot save what it replaces, so the writes of the pause are lost"}
 
 
-def saved_for(id: str) -> str:
+def pre_restore_reason(id: str) -> str:
     """The `reason` of the snapshots that a restore of this one takes."""
     return f"before {id} is restored"
 
@@ -26,7 +26,7 @@ def next_name(id: str, find: Callable[[str], object]) -> str:
     return next(name for number in count(2) if find(name := f"{id}-{number}") is None)
 
 
-def save_again(save: Callable[[], Saved], context: ActContext) -> Saved | None:
+def save_again(save: Callable[[], Saved], context: ActionContext) -> Saved | None:
     """Raises OperationFailed if `save` fails. That can be accepted: a half done restore must have a way to its end."""
     try:
         return save()

@@ -15,7 +15,7 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, S
 from dataclasses import dataclass, replace
 from datetime import datetime, tzinfo
 
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 DELETED = ", deleted since"
 """How the reason ends of a snapshot that stays for something that does not exist any more."""
@@ -146,7 +146,7 @@ def _fates(
         if not snapshot.good and (not good or snapshot.taken_at > good[0].taken_at):
             reasons[snapshot.id].append("not good, and no good one is newer")
     _newest_of_each(ordered, gone, reasons)
-    series = [(holders, f" with {listed(things, 2)}") for holders, things in _series(good, gone)]
+    series = [(holders, f" with {format_list(things, 2)}") for holders, things in _series(good, gone)]
     for holders, of in series:
         _by_rule(holders, keep, zone, reasons, of)
     for holders, of in ((good, ""), *series):
@@ -200,9 +200,9 @@ def _newest_of_each(ordered: Sequence[Candidate], gone: Collection[str], reasons
             continue
         what = "the newest good one with" if snapshot.good else "not good, and no other one has"
         if alive := sorted(new.difference(gone)):
-            reasons[snapshot.id].append(f"{what} {listed(alive, 3)}")
+            reasons[snapshot.id].append(f"{what} {format_list(alive, 3)}")
         if deleted := sorted(new.intersection(gone)):
-            reasons[snapshot.id].append(f"{what} {listed(deleted, 3)}{DELETED}")
+            reasons[snapshot.id].append(f"{what} {format_list(deleted, 3)}{DELETED}")
 
 
 def _series(good: Sequence[Candidate], gone: Collection[str]) -> list[tuple[list[Candidate], list[str]]]:

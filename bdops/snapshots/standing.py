@@ -13,20 +13,20 @@ from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
 from bdops.core.model import Deployment
 from bdops.errors import BdopsError
 from bdops.readings.reading import read_all
-from bdops.snapshots.checks import AGE, PROVED_AGE, age_limit, judge_newest, judge_proof
-from bdops.snapshots.places import default_folder
+from bdops.snapshots.checks import AGE, RESTORE_TEST_AGE, age_limit, evaluate_restore_test_age, evaluate_snapshot_age
+from bdops.snapshots.places import default_directory
 
 if TYPE_CHECKING:
     from bdops.snapshots.record import SnapshotRecord
 
-READ_S = 3.0
+READ_TIMEOUT_S = 3.0
 MADE_AT = "fetched_at"
 """The key of a record's `state` with when it was made, where what is in it is older than that."""
 NONE_ASKED = "the inventory asks for no snapshots (snapshot_dir)"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SnapshotStanding:
+class SnapshotStatus:
     """The snapshots in a folder of the inventory, as their records have them; `folder` None: it names none.
 
     error: why they could not be read. failed: what is wrong with the last one, or with the newest that was drilled.
@@ -53,54 +53,58 @@ class HasSnapshots(Protocol):
     def taken_at(self) -> datetime: ...
 
     @property
-    def backups(self) -> SnapshotStanding | None: ...
+    def backups(self) -> SnapshotStatus | None: ...
 
 
-def read_snapshots(deployment: Deployment, *, timeout_s: float) -> SnapshotStanding:
+def read_snapshots(deployment: Deployment, *, timeout_s: float) -> SnapshotStatus:
     """Those in the inventory's `snapshot_dir`, as `read_folder` does."""
     settings: Any = deployment.settings
-    return read_folder(settings.snapshot_dir, settings.snapshot_max_age_h, deployment, timeout_s=timeout_s)
+    return read_directory_status(settings.snapshot_dir, settings.snapshot_max_age_h, deployment, timeout_s=timeout_s)
 
 
-def read_folder(given: str | None, max_age_h: float, deployment: Deployment, *, timeout_s: float) -> SnapshotStanding:
+def read_directory_status(
+    given: str | None, max_age_h: float, deployment: Deployment, *, timeout_s: float
+) -> SnapshotStatus:
     """Never raises: why they cannot be read is in the answer. A mounted folder may hang: it gets a few seconds."""
     if given is None:
-        return SnapshotStanding(failed=failed_drill_in_default_folder(deployment))
+        return SnapshotStatus(failed=failed_test_in_default_directory(deployment))
     folder = Path(given).expanduser()
     read = partial(_standing, folder, max_age_h, deployment)
-    found = read_all({"backups": read}, timeout_s=min(timeout_s, READ_S))
+    found = read_all({"backups": read}, timeout_s=min(timeout_s, READ_TIMEOUT_S))
     if "backups" in found.values:
-        standing: SnapshotStanding = found.values["backups"]
+        standing: SnapshotStatus = found.values["backups"]
         return standing
-    return SnapshotStanding(folder=str(folder), error=found.unread["backups"])
+    return SnapshotStatus(folder=str(folder), error=found.unread["backups"])
 
 
-def failed_drill_in_default_folder(deployment: Deployment) -> str | None:
+def failed_test_in_default_directory(deployment: Deployment) -> str | None:
     """The inventory asks nothing of these snapshots, so only a failed restore test is reported."""
-    folder = default_folder(deployment.cluster, deployment.component)
+    folder = default_directory(deployment.cluster, deployment.component)
     with suppress(OSError, BdopsError):
         if folder.is_dir():
-            from bdops.snapshots.folder import SnapshotFolder
-            from bdops.snapshots.restore_tests import open_failure
+            from bdops.snapshots.folder import SnapshotDirectory
+            from bdops.snapshots.restore_tests import unresolved_failure
 
-            return open_failure(SnapshotFolder(folder, deployment.component, deployment.cluster).records())
+            return unresolved_failure(SnapshotDirectory(folder, deployment.component, deployment.cluster).records())
     return None
 
 
-def _standing(folder: Path, max_age_h: float, deployment: Deployment) -> SnapshotStanding:
+def _standing(folder: Path, max_age_h: float, deployment: Deployment) -> SnapshotStatus:
     settings: Any = deployment.settings
     # Here, as every state has a SnapshotStanding, and many inventories name no folder.
-    from bdops.snapshots.folder import SnapshotFolder
-    from bdops.snapshots.record import SOME_OF, newest_proved, newest_trusted
-    from bdops.snapshots.restore_tests import open_failure
+    from bdops.snapshots.folder import SnapshotDirectory
+    from bdops.snapshots.record import SOME_OF, newest_tested, newest_trusted
+    from bdops.snapshots.restore_tests import unresolved_failure
 
-    known = SnapshotFolder(folder, deployment.component, deployment.cluster).records()
-    newest, proved = newest_trusted(known), newest_proved(known)
+    known = SnapshotDirectory(folder, deployment.component, deployment.cluster).records()
+    newest, proved = newest_trusted(known), newest_tested(known)
     last = max((r for r in known if r.status != "running"), key=lambda r: (_made_at(r), r.id), default=None)
-    failed = open_failure(known) or next((f"{r.id}: {r.error}" for r in known if r.status == "unknown" and r.by), None)
+    failed = unresolved_failure(known) or next(
+        (f"{r.id}: {r.error}" for r in known if r.status == "unknown" and r.by), None
+    )
     if last and (not last.good or (last.error and all(thing.endswith(SOME_OF) for thing in last.content))):
         failed = f"{last.id}: {last.error}"
-    return SnapshotStanding(
+    return SnapshotStatus(
         folder=str(folder),
         good=sum(r.trusted for r in known),
         newest=newest.id if newest else None,
@@ -124,24 +128,24 @@ def snapshot_checks(component: str) -> tuple[Check[Any], ...]:
     return (
         Check(f"{code}_AGE", judge_age, needs=("backups",), thresholds=(AGE,)),
         Check(f"{code}_FAILED", judge_failed, needs=("backups",)),
-        Check(f"{code}_PROVED_AGE", judge_proved, needs=("backups",), thresholds=(PROVED_AGE,)),
+        Check(f"{code}_PROVED_AGE", judge_proved, needs=("backups",), thresholds=(RESTORE_TEST_AGE,)),
     )
 
 
 def judge_age(state: HasSnapshots, limits: Limits) -> Verdict:
-    return age_of(_read(state), state.taken_at, limits)
+    return age_verdict(_read(state), state.taken_at, limits)
 
 
 def judge_failed(state: HasSnapshots, limits: Limits) -> Verdict:
-    return failed_of(_read(state))
+    return failure_verdict(_read(state))
 
 
 def judge_proved(state: HasSnapshots, limits: Limits) -> Verdict:
-    return proved_of(_read(state), state.taken_at, limits)
+    return restore_test_verdict(_read(state), state.taken_at, limits)
 
 
-def age_of(
-    snapshots: SnapshotStanding,
+def age_verdict(
+    snapshots: SnapshotStatus,
     taken_at: datetime,
     limits: Limits,
     *,
@@ -152,11 +156,13 @@ def age_of(
     if snapshots.error or snapshots.folder is None:
         return _nothing_to_judge(snapshots, none_asked)
     limit = age_limit(limits, snapshots.max_age_h)
-    found, metrics = judge_newest(snapshots.folder, snapshots.newest, snapshots.newest_at, taken_at, limit, metric)
+    found, metrics = evaluate_snapshot_age(
+        snapshots.folder, snapshots.newest, snapshots.newest_at, taken_at, limit, metric
+    )
     return Verdict(found.detail, () if found.severity is Severity.OK else (found,), metrics)
 
 
-def failed_of(snapshots: SnapshotStanding, *, none_asked: str = NONE_ASKED) -> Verdict:
+def failure_verdict(snapshots: SnapshotStatus, *, none_asked: str = NONE_ASKED) -> Verdict:
     """The verdict on the last one."""
     if snapshots.failed:
         where = snapshots.folder or "the default folder"
@@ -166,21 +172,23 @@ def failed_of(snapshots: SnapshotStanding, *, none_asked: str = NONE_ASKED) -> V
     return Verdict("no snapshot has failed since the newest good one")
 
 
-def proved_of(
-    snapshots: SnapshotStanding, taken_at: datetime, limits: Limits, *, none_asked: str = NONE_ASKED
+def restore_test_verdict(
+    snapshots: SnapshotStatus, taken_at: datetime, limits: Limits, *, none_asked: str = NONE_ASKED
 ) -> Verdict:
     """The verdict on the last proof of one."""
     if snapshots.error or snapshots.folder is None:
         return _nothing_to_judge(snapshots, none_asked)
-    return judge_proof(snapshots.folder, snapshots.proved_at, taken_at, limits, snapshots.proved_max_age_d)
+    return evaluate_restore_test_age(
+        snapshots.folder, snapshots.proved_at, taken_at, limits, snapshots.proved_max_age_d
+    )
 
 
-def _read(state: HasSnapshots) -> SnapshotStanding:
+def _read(state: HasSnapshots) -> SnapshotStatus:
     assert state.backups is not None
     return state.backups
 
 
-def _nothing_to_judge(snapshots: SnapshotStanding, none_asked: str) -> Verdict:
+def _nothing_to_judge(snapshots: SnapshotStatus, none_asked: str) -> Verdict:
     if snapshots.error:
         return Verdict(f"the snapshots cannot be read: {snapshots.error}", severity=Severity.UNKNOWN)
     return Verdict(none_asked)

@@ -8,19 +8,19 @@ from types import MappingProxyType
 
 from bdops.arguments import as_json
 from bdops.core.plan import Target
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import OperationFailed, Refused, UsageError
-from bdops.snapshots.arguments import Dated, Deletion, Marking, OfSnapshot
-from bdops.snapshots.census import token_of
+from bdops.snapshots.arguments import DatedArgs, DeleteArgs, MarkArgs, SnapshotArgs
+from bdops.snapshots.census import short_digest
 from bdops.snapshots.record import (
     CLEAN_UP,
     COMPARE,
     CREATE,
     DELETE,
-    DRILL,
     LIMITS,
     MARK,
     RESTORE,
+    RESTORE_TEST,
     SnapshotRecord,
     content_of,
     newest_with,
@@ -85,11 +85,11 @@ def require_new(records: Iterable[SnapshotRecord], id: str) -> None:
             )
 
 
-def is_as_planned(record: SnapshotRecord | None, planned: Dated) -> bool:
+def is_as_planned(record: SnapshotRecord | None, planned: DatedArgs) -> bool:
     return record is not None and planned.taken_at in (None, record.taken_at.isoformat())
 
 
-def require_as_planned(record: SnapshotRecord | None, planned: Dated) -> None:
+def require_as_planned(record: SnapshotRecord | None, planned: DatedArgs) -> None:
     """Raises OperationFailed if the snapshot is gone, or another one was made under its name."""
     if not is_as_planned(record, planned):
         now = f"the one of that name is of {record.taken_at:%Y-%m-%d %H:%M:%S}" if record else "it was deleted"
@@ -104,7 +104,7 @@ def require_as_planned(record: SnapshotRecord | None, planned: Dated) -> None:
 def require_unneeded(
     record: SnapshotRecord,
     known: Iterable[SnapshotRecord],
-    planned: Deletion,
+    planned: DeleteArgs,
     *,
     free: str = "`snapshot need --none` first",
 ) -> None:
@@ -122,7 +122,7 @@ def require_unneeded(
     others = [r for r in known if (r.trusted if record.trusted else r.good) and r.id != record.id]
     alone = not_among(record.content, {*content_of(others), *planned.lost})
     if record.good and (alone or not others):
-        of = f" with {listed(alone, 3)}" if others else ""
+        of = f" with {format_list(alone, 3)}" if others else ""
         raise OperationFailed(
             f"{record.id} must not go: it is the last good one{of}",
             where=record.destination,
@@ -131,7 +131,7 @@ def require_unneeded(
         )
 
 
-def create_target(args: OfSnapshot, note: str) -> Target:
+def create_target(args: SnapshotArgs, note: str) -> Target:
     return Target(name=args.id, acts=(CREATE,), role="backup", note=note, args=as_json(args))
 
 
@@ -161,7 +161,7 @@ def prune_targets(
             role="backup",
             note="; ".join((*f.reasons, *told_lost(lost.get(f.snapshot.id, ())))),
             args=as_json(
-                Deletion(
+                DeleteArgs(
                     id=f.snapshot.id,
                     destination=destination,
                     taken_at=f.snapshot.taken_at.isoformat(),
@@ -177,7 +177,7 @@ def prune_targets(
 
 def told_lost(things: Sequence[str]) -> tuple[str, ...]:
     """In words for a plan; none for nothing."""
-    return (f"in no good one any more: {listed(things, 6)}",) if things else ()
+    return (f"in no good one any more: {format_list(things, 6)}",) if things else ()
 
 
 def hold_target(record: SnapshotRecord, reason: str) -> Target:
@@ -186,17 +186,17 @@ def hold_target(record: SnapshotRecord, reason: str) -> Target:
 
 def mark_target(record: SnapshotRecord, mark: Mapping[str, str], note: str) -> Target:
     """Note something of a snapshot: see record.marked."""
-    args = Marking(id=record.id, destination=record.destination, taken_at=record.taken_at.isoformat(), mark=mark)
+    args = MarkArgs(id=record.id, destination=record.destination, taken_at=record.taken_at.isoformat(), mark=mark)
     return Target(name=record.id, acts=(MARK,), role="backup", note=note, args=as_json(args))
 
 
-def restore_target(args: OfSnapshot, note: str) -> Target:
+def restore_target(args: SnapshotArgs, note: str) -> Target:
     return Target(name=args.id, acts=(RESTORE,), role="backup", note=note, args=as_json(args))
 
 
-def drill_target(
+def restore_test_target(
     record: SnapshotRecord,
-    args: OfSnapshot,
+    args: SnapshotArgs,
     note: str,
     at: datetime,
     how: str = "restored beside and compared",
@@ -210,11 +210,11 @@ def drill_target(
     mark = {"kind": "proved", "at": at.isoformat(timespec="seconds"), "how": how}
     if limits:
         mark["how"] += f" ({', '.join(limits)[:200]})"
-        mark[LIMITS] = " ".join(sorted(map(token_of, limits)))
-    proved = Marking(id=args.id, destination=args.destination, taken_at=record.taken_at.isoformat(), mark=mark)
+        mark[LIMITS] = " ".join(sorted(map(short_digest, limits)))
+    proved = MarkArgs(id=args.id, destination=args.destination, taken_at=record.taken_at.isoformat(), mark=mark)
     return Target(
         name=args.id,
-        acts=(DRILL, COMPARE, MARK, CLEAN_UP),
+        acts=(RESTORE_TEST, COMPARE, MARK, CLEAN_UP),
         role="backup",
         note=note,
         args=as_json(args) | as_json(proved),

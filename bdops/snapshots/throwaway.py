@@ -14,7 +14,7 @@ import time
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from bdops.core.actor import DONE, ActContext, Progress, pending
+from bdops.core.actor import DONE, ActionContext, Progress, pending
 from bdops.errors import ConfigError, OperationFailed
 
 LOCALHOST = "127.0.0.1"
@@ -62,8 +62,8 @@ def launch(folder: Path, argv: Sequence[str]) -> subprocess.Popen[bytes]:
     return child
 
 
-def await_serving(
-    folder: Path, serves: Callable[[], bool], context: ActContext, *, what: str, timeout_s: float, hint: str
+def wait_until_serving(
+    folder: Path, serves: Callable[[], bool], context: ActionContext, *, what: str, timeout_s: float, hint: str
 ) -> None:
     """Wait until the server of a folder serves. Raises OperationFailed (DRILL_NO_START) with the end of its log."""
     deadline = time.monotonic() + timeout_s
@@ -71,12 +71,12 @@ def await_serving(
         ended = not processes(folder)
         if ended or time.monotonic() > deadline:
             why = "ended" if ended else f"does not serve after {timeout_s:.0f} s"
-            raise no_start(folder, f"{what} {why}", hint)
+            raise start_failure(folder, f"{what} {why}", hint)
         context.waiting(f"{what} to serve")
         context.wait(INTERVAL_S)
 
 
-def no_start(folder: Path, what: str, hint: str) -> OperationFailed:
+def start_failure(folder: Path, what: str, hint: str) -> OperationFailed:
     return OperationFailed(
         f"{what}; its log says: {log_tail(folder)}", where=str(folder), hint=hint, code="DRILL_NO_START"
     )
@@ -100,7 +100,7 @@ def remove(folder: Path) -> None:
         raise OperationFailed("the folder of the throw-away server cannot be removed", where=str(folder))
 
 
-def removed(folder: Path) -> Progress:
+def removal_progress(folder: Path) -> Progress:
     if processes(folder):
         return pending("the throw-away server to end")
     return pending("its folder to be removed") if folder.exists() else DONE

@@ -80,7 +80,7 @@ def parse_json(data: bytes, where: str, *, code: str | None = None) -> Any:
     raise ConfigError(reason, where=where, hint=LIMITS_HINT, code=code)
 
 
-def refuse_newer(version: object, known: int, what: str, where: str, *, code: str | None = None) -> None:
+def reject_newer_version(version: object, known: int, what: str, where: str, *, code: str | None = None) -> None:
     """Raise ConfigError with `code` if a file's format `version` is above the `known` one."""
     if isinstance(version, int) and version > known:
         raise ConfigError(

@@ -12,7 +12,7 @@ from bdops.cli.pages import write_check_page, write_job_page, write_plan_page
 from bdops.cli.session import Session
 from bdops.core.cause import Place
 from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.conclusion import Survey, conclude
+from bdops.core.conclusion import Survey, summarize_results
 from bdops.core.gate import Permission, Reason
 from bdops.core.plan import Plan, Step
 from bdops.core.result import Column, Report, Table
@@ -20,7 +20,7 @@ from bdops.core.review import Review
 from bdops.jobs.journal import Journal
 from bdops.jobs.saved import with_review
 from bdops.jobs.store import JobStore
-from bdops.render.figures import figures_of
+from bdops.render.figures import save_report
 from tests.contract.cli import bdops
 
 UNIT = Path(__file__).parents[1] / "unit"
@@ -43,7 +43,7 @@ def survey_of(hosts: int, words: str = "it does not answer") -> Survey:
         )
         for code, found in (("KAFKA_BROKER_FENCED", (down,)), ("KAFKA_DISK", full), ("KAFKA_UNDER_REPLICATED", behind))
     ]
-    return conclude(results, where, NOW)
+    return summarize_results(results, where, NOW)
 
 
 def plan_of(hosts: int, words: str = "in sync") -> Plan:
@@ -75,7 +75,7 @@ def plan_of(hosts: int, words: str = "in sync") -> Plan:
         consequences=(words,),
         accepted=(risk.rule,),
     )
-    return with_review(plan, Review(figures=figures_of(report), waits=(risk,), accepted=(risk,), way_back=(words,)))
+    return with_review(plan, Review(figures=save_report(report), waits=(risk,), accepted=(risk,), way_back=(words,)))
 
 
 def write_paused_job(session: Session, folder: Path, plan: Plan, words: str) -> None:

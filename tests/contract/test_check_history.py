@@ -20,7 +20,7 @@ from bdops.core.conclusion import Survey
 from bdops.errors import UsageError
 from bdops.history.store import History
 from bdops.readings.state_file import load_state
-from bdops.readings.survey import judge_states
+from bdops.readings.survey import check_states
 from bdops.registry import component
 from tests.contract.cli import Ran, bdops
 
@@ -49,7 +49,7 @@ def inventory(tmp_path: Path) -> str:
 def judged() -> Survey:
     """What the checks say of the saved state."""
     kafka = component("kafka")
-    return judge_states([(kafka, load_state(STATE, {"kafka": kafka.state}))])
+    return check_states([(kafka, load_state(STATE, {"kafka": kafka.state}))])
 
 
 def seeded(home: Path) -> History:

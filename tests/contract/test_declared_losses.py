@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bdops.core.loss import Destroys, NoLoss
-from bdops.core.plan import SERVICE_ACTS, Step
+from bdops.core.plan import SERVICE_ACTIONS, Step
 from bdops.hosts.ssh import SshPool
 from bdops.inventory.load import load_inventory
-from bdops.jobs.playbook import PlaybookActor
+from bdops.jobs.playbook import PlaybookDriver
 from bdops.registry import COMPONENTS, READ_ONLY, component, settings
 
 SYSTEMS = [name for name in COMPONENTS if name not in READ_ONLY]
@@ -26,7 +26,7 @@ clusters:
 def actor(request, tmp_path):
     name = request.param
     if name == "playbook":
-        return PlaybookActor("prod", None)
+        return PlaybookDriver("prod", None)
     path = tmp_path / "inventory.yaml"
     path.write_text(f"{INVENTORY}      {'zk' if name == 'host' else name}: {{hosts: node1}}\n")
     (cluster,) = load_inventory(path, {name: settings(name) for name in COMPONENTS}).clusters
@@ -37,7 +37,7 @@ def test_each_action_has_exactly_one_declaration(actor):
     actions = actor.actions(Step(id="1", component=actor.component, name="x", acts=()))
     effects = actor.effects()
     assert actions
-    assert effects.keys() - SERVICE_ACTS == actions.keys()
+    assert effects.keys() - SERVICE_ACTIONS == actions.keys()
     for name, effect in effects.items():
         assert isinstance(effect, NoLoss | Destroys), name
 

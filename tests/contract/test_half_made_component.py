@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.gate import Budget, GateFacts, describe, judge
+from bdops.core.gate import Budget, GateFacts, describe, evaluate
 from bdops.registry import COMPONENTS, settings
 from tests.contract.cli import environment
 
@@ -54,7 +54,7 @@ def test_a_command_names_the_part_that_is_not_written_yet(beacon: Path, part: st
 def test_a_refusal_without_objects_has_no_gap() -> None:
     names = frozenset({"a"})
     facts = GateFacts(names=names, budgets=(Budget("BEACON_COAST", names, 0, "it would be dark"),))
-    assert describe(judge(facts, names).reasons[0]) == "BEACON_COAST: it would be dark"
+    assert describe(evaluate(facts, names).reasons[0]) == "BEACON_COAST: it would be dark"
 
 
 @pytest.mark.parametrize("name", COMPONENTS)

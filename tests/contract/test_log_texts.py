@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 import bdops.components
-from bdops.readings.log_texts import read_troubles
+from bdops.readings.log_texts import load_rules
 from bdops.registry import component
 from tests.contract.test_shown_commands import complaint
 
@@ -21,7 +21,7 @@ VARIABLES = ("_PROPERTIES", "_HEAPSIZE", "_OPTS", "_HOME", "_TMPDIR", "_USER", "
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.parent.name)
 def test_every_entry_is_told_for_something_of_its_own(page: Path) -> None:
-    for troubles in read_troubles(page.parent.name).values():
+    for troubles in load_rules(page.parent.name).values():
         told = [(trouble.marks, re.compile(trouble.pattern), trouble.times) for trouble in troubles]
         assert len(told) == len(set(told))
 
@@ -51,7 +51,7 @@ def test_every_word_is_used(page: Path) -> None:
 def test_an_advice_names_checks_and_commands_that_there_are(page: Path) -> None:
     name = page.parent.name
     codes = {check.code for check in component(name).checks}
-    troubles = [trouble for found in read_troubles(name).values() for trouble in found]
+    troubles = [trouble for found in load_rules(name).values() for trouble in found]
     advice = " ".join(trouble.advice_in_both_cases for trouble in troubles)
     named = re.findall(rf"\b{name.upper()}_[A-Z_]+", advice)
     assert [code for code in named if code not in codes and not code.endswith(VARIABLES)] == []
@@ -61,7 +61,7 @@ def test_an_advice_names_checks_and_commands_that_there_are(page: Path) -> None:
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.parent.name)
 def test_no_pattern_is_slow_in_a_long_line_that_is_nearly_its_own(page: Path) -> None:
     """One took half a minute for an exception of 4 kB."""
-    for trouble in (trouble for found in read_troubles(page.parent.name).values() for trouble in found):
+    for trouble in (trouble for found in load_rules(page.parent.name).values() for trouble in found):
         words = " ".join(re.findall(r"[\w/ ]{5,}", trouble.pattern)) or trouble.marks[0]
         began = time.process_time()
         trouble.lines_in(f"{' '.join(trouble.marks)} {f'{words} ' * (3000 // len(words) + 1)}")

@@ -10,14 +10,14 @@ from pathlib import Path
 import pytest
 
 import bdops.components
-from bdops.readings.log_texts import read_parts
+from bdops.readings.log_texts import load_subsystems
 
 SYSTEMS = sorted(page.parent.name for page in Path(bdops.components.__path__[0]).glob("*/parts.yaml"))
 
 
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_no_pattern_of_a_part_fits_every_error(system: str) -> None:
-    table = read_parts(system)
+    table = load_subsystems(system)
     notes = (note for notes in (*table.leads, *table.notes, *table.ids) for note in notes)
     for part in (*table.parts, *notes):
         assert not any(re.search(pattern, "x") for pattern in (part.words, part.code, part.weak, part.unless))

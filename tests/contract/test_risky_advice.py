@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bdops import components
-from bdops.readings.log_texts import read_troubles
+from bdops.readings.log_texts import load_rules
 
 SYSTEMS = sorted(file.parent.name for file in Path(components.__file__).parent.glob("*/logs.yaml"))
 WARNINGS = {
@@ -41,7 +41,7 @@ WARNINGS = {
 
 @pytest.mark.parametrize(("step", "warning"), WARNINGS.items())
 def test_a_risky_step_comes_with_its_warning(step: str, warning: str) -> None:
-    troubles = (one for system in SYSTEMS for kind in read_troubles(system).values() for one in kind)
+    troubles = (one for system in SYSTEMS for kind in load_rules(system).values() for one in kind)
     risky = [one.advice_in_both_cases for one in troubles if re.search(step, one.advice_in_both_cases)]
     assert risky, "no advice names this step any more"
     assert not (bare := [advice for advice in risky if not re.search(warning, advice)]), "\n".join(bare)

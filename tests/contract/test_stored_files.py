@@ -28,7 +28,7 @@ from bdops.jobs.saved import saved_plan
 from bdops.jobs.store import Job
 from bdops.readings.state_file import load_state
 from bdops.registry import COMPONENTS, component, settings
-from bdops.snapshots.folder import SnapshotFolder
+from bdops.snapshots.folder import SnapshotDirectory
 
 RECORDED_AT = datetime(2026, 11, 23, 12, tzinfo=UTC)
 KAFKA_SNAPSHOT = "13fa7b03/kafka-snapshots/lab-20270109-200011"
@@ -129,7 +129,7 @@ def test_a_kafka_plan_and_its_layout_open(stored: Path) -> None:
 
 @pytest.mark.parametrize(("system", "cluster", "size_bytes"), [("kafka", "lab", 11490), ("zk", "lab2", 1172)])
 def test_a_snapshot_record_opens_and_matches_its_file(stored: Path, system: str, cluster: str, size_bytes: int) -> None:
-    folder = SnapshotFolder(folder=stored / f"13fa7b03/{system}-snapshots", component=system, cluster=cluster)
+    folder = SnapshotDirectory(folder=stored / f"13fa7b03/{system}-snapshots", component=system, cluster=cluster)
     (record,) = folder.records()
     assert (record.status, record.size_bytes) == ("complete", size_bytes)
     folder.verify(record)
@@ -183,7 +183,7 @@ def test_a_newer_snapshot_record_is_unknown(stored: Path) -> None:
     file = stored / f"{KAFKA_SNAPSHOT}.json"
     make_newer(file, "bdops_backup")
     before = contents(stored)
-    (record,) = SnapshotFolder(folder=file.parent, component="kafka", cluster="lab").records()
+    (record,) = SnapshotDirectory(folder=file.parent, component="kafka", cluster="lab").records()
     assert record.status == "unknown"
     assert f"format {NEWER}" in (record.error or "")
     assert contents(stored) == before

@@ -154,9 +154,9 @@ def _import_all() -> None:
 def _read_texts() -> None:
     """What `log` knows of each system is the same for all commands, and takes a tenth of a second to read."""
     from bdops import components
-    from bdops.readings.log_texts import read_parts, read_troubles
+    from bdops.readings.log_texts import load_rules, load_subsystems
 
-    for name, read in (("logs.yaml", read_troubles), ("parts.yaml", read_parts)):
+    for name, read in (("logs.yaml", load_rules), ("parts.yaml", load_subsystems)):
         for file in Path(components.__path__[0]).glob(f"*/{name}"):
             read(file.parent.name)
 

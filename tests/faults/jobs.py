@@ -15,7 +15,7 @@ from typing import Any
 
 from bdops.core.plan import Plan
 from bdops.hosts.ssh import SshPool
-from bdops.jobs.fold import JobState, fold
+from bdops.jobs.fold import JobState, replay
 from bdops.jobs.journal import Event, read_journal
 from bdops.jobs.lease import read_leases
 from bdops.jobs.store import Job
@@ -153,7 +153,7 @@ def newest_events(lab: Lab) -> list[Event]:
 
 
 def newest_state(lab: Lab) -> JobState:
-    return fold(newest_events(lab))
+    return replay(newest_events(lab))
 
 
 def newest_plan(lab: Lab) -> Plan:

@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.core.board import Owner
+from bdops.core.board import LeaseOwner
 from bdops.hosts.ssh import SshPool
 from bdops.jobs.journal import read_journal
 from bdops.jobs.lease import Lease, LeaseHeld, LeaseLost
@@ -119,7 +119,7 @@ def test_a_second_operator_is_told_who_is_at_work(lab: Lab, home: Path, bdops: B
 def test_a_dead_owners_lease_is_taken_over_when_it_has_run_out_and_a_live_ones_is_not(lab: Lab) -> None:
     hosts = list({i.host.name: i.host for i in lab.deployment("zk").instances}.values())
     with SshPool(hosts) as pool:
-        mine, other = (Lease(pool, "faults", hosts, Owner(job=j, command="x", by="ops")) for j in ("one", "two"))
+        mine, other = (Lease(pool, "faults", hosts, LeaseOwner(job=j, command="x", by="ops")) for j in ("one", "two"))
         mine.take()
         try:
             with pytest.raises(LeaseHeld, match="job one"):

@@ -13,11 +13,11 @@ from bdops.core.cause import Place, common_cause
 from bdops.core.checks import CheckResult, Finding, Severity
 from bdops.core.log_messages import explain
 from bdops.core.model import Deployment
-from bdops.core.why import Causes, problems_of
-from bdops.inventory.discovered import Named, asked
+from bdops.core.why import CauseGraph, find_problems
+from bdops.inventory.discovered import SeedAddress, seed_instance
 from bdops.net import failures
 from bdops.net.http import Http
-from bdops.readings.doors import port_doors
+from bdops.readings.doors import port_endpoints
 from bdops.readings.state_file import load_state
 from bdops.registry import causation, component
 from tests.answers import check_of, checks_of
@@ -55,7 +55,7 @@ def test_pods_that_are_gone_with_their_names_are_an_outage(
         return frozenset({"10.96.0.1"} if dns else ())
 
     monkeypatch.setattr(failures, "addresses_by_dns", resolve)
-    one = asked(Named.of(name, "pod-0.hs.prod.svc.nowhere.invalid"), {})
+    one = seed_instance(SeedAddress.of(name, "pod-0.hs.prod.svc.nowhere.invalid"), {})
     deployment = Deployment(cluster="prod", component=name, instances=(one,), settings=one.settings)
     found = check_of(component(name).read_state(deployment, timeout_s=5), OF_SERVERS[name])
     assert found.severity is (C if dns else Severity.UNKNOWN)
@@ -67,7 +67,7 @@ def test_pods_that_are_gone_with_their_names_are_an_outage(
 
 def test_a_pod_without_a_name_needs_no_other_address(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(failures, "addresses_by_dns", lambda _: {"10.96.0.1"})
-    (found,) = visits(port_doors({"port": 1}, "pod-0.hs.prod.svc.nowhere.invalid"))
+    (found,) = visits(port_endpoints({"port": 1}, "pod-0.hs.prod.svc.nowhere.invalid"))
     assert (found.change, "kubectl get pods" in (found.hint or "")) == (None, True)
 
 
@@ -228,8 +228,8 @@ def test_a_host_with_more_work_than_it_can_do_explains_slow_servers(told: str, d
     found = check_of(state(busy, replace(host(2), load=0.4), host(3)), "HOST_PRESSURE")
     assert [detail in f.detail for f in found.objects if detail] == ([True] if detail else [])
     slow = result("ZK_LATENCY", W, "prod/zk/node1")
-    problems = problems_of([found, slow])
-    links = Causes(problems, causation()).of(problems[-1])
+    problems = find_problems([found, slow])
+    links = CauseGraph(problems, causation()).of(problems[-1])
     assert [link.cause.code for link in links] == (["HOST_PRESSURE"] if detail else [])
 
 

@@ -20,7 +20,7 @@ from bdops.components.hdfs.read import read_router
 from bdops.components.hdfs.settings import Settings
 from bdops.components.hdfs.state import HdfsState, Leaving, Pending, SlowServer, VolumeState
 from bdops.core.checks import Severity, run_checks
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.errors import Unreachable
 from bdops.hadoop.http import HttpServer
 from tests.answers import check_of, checks_of
@@ -55,7 +55,7 @@ class TestNameNodes:
         assert can_stop(state, "node1/zkfc", "node2/zkfc").verdict is not Permission.OK
         assert can_stop(state, "node1/namenode").verdict is Permission.WAIT
         during_a_job = gate_facts(state, {"last_txid": 81235})
-        assert judge(during_a_job, ["prod/hdfs/node1/zkfc"]).verdict is Permission.WAIT
+        assert evaluate(during_a_job, ["prod/hdfs/node1/zkfc"]).verdict is Permission.WAIT
 
     def test_no_namenode_that_ended_is_formatted(self, tmp_path: Path) -> None:
         """`NameNode is not formatted`, said its log: a volume was not there.

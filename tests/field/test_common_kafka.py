@@ -34,7 +34,7 @@ from bdops.components.kafka.state import (
 )
 from bdops.components.kafka.versions import release_of_level, release_of_requests
 from bdops.core.checks import CheckResult, Severity, run_checks
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.core.model import CheckOverride
 from tests.unit.kafka.kit import cluster, name, partition, topic
 
@@ -89,7 +89,7 @@ def test_observers_hold_up_no_restart() -> None:
     topics = (topic("async", ((1, 2, 3, 4), (1, 2))),)
     settings = {"async": {"min.insync.replicas": "1", "confluent.placement.constraints": '{"observers":[{"count":2}]}'}}
     state = cluster(4, *with_observers(topics, settings), topic_configs=settings)
-    assert {judge(gate_facts(state), [name(n)], ()).verdict for n in (1, 3)} == {Permission.OK}
+    assert {evaluate(gate_facts(state), [name(n)], ()).verdict for n in (1, 3)} == {Permission.OK}
     # One that was promoted is in sync, and counts.
     promoted = replace(topics[0].partitions[0], isr=(1, 3), observers=(3, 4))
     assert promoted.to_sync == (1, 2, 3)

@@ -18,7 +18,7 @@ import pytest
 
 from bdops.components.zk import host_logs, log_lines
 from bdops.components.zk.component import COMPONENT
-from bdops.components.zk.log_lines import MESSAGES
+from bdops.components.zk.log_lines import LOG_RULES
 from bdops.components.zk.read import read_state
 from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
 from bdops.core.checks import CheckResult, Severity, run_checks
@@ -434,7 +434,7 @@ def test_a_log_from_elsewhere_is_explained_without_a_claim_about_the_other_serve
     """
     killed = "java.io.IOException: The current epoch, 4, is older than the last zxid, 21474836481"
     text = LOG.replace("java.io.EOFException", killed)
-    rows = list(log_report(text.splitlines(), MESSAGES).tables[0].rows)
+    rows = list(log_report(text.splitlines(), LOG_RULES).tables[0].rows)
     assert [row["means"].split()[0:3] for row in rows] == [["it", "was", "killed,"], ["the", "name", "of"]]
     assert "Are the others a quorum without it?" in rows[0]["advice"]
     assert "Delete nothing" in rows[0]["advice"]
@@ -447,7 +447,7 @@ def test_a_long_log_counts_what_a_few_lines_do_not_show() -> None:
     """
     refused = f"{CHANNEL} zoo2/172.18.0.3:3888"
     text = [refused, "INFO FOLLOWING - LEADER ELECTION TOOK - 40 MS", *["INFO Expiring session 0x1, timeout"] * 30]
-    assert [row["times"] for row in log_report(text, MESSAGES).tables[0].rows] == [30]
+    assert [row["times"] for row in log_report(text, LOG_RULES).tables[0].rows] == [30]
 
 
 def test_what_does_no_harm_is_said_to_do_none() -> None:
@@ -459,7 +459,7 @@ def test_what_does_no_harm_is_said_to_do_none() -> None:
         "WARN Connection request from old client /127.0.0.1:54934; will be dropped if server is in r-o mode",
         "WARN Unable to read additional data from client sessionid 0x0, likely client has closed socket",
     ]
-    rows = list(log_report(text, MESSAGES).tables[0].rows)
+    rows = list(log_report(text, LOG_RULES).tables[0].rows)
     assert [row["advice"].startswith("No harm") for row in rows] == [True, True]
 
 
@@ -474,5 +474,5 @@ def test_what_does_no_harm_is_said_to_do_none() -> None:
 )
 def test_the_log_of_a_client_is_explained_too(line: str, advice: str) -> None:
     """Most people see the client's message first, and bring that."""
-    (row,) = log_report([line], MESSAGES).tables[0].rows
+    (row,) = log_report([line], LOG_RULES).tables[0].rows
     assert advice in row["advice"]

@@ -20,7 +20,7 @@ from bdops.components.kafka.gates import gate_facts as kafka_facts
 from bdops.components.kafka.state import Group, GroupSample
 from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
 from bdops.core.checks import Severity
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.readings.state_file import save_state
 from tests.answers import check_of
 from tests.field import test_reports_hdfs_datanodes as hdfs
@@ -89,7 +89,7 @@ def test_one_broker_coordinates_all_groups() -> None:
     """One replica is the usual cause, and not in the report. https://github.com/bitnami/charts/issues/12815"""
     state = kafka.cluster(3, kafka.topic("t", (1, 2, 3)), kafka.topic("__consumer_offsets", *[(1,)] * 50), minimum=1)
     assert "set-replication 3" in (check_of(state, "KAFKA_RF_LOW").hint or "")
-    assert judge(kafka_facts(state), [kafka.name(1)]).verdict is Permission.REFUSE
+    assert evaluate(kafka_facts(state), [kafka.name(1)]).verdict is Permission.REFUSE
     said = check_of(state, "KAFKA_LEADER_SKEW").hint or ""
     assert "only replica of 50 partitions" in said
     assert "leaders balance" not in said
@@ -127,7 +127,7 @@ def test_the_standby_has_been_down_for_weeks() -> None:
     down = NameNodeState(instance=standby.instance, error="refused", error_kind="not_running")
     state = replace(state, namenodes=(active, down))
     assert "-saveNamespace" in (check_of(state, "HDFS_CHECKPOINT_AGE").hint or "")
-    assert judge(hdfs_facts(state), [active.instance]).verdict is Permission.REFUSE
+    assert evaluate(hdfs_facts(state), [active.instance]).verdict is Permission.REFUSE
 
 
 def test_a_journalnode_comes_back_on_a_new_machine() -> None:

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from bdops.components.doris.gates import gate_facts
-from bdops.components.doris.log_lines import MESSAGES
-from bdops.components.hive.log_lines import MESSAGES as HIVE
+from bdops.components.doris.log_lines import LOG_RULES
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.core.checks import WORTH_A_LOOK
 from bdops.core.log_messages import explain
 from tests.unit.doris.test_doris_checks import Change, judged, seen, set_, words, wrong
@@ -78,7 +78,7 @@ def test_a_yes_names_the_work_that_the_stop_hits(tmp_path: Path) -> None:
     ],
 )
 def test_an_error_of_doris_is_known_in_its_own_words(text: str, said: str) -> None:
-    [(trouble, _, _)] = explain([text], MESSAGES)
+    [(trouble, _, _)] = explain([text], LOG_RULES)
     assert said in trouble.advice
 
 
@@ -93,7 +93,7 @@ def test_an_error_of_doris_is_known_in_its_own_words(text: str, said: str) -> No
     ],
 )
 def test_a_line_of_a_healthy_doris_is_no_trouble(line: str) -> None:
-    assert list(explain([line] * 70, MESSAGES)) == []
+    assert list(explain([line] * 70, LOG_RULES)) == []
 
 
 @pytest.mark.parametrize(

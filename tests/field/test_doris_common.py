@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from bdops.components.doris.component import COMPONENT
-from bdops.core.why import Causes, problems_of
+from bdops.core.why import CauseGraph, find_problems
 from tests.field.test_hive_doris_loads_and_restarts import advice
 from tests.unit.doris.test_doris_checks import NEW_AND_OLD, Change, judged, seen, set_, words, wrong
 from tests.unit.doris.test_doris_gates import against
@@ -53,9 +53,9 @@ def test_a_known_reason_of_a_pause_has_its_advice(tmp_path: Path) -> None:
 
 
 def test_a_backend_that_is_down_explains_loads_that_stay_committed(tmp_path: Path) -> None:
-    problems = problems_of(judged(seen(tmp_path, STUCK, set_("be3", runs=False))).values())
+    problems = find_problems(judged(seen(tmp_path, STUCK, set_("be3", runs=False))).values())
     stuck = next(p for p in problems if p.code == "DORIS_LOADS_STUCK")
-    assert [link.cause.code for link in Causes(problems, COMPONENT.causation).of(stuck)] == ["DORIS_BE_DOWN"]
+    assert [link.cause.code for link in CauseGraph(problems, COMPONENT.causation).of(stuck)] == ["DORIS_BE_DOWN"]
 
 
 def test_the_next_backend_waits_for_the_first_report_of_one_that_is_back(tmp_path: Path) -> None:

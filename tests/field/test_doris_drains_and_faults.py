@@ -11,7 +11,7 @@ from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.gates import gate_facts
 from bdops.components.doris.read import read_state
-from bdops.core.checks import Severity, needed_readings
+from bdops.core.checks import Severity, required_fields
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, first_be
 from tests.field.test_hive_doris_neighbours import told
 from tests.field.test_reports_hive_doris import result
@@ -86,7 +86,7 @@ def test_a_check_reads_the_replicas_of_tables_during_a_decommission(
     cluster = Cluster("3.0", tables={"wide": (4, holders)}, scheduled=[("RUNNING", "", 1)])
     cluster.backends["be4"].draining = True
     with served(cluster, tmp_path) as live:
-        state = read_state(live.deployment, timeout_s=30, readings=needed_readings(DORIS.checks, {}))
+        state = read_state(live.deployment, timeout_s=30, readings=required_fields(DORIS.checks, {}))
     assert ("too few for the 4 replicas of shop.wide" in words(state)) is is_stuck
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES
+from bdops.components.doris.log_lines import LOG_RULES
 from tests.field.test_hive_doris_hung_workers_and_untold_limits import read
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
@@ -336,11 +336,13 @@ ERRORS = [
 
 @pytest.mark.parametrize(("step", "error"), ERRORS, ids=[step for step, _ in ERRORS])
 def test_an_error_gets_the_step_that_helps(step: str, error: str) -> None:
-    assert step in said(MESSAGES, error)
+    assert step in said(LOG_RULES, error)
 
 
 def test_an_earlier_failed_start_does_not_hide_a_crash() -> None:
-    assert "crashed" in said(MESSAGES, "start_be.sh: line 3: doris_be: Permission denied\nstart time: Mon\n*** SIGSEGV")
+    assert "crashed" in said(
+        LOG_RULES, "start_be.sh: line 3: doris_be: Permission denied\nstart time: Mon\n*** SIGSEGV"
+    )
 
 
 @pytest.mark.parametrize(
@@ -349,7 +351,7 @@ def test_an_earlier_failed_start_does_not_hide_a_crash() -> None:
 def test_an_old_backup_is_not_the_metadata_of_the_frontend(frame: str, is_of_backup: bool) -> None:
     # https://github.com/apache/doris/pull/8816; the stack is inferred.
     told = said(
-        MESSAGES,
+        LOG_RULES,
         "java.lang.IllegalArgumentException: Could not set meta version to 93 since it is lower than minimum required "
         f"version 100\n\tat org.apache.doris.{frame}(A.java:1)",
     )
@@ -374,7 +376,7 @@ def test_a_job_is_not_blamed_on_a_backend(kind: str, job: tuple[str, float, str]
 def test_a_frontend_was_added_by_its_name() -> None:
     # https://github.com/apache/doris/issues/27421
     line = "failed to get fe node type from helper node: HostInfo{host='hadoop102', port=9010}."
-    assert "by the address that its log names" in said(MESSAGES, line)
+    assert "by the address that its log names" in said(LOG_RULES, line)
 
 
 @pytest.mark.parametrize("score", [7, 479])

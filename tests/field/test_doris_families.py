@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 
 from bdops.components.doris.component import COMPONENT
-from bdops.components.doris.log_lines import MESSAGES
+from bdops.components.doris.log_lines import LOG_RULES
 from bdops.components.doris.state import Commit, Database, Disk, DorisState, Job, Loads, Quota, Repair
 from bdops.core.checks import WORTH_A_LOOK, Severity
 from bdops.core.log_messages import explain
-from bdops.core.why import Causes, problems_of
+from bdops.core.why import CauseGraph, find_problems
 from tests.field.test_reports_hive_doris import OLAP
 from tests.unit.doris.answers import clock
 from tests.unit.doris.test_doris_checks import Change, judged, seen, set_, words, wrong
@@ -174,9 +174,9 @@ def test_a_hint_follows_the_state(state: DorisState, code: str, said: str) -> No
 
 def test_compaction_explains_loads_that_fail_of_too_many_versions() -> None:
     failing = (Loads(database="shop", done=0, failed=9, reason=TOO_MANY, label="a"),)
-    problems = problems_of(judged(replace(figures(compaction={"a:1": 2000}), loads=failing)).values())
+    problems = find_problems(judged(replace(figures(compaction={"a:1": 2000}), loads=failing)).values())
     symptom = next(p for p in problems if p.code == "DORIS_LOADS_FAILING")
-    assert [link.cause.code for link in Causes(problems, COMPONENT.causation).of(symptom)] == ["DORIS_COMPACTION"]
+    assert [link.cause.code for link in CauseGraph(problems, COMPONENT.causation).of(symptom)] == ["DORIS_COMPACTION"]
 
 
 CLIENT = "ERROR 1105 (HY000): errCode = 2, detailMessage = "
@@ -235,7 +235,7 @@ ERRORS = [
 
 @pytest.mark.parametrize(("text", "said"), ERRORS)
 def test_an_error_has_the_advice_of_its_family(text: str, said: str) -> None:
-    [(trouble, _, _)] = explain(text.splitlines(), MESSAGES)
+    [(trouble, _, _)] = explain(text.splitlines(), LOG_RULES)
     assert said in trouble.advice
 
 
@@ -256,4 +256,4 @@ def test_an_error_has_the_advice_of_its_family(text: str, said: str) -> None:
     ],
 )
 def test_a_line_of_a_healthy_server_is_no_trouble(line: str) -> None:
-    assert list(explain([line] * 70, MESSAGES)) == []
+    assert list(explain([line] * 70, LOG_RULES)) == []

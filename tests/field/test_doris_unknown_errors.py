@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES
-from bdops.core.log_evidence import LogEnd, brought
+from bdops.components.doris.log_lines import LOG_RULES
+from bdops.core.log_evidence import LogTail, new_log_lines
 from bdops.render.logs import log_report
 from tests.unit.doris.test_doris_checks import judged, seen, set_
 
@@ -55,13 +55,13 @@ MISLEADS = {
 
 
 def by_log(text: str) -> str:
-    report = log_report(text.split("\n"), MESSAGES, "doris")
+    report = log_report(text.split("\n"), LOG_RULES, "doris")
     return " ".join(str(row["advice"]) for row in report.tables[0].rows) or str(report.facts["_advice"])
 
 
 def by_why(text: str) -> str:
-    log = LogEnd(server="file", system="doris", lines=tuple(text.split("\n")))
-    return " ".join(one.hint for one in brought(log, MESSAGES)).replace("\n", " ")
+    log = LogTail(server="file", system="doris", lines=tuple(text.split("\n")))
+    return " ".join(one.hint for one in new_log_lines(log, LOG_RULES)).replace("\n", " ")
 
 
 @pytest.mark.parametrize("text", LEADS, ids=LEADS.values())

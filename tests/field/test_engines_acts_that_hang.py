@@ -8,14 +8,14 @@ import pytest
 
 from bdops.cli.can_stop import notes_of
 from bdops.components.flink import gates as flink_gates
-from bdops.components.flink.log_lines import MESSAGES as FLINK
+from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.flink.state import Checkpoint, Failure
 from bdops.components.trino.state import Node, Query
 from bdops.components.yarn import gates as yarn_gates
 from bdops.components.yarn.settings import YarnRules
 from bdops.components.yarn.state import App
-from bdops.core.gate import Permission, judge
-from bdops.core.log_messages import why_ended
+from bdops.core.gate import Permission, evaluate
+from bdops.core.log_messages import find_exit_cause
 from tests.answers import check_of
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
@@ -27,7 +27,7 @@ def test_a_node_without_containers_may_still_serve_shuffle_files(kind: str, note
     """https://github.com/apache/spark/pull/35683"""
     state = yarn.changed(yarn.changed(yarn.HEALTHY, "nodes", 3, containers=0), "apps", 1, kind=kind)
     facts = yarn_gates.stop_facts(state)
-    assert ("shuffle" in "".join(notes_of(facts, judge(facts, [yarn.nm(3)])))) is noted
+    assert ("shuffle" in "".join(notes_of(facts, evaluate(facts, [yarn.nm(3)])))) is noted
 
 
 def test_no_more_nodes_restart_while_the_resourcemanager_is_behind() -> None:
@@ -36,12 +36,12 @@ def test_no_more_nodes_restart_while_the_resourcemanager_is_behind() -> None:
     state = replace(yarn.HEALTHY, totals=replace(yarn.HEALTHY.totals, events=400_000))
     assert "NodeManagers" in (check_of(state, "YARN_RM_LOAD").hint or "")
     for facts in (yarn_gates.stop_facts(state), yarn_gates.restart_facts(state, YarnRules())):
-        assert judge(facts, [yarn.nm(3)]).verdict is Permission.WAIT
-        assert judge(facts, [yarn.rm(2)]).verdict is Permission.OK
+        assert evaluate(facts, [yarn.nm(3)]).verdict is Permission.WAIT
+        assert evaluate(facts, [yarn.rm(2)]).verdict is Permission.OK
     full = yarn.changed(state, "managers", 2, heap_percent=99.0)
     assert "more heap" in (check_of(full, "YARN_RM_LOAD").hint or "")
     down = yarn.changed(state, "nodemanagers", 3, **yarn.GONE)
-    assert judge(yarn_gates.restart_facts(down, YarnRules()), [yarn.nm(3)]).verdict is Permission.OK
+    assert evaluate(yarn_gates.restart_facts(down, YarnRules()), [yarn.nm(3)]).verdict is Permission.OK
 
 
 def test_applications_that_were_given_up_wait_at_the_maximum_of_their_queue() -> None:
@@ -76,7 +76,7 @@ def test_a_job_that_finalizes_no_checkpoint_keeps_its_taskmanager() -> None:
     failed = Checkpoint(id=1440, age_s=20, error="Failure to finalize checkpoint.")
     state = flink.cluster(flink.job(completed=None, failed=failed))
     assert "_metadata" in (check_of(state, "FLINK_CHECKPOINT_AGE").hint or "")
-    assert judge(flink_gates.gate_facts(state), [flink.BUSY]).verdict is Permission.WAIT
+    assert evaluate(flink_gates.gate_facts(state), [flink.BUSY]).verdict is Permission.WAIT
 
 
 def test_a_task_that_ignores_its_cancel_ends_the_taskmanager() -> None:
@@ -85,7 +85,7 @@ def test_a_task_that_ignores_its_cancel_ends_the_taskmanager() -> None:
         "ERROR Fatal error occurred while executing the TaskManager. Shutting it down...",
         "org.apache.flink.util.FlinkRuntimeException: Task did not exit gracefully within 180 + seconds.",
     ]
-    found = why_ended(log, FLINK)
+    found = find_exit_cause(log, FLINK)
     assert found
     assert "where the task hung" in found[0].advice
 

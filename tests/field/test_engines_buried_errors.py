@@ -9,7 +9,7 @@ import pytest
 from bdops.components.yarn import parse
 from bdops.components.yarn.failures import failure_of
 from bdops.components.yarn.state import App, Ended
-from bdops.core.log_messages import trouble_of
+from bdops.core.log_messages import match_entry
 from bdops.registry import component
 from tests.unit.yarn import kit as yarn
 
@@ -90,7 +90,7 @@ def test_an_unknown_error_counts_when_several_users_have_it(said: str, users: st
 def test_a_frequent_error_has_advice(system: str, error: str, advice: str) -> None:
     messages = component(system).messages
     assert messages
-    trouble = trouble_of(error, messages)
+    trouble = match_entry(error, messages)
     assert trouble
     assert advice in trouble.advice
     assert len(trouble.advice) < 200

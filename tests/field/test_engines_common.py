@@ -10,7 +10,7 @@ from bdops.components.flink import state as flink_state
 from bdops.components.trino.state import Catalog, Ended, Failure
 from bdops.components.yarn import state as yarn_state
 from bdops.core.checks import CheckResult
-from bdops.core.log_messages import explain, why_ended
+from bdops.core.log_messages import explain, find_exit_cause
 from bdops.registry import component
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
@@ -97,7 +97,7 @@ def test_a_new_jobmanager_without_ha_has_no_jobs() -> None:
 def test_why_a_server_has_ended(system: str, log: str, advice: str) -> None:
     known = component(system).messages
     assert known
-    found = why_ended(log.splitlines(), known)
+    found = find_exit_cause(log.splitlines(), known)
     assert found
     assert advice in found[0].advice
 

@@ -9,7 +9,7 @@ import pytest
 
 from bdops.components.flink import state as flink_state
 from bdops.components.trino import parse
-from bdops.components.trino.log_lines import MESSAGES as TRINO_MESSAGES
+from bdops.components.trino.log_lines import LOG_RULES as TRINO_MESSAGES
 from bdops.components.trino.state import NO_WORKERS, Catalog, Ended, Failure, Query
 from bdops.components.yarn import state as yarn_state
 from bdops.core.checks import CheckResult

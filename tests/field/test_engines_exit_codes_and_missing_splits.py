@@ -9,15 +9,15 @@ import pytest
 
 from bdops.components.flink import parse
 from bdops.components.flink.failures import advice
-from bdops.components.flink.log_lines import MESSAGES as FLINK
+from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.flink.state import Failure
 from bdops.components.trino import state as of_trino
 from bdops.components.trino.groups import limit_reached
 from bdops.components.trino.queries import held_up
 from bdops.components.trino.state import Ended, Group, Query
-from bdops.components.yarn.log_lines import MESSAGES as YARN
+from bdops.components.yarn.log_lines import LOG_RULES as YARN
 from bdops.components.yarn.state import App
-from bdops.core.log_messages import explain, trouble_of
+from bdops.core.log_messages import explain, match_entry
 from tests.answers import check_of
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
@@ -81,15 +81,15 @@ def test_flink_goes_by_the_code_of_yarn_and_not_by_that_of_the_process(error: st
     ("code", "words"), [(-101, "disks"), (-102, "give way"), (-103, "virtual"), (-104, "more memory"), (-109, "logs")]
 )
 def test_yarn_knows_its_codes_as_each_framework_tells_them(form: str, code: int, words: str) -> None:
-    known = trouble_of(form.format(code), YARN)
+    known = match_entry(form.format(code), YARN)
     assert known
     assert words in known.means
 
 
 @pytest.mark.parametrize("code", [0, 103, -105, -1030])
 def test_other_codes_are_not_taken_for_these(code: int) -> None:
-    assert not trouble_of(f"Exit code:{code}.", FLINK)
-    assert not trouble_of(f"Exit status: {code}.", YARN)
+    assert not match_entry(f"Exit code:{code}.", FLINK)
+    assert not match_entry(f"Exit status: {code}.", YARN)
 
 
 def test_a_job_restarts_for_a_binlog_that_is_gone() -> None:

@@ -15,7 +15,7 @@ from bdops.components.trino.state import Ended, Failure, Query
 from bdops.components.yarn import log_lines as yarn_log
 from bdops.components.yarn.state import Want, YarnState
 from bdops.components.yarn.waiting import QUEUE_FULL, USER_LIMIT, Reasons, Why
-from bdops.core.log_messages import LogMessages, explain
+from bdops.core.log_messages import LogRules, explain
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
 from tests.unit.yarn import kit as yarn
@@ -24,7 +24,7 @@ FAILS_ALL = "YARN_NODE_FAILS_ALL"
 NO_ANSWER = "Encountered too many errors talking to a worker node. (http://{}/v1/task/q.0.0/results/0/0 - 603 failures)"
 
 
-def advice(log: str, known: LogMessages) -> str:
+def advice(log: str, known: LogRules) -> str:
     return "\n".join(trouble.advice for trouble, _, _ in explain(log.splitlines(), known))
 
 
@@ -85,14 +85,14 @@ def test_an_only_node_that_also_does_work_is_no_finding(counters: dict[str, Any]
     ],
 )
 def test_the_end_of_a_container_is_known_in_each_spelling(log: str, step: str) -> None:
-    assert step in advice(log, yarn_log.MESSAGES)
+    assert step in advice(log, yarn_log.LOG_RULES)
 
 
 def test_other_numbers_are_no_such_exit_codes() -> None:
     assert not advice(
-        "ScriptBasedMapping: Exception running topology.py\nExitCodeException exitCode=127:", yarn_log.MESSAGES
+        "ScriptBasedMapping: Exception running topology.py\nExitCodeException exitCode=127:", yarn_log.LOG_RULES
     )
-    assert not advice("Exit code: 1270\nExit code from container c_127 is : 0\nExit code: 0", yarn_log.MESSAGES)
+    assert not advice("Exit code: 1270\nExit code from container c_127 is : 0\nExit code: 0", yarn_log.LOG_RULES)
 
 
 @pytest.mark.parametrize(
@@ -127,7 +127,7 @@ def test_a_missed_heartbeat_leads_to_memory(who: str) -> None:
     """https://github.com/DTStack/chunjun/issues/1128"""
     said = f"TimeoutException: {who} with id container_1_0003_01_000010(node3:37810) timed out."
     assert "memory" in restart_hint(said)
-    assert "memory" in advice(said, flink_log.MESSAGES)
+    assert "memory" in advice(said, flink_log.LOG_RULES)
 
 
 def test_no_savepoint_of_a_job_that_its_bucket_refuses() -> None:
@@ -165,4 +165,4 @@ def test_a_worker_announces_another_address() -> None:
     """https://github.com/trinodb/trino/issues/9341"""
     assert "node1 announces http://192.168.0.98:30080" in no_answer_hint("192.168.0.98:30080", 90000)
     assert "node1 announces" not in no_answer_hint("worker-1.internal:8080", 90000)
-    assert "announces" in advice(NO_ANSWER.format("192.168.0.98:30080"), trino_log.MESSAGES)
+    assert "announces" in advice(NO_ANSWER.format("192.168.0.98:30080"), trino_log.LOG_RULES)

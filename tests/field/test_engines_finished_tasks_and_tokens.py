@@ -11,15 +11,15 @@ from bdops.components.flink.state import Job
 from bdops.components.trino import log_lines as trino_lines
 from bdops.components.yarn import log_lines as yarn_lines
 from bdops.core.checks import CheckResult, Severity
-from bdops.core.log_messages import LogMessages, explain
+from bdops.core.log_messages import LogRules, explain
 from tests.unit.flink import kit as flink
 
-YARN, FLINK, TRINO = yarn_lines.MESSAGES, flink_lines.MESSAGES, trino_lines.MESSAGES
+YARN, FLINK, TRINO = yarn_lines.LOG_RULES, flink_lines.LOG_RULES, trino_lines.LOG_RULES
 KILLED = "ERROR YarnClusterScheduler: Lost executor 9 on node3: Container killed by YARN for exceeding"
 NOT_BEGUN = "INFO Checkpoint triggering task Source: a (1/1) of job 1f is not in state RUNNING but {} instead."
 
 
-def advice_for(log: str, known: LogMessages) -> list[str]:
+def advice_for(log: str, known: LogRules) -> list[str]:
     return [trouble.advice for trouble, _, _ in explain(log.splitlines(), known)]
 
 
@@ -66,7 +66,7 @@ def checkpoint_age(job: Job) -> CheckResult:
         (TRINO, "ERROR: JVM config file is missing: /trino/etc/jvm.config", "--etc-dir"),
     ],
 )
-def test_an_error_has_one_advice(known: LogMessages, log: str, advice: str) -> None:
+def test_an_error_has_one_advice(known: LogRules, log: str, advice: str) -> None:
     (told,) = advice_for(log, known)
     assert advice in told
 

@@ -9,7 +9,7 @@ import pytest
 from bdops.components.flink.state import Checkpoint, Failure
 from bdops.components.trino import state as trino_state
 from bdops.components.yarn.state import App, Ended
-from bdops.core.log_messages import telling, why_ended
+from bdops.core.log_messages import find_exit_cause, relevant_log_lines
 from bdops.registry import component
 from bdops.render.logs import log_report
 from tests.field.test_engines_next_steps import hint, of_job, of_queries
@@ -36,10 +36,12 @@ PAUSE = "INFO JvmPauseMonitor: Detected pause in JVM or host machine"
 def test_an_unknown_end_is_told_by_its_deepest_cause(system: str, line: str) -> None:
     known = component(system).messages
     assert known
-    found = why_ended(telling([line, *STACK], known), known)
+    found = find_exit_cause(relevant_log_lines([line, *STACK], known), known)
     assert found
     assert "OddException: deep" in found[1]
-    found = why_ended(telling([line, *STACK, "Caused by: a.BindException: Address already in use"], known), known)
+    found = find_exit_cause(
+        relevant_log_lines([line, *STACK, "Caused by: a.BindException: Address already in use"], known), known
+    )
     assert found
     assert "ss -ltnp" in found[0].advice
 

@@ -11,7 +11,7 @@ from bdops.components.flink.state import Checkpoint, Failure, FlinkState, Pressu
 from bdops.components.trino import parse
 from bdops.components.trino import state as told
 from bdops.components.trino.state import Query, TrinoState
-from bdops.components.yarn.log_lines import MESSAGES as YARN
+from bdops.components.yarn.log_lines import LOG_RULES as YARN
 from bdops.core.checks import WORTH_A_LOOK
 from bdops.core.log_messages import explain
 from tests.answers import check_of

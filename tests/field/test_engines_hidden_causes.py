@@ -12,10 +12,10 @@ from bdops.components.flink import state as flink_state
 from bdops.components.trino.state import Ended, Failure, TrinoState
 from bdops.components.yarn import standing
 from bdops.components.yarn import state as yarn_state
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.core.checks import CheckResult
-from bdops.core.log_messages import ServerLog, explain, telling
-from bdops.core.why import Causes, problems_of
+from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
+from bdops.core.why import CauseGraph, find_problems
 from bdops.registry import component
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
@@ -34,13 +34,13 @@ def hint(result: CheckResult) -> str:
 
 
 def causes(system: str, results: Any, code: str) -> list[str]:
-    problems = problems_of(results)
-    found = Causes(problems, component(system).causation)
+    problems = find_problems(results)
+    found = CauseGraph(problems, component(system).causation)
     return [link.cause.code for p in problems if p.code == code for link in found.of(p)]
 
 
 def with_log(state: yarn_state.YarnState, name: str, text: str) -> yarn_state.YarnState:
-    return replace(state, logs=(ServerLog(name=name, lines=tuple(telling(text.splitlines(), MESSAGES))),))
+    return replace(state, logs=(ServerLog(name=name, lines=tuple(relevant_log_lines(text.splitlines(), LOG_RULES))),))
 
 
 def test_resourcemanagers_take_turns_for_their_long_collections() -> None:
@@ -57,7 +57,7 @@ def test_a_master_on_a_node_that_fetches_no_files() -> None:
     assert "NodeManager's log on node3.lab.test" in hint(found)
     assert found.objects[0].blames == (yarn.nm(3),)
     log = ["ERROR localizer.ResourceLocalizationService: Error: Shutting down", "java.lang.NullPointerException"]
-    assert ["yarn restart" in trouble.advice for trouble, _, _ in explain(log, MESSAGES)] == [True]
+    assert ["yarn restart" in trouble.advice for trouble, _, _ in explain(log, LOG_RULES)] == [True]
 
 
 def failing(said: str, count: int, of: int) -> CheckResult:

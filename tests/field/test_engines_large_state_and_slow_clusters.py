@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 
 from bdops.components.flink import state as flink_state
-from bdops.components.flink.log_lines import MESSAGES as FLINK
+from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.trino import causation
 from bdops.components.trino import state as trino_state
-from bdops.components.yarn.log_lines import MESSAGES as YARN
+from bdops.components.yarn.log_lines import LOG_RULES as YARN
 from bdops.components.yarn.state import App, Ended
 from bdops.core.checks import CheckResult
-from bdops.core.log_messages import LogMessages, explain
+from bdops.core.log_messages import LogRules, explain
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
 from tests.unit.yarn import kit as yarn
@@ -32,7 +32,7 @@ def hint(result: CheckResult) -> str:
     return result.hint or ""
 
 
-def advice(known: LogMessages, *lines: str) -> str:
+def advice(known: LogRules, *lines: str) -> str:
     return "\n".join(f"{trouble.means}: {trouble.advice}" for trouble, _, _ in explain(lines, known))
 
 

@@ -8,12 +8,12 @@ from typing import Any
 import pytest
 
 from bdops.components.flink.state import Failure
-from bdops.components.trino.log_lines import MESSAGES as TRINO
+from bdops.components.trino.log_lines import LOG_RULES as TRINO
 from bdops.components.trino.state import Query
-from bdops.components.yarn.log_lines import MESSAGES as YARN
+from bdops.components.yarn.log_lines import LOG_RULES as YARN
 from bdops.components.yarn.state import App, Ended, Queue
 from bdops.core.checks import CheckResult, Severity
-from bdops.core.log_messages import telling, why_ended
+from bdops.core.log_messages import find_exit_cause, relevant_log_lines
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
 from tests.unit.yarn import kit as yarn
@@ -68,7 +68,7 @@ def test_a_restart_shows_that_capacities_do_not_add_up() -> None:
         "ERROR ResourceManager: Error starting ResourceManager",
         "Caused by: java.lang.IllegalArgumentException: Illegal capacity of 1.1 for children of queue root",
     ]
-    found = why_ended(log, YARN)
+    found = find_exit_cause(log, YARN)
     assert found
     assert "add up to 100" in found[0].advice
 
@@ -137,8 +137,8 @@ def test_the_first_of_the_errors_that_guice_lists_is_shown() -> None:
         "",
         "2) [Guice/ErrorInCustomProvider]: IllegalStateException: a result of the first",
     ]
-    for lines in (log, list(telling(log, TRINO))):
-        found = why_ended(lines, TRINO)
+    for lines in (log, list(relevant_log_lines(log, TRINO))):
+        found = find_exit_cause(lines, TRINO)
         assert found
         assert "integer overflow" in found[1]
-    assert why_ended(log[1:], TRINO) is None
+    assert find_exit_cause(log[1:], TRINO) is None

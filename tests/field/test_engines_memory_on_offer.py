@@ -12,12 +12,12 @@ from bdops.components.trino.state import Ended, Failure
 from bdops.components.yarn import log_lines as yarn_lines
 from bdops.components.yarn.checks.looks import look
 from bdops.core.checks import run_checks
-from bdops.core.log_messages import LogMessages, explain
+from bdops.core.log_messages import LogRules, explain
 from bdops.render.logs import log_report
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
 
-YARN, FLINK, TRINO = yarn_lines.MESSAGES, flink_lines.MESSAGES, trino_lines.MESSAGES
+YARN, FLINK, TRINO = yarn_lines.LOG_RULES, flink_lines.LOG_RULES, trino_lines.LOG_RULES
 OFFERS = (
     "WARN ContainersMonitorImpl: NodeManager configured with 8 G physical memory allocated to containers, which is "
     "more than 80% of the total physical memory available (2.0 G). Thrashing might happen."
@@ -25,7 +25,7 @@ OFFERS = (
 EXITED = "WARN DefaultContainerExecutor: Exit code from container container_1_0001_01_000002 is : {}"
 
 
-def advice_for(log: str, known: LogMessages) -> list[str]:
+def advice_for(log: str, known: LogRules) -> list[str]:
     return [trouble.advice for trouble, _, _ in explain(log.splitlines(), known)]
 
 
@@ -59,7 +59,7 @@ def advice_for(log: str, known: LogMessages) -> list[str]:
         (TRINO, "1) Configuration property 'discovery-server.enabled' was not used", "Take the property out"),
     ],
 )
-def test_an_error_has_one_advice(known: LogMessages, log: str, advice: str) -> None:
+def test_an_error_has_one_advice(known: LogRules, log: str, advice: str) -> None:
     (told,) = advice_for(log, known)
     assert advice in told
 

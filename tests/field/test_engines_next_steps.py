@@ -9,10 +9,10 @@ import pytest
 
 from bdops.components.flink import state as flink_state
 from bdops.components.trino import state as trino_state
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.state import App, Ended, YarnState
 from bdops.core.checks import CheckResult
-from bdops.core.log_messages import explain, why_ended
+from bdops.core.log_messages import explain, find_exit_cause
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
 from tests.unit.yarn import kit as yarn
@@ -46,7 +46,7 @@ def test_a_node_cannot_run_container_executor() -> None:
         "WARN LinuxContainerExecutor: Exit code from container container_1_7_02_000001 startLocalizer is : -1",
         'PrivilegedOperationException: java.io.IOException: Cannot run program "/ce/container-executor": error=2',
     ]
-    assert ["mode 6050" in trouble.advice for trouble, _, _ in explain(log, MESSAGES)] == [True]
+    assert ["mode 6050" in trouble.advice for trouble, _, _ in explain(log, LOG_RULES)] == [True]
     said = "Diagnostics: Application application_1_7 initialization failed (exitCode=-1) with output: null"
     state = failed_on(yarn.changed(yarn.HEALTHY, "nodemanagers", 3, failed=140), 3, said)
     found = yarn.results(state)["YARN_NODE_FAILS_ALL"]
@@ -65,7 +65,7 @@ def test_a_node_cannot_run_container_executor() -> None:
     ],
 )
 def test_why_a_server_of_yarn_does_not_start(log: str, advice: str) -> None:
-    found = why_ended(log.splitlines(), MESSAGES)
+    found = find_exit_cause(log.splitlines(), LOG_RULES)
     assert found
     assert advice in found[0].advice
 

@@ -12,14 +12,14 @@ from bdops.components.trino.state import Failure
 from bdops.components.yarn import log_lines as yarn_log
 from bdops.components.yarn.failures import advice_for, failure_of
 from bdops.components.yarn.state import App
-from bdops.core.log_messages import LogMessages, explain
+from bdops.core.log_messages import LogRules, explain
 from tests.unit.flink import kit as flink
 
 UNPUBLISHED = "18/12/25 11:34:14 ERROR TimelineServiceV1Publisher: Error when publishing entity [YARN_APPLICATION,a]"
 CLOSED = "java.lang.IllegalStateException: Connection pool shut down"
 
 
-def advice_in(log: str, known: LogMessages) -> str:
+def advice_in(log: str, known: LogRules) -> str:
     return "\n".join(trouble.advice for trouble, _, _ in explain(log.splitlines(), known))
 
 
@@ -39,7 +39,7 @@ def test_container_executor_refuses_a_folder(said: str, advice: str) -> None:
     )
     assert failure_of(app) == said
     assert advice in advice_for(app)
-    assert advice in advice_in(said, yarn_log.MESSAGES)
+    assert advice in advice_in(said, yarn_log.LOG_RULES)
 
 
 @pytest.mark.parametrize(
@@ -51,7 +51,7 @@ def test_container_executor_refuses_a_folder(said: str, advice: str) -> None:
 )
 def test_a_timeline_server_is_out_of_reach(log: str) -> None:
     """https://github.com/bloomberg/chef-bach/issues/887"""
-    assert "Start the timeline server" in advice_in(log, yarn_log.MESSAGES)
+    assert "Start the timeline server" in advice_in(log, yarn_log.LOG_RULES)
 
 
 @pytest.mark.parametrize(
@@ -59,7 +59,7 @@ def test_a_timeline_server_is_out_of_reach(log: str) -> None:
 )
 def test_a_timeline_server_that_runs_need_not_be_started(rest: str, advice: str) -> None:
     """https://github.com/microsoft/pai/issues/1936"""
-    said = advice_in(UNPUBLISHED + rest, yarn_log.MESSAGES)
+    said = advice_in(UNPUBLISHED + rest, yarn_log.LOG_RULES)
     assert advice in said
     assert "Start the timeline server" not in said
 
@@ -67,19 +67,19 @@ def test_a_timeline_server_that_runs_need_not_be_started(rest: str, advice: str)
 def test_a_running_container_has_no_exit_status_yet() -> None:
     """https://github.com/keedio/buildoop/issues/65"""
     line = '2014-03-31 23:23:52,237 INFO NodeStatusUpdaterImpl: state: C_RUNNING diagnostics: "" exit_status: -1000'
-    assert not advice_in(line, yarn_log.MESSAGES)
+    assert not advice_in(line, yarn_log.LOG_RULES)
 
 
 def test_a_savepoint_has_state_without_an_operator() -> None:
     """https://github.com/apache/streampark/issues/2172"""
     line = "IllegalStateException: Cannot map checkpoint/savepoint state for operator e30c to the new program"
-    assert "`uid`" in advice_in(line, flink_log.MESSAGES)
+    assert "`uid`" in advice_in(line, flink_log.LOG_RULES)
 
 
 def test_a_client_without_keys_asks_the_metadata_service() -> None:
     """https://github.com/DataSQRL/sqrl/issues/425"""
     log = "Fail to retrieve token\ncom.amazonaws.SdkClientException: Failed to connect to service endpoint:"
-    assert "s3.access-key" in advice_in(log, flink_log.MESSAGES)
+    assert "s3.access-key" in advice_in(log, flink_log.LOG_RULES)
 
 
 @pytest.mark.parametrize("cause", [CLOSED, "java.io.IOException: s3a://bucket: FileSystem is closed!"])
@@ -88,7 +88,7 @@ def test_a_closed_client_outlives_the_restarts_of_a_job(cause: str) -> None:
     job = flink.job(failures=tuple(JobFailure(age_s=n, cause=cause) for n in (3, 60, 130)))
     found = next(r for r in flink.results(flink.cluster(job)) if r.code == "FLINK_JOB_RESTARTING")
     assert "restart the server" in (found.hint or "")
-    assert "restart the server" in advice_in(f"Caused by: {cause}", flink_log.MESSAGES)
+    assert "restart the server" in advice_in(f"Caused by: {cause}", flink_log.LOG_RULES)
 
 
 def test_a_catalog_has_a_closed_client() -> None:
@@ -109,4 +109,4 @@ def test_a_catalog_has_a_closed_client() -> None:
     ],
 )
 def test_an_error_of_trino_leads_to_the_setting(log: str, advice: str) -> None:
-    assert advice in advice_in(log, trino_log.MESSAGES)
+    assert advice in advice_in(log, trino_log.LOG_RULES)

@@ -37,7 +37,7 @@ NO_NODES = Failure(name="NO_NODES_AVAILABLE", type="INTERNAL_ERROR", count=1, me
     ],
 )
 def test_a_log_of_yarn_leads_to_the_setting(log: str, advice: str) -> None:
-    assert advice in next(explain(log.splitlines(), yarn_log.MESSAGES))[0].advice
+    assert advice in next(explain(log.splitlines(), yarn_log.LOG_RULES))[0].advice
 
 
 def test_two_jobmanagers_without_ha() -> None:
@@ -99,9 +99,9 @@ def test_a_worker_lacks_a_catalog() -> None:
 )
 def test_a_refused_request_says_what_it_lacks(said: str, advice: str) -> None:
     """https://github.com/trinodb/trino/issues/18495"""
-    assert advice in next(explain(said.splitlines(), trino_log.MESSAGES))[0].advice
+    assert advice in next(explain(said.splitlines(), trino_log.LOG_RULES))[0].advice
 
 
 def test_a_shutdown_that_was_taken_is_no_refusal() -> None:
     said = ["> PUT /v1/info/state HTTP/1.1", "< HTTP/1.1 200 OK", "> GET /ui HTTP/1.1", "< HTTP/1.1 403 Forbidden"]
-    assert not list(explain(said, trino_log.MESSAGES))
+    assert not list(explain(said, trino_log.LOG_RULES))

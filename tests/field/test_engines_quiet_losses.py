@@ -7,15 +7,15 @@ from typing import Any
 
 import pytest
 
-from bdops.components.flink.log_lines import MESSAGES as FLINK
+from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.flink.state import Failure, Job
 from bdops.components.trino import gates as trino_gates
 from bdops.components.trino import state as of_trino
 from bdops.components.yarn import parse
-from bdops.components.yarn.log_lines import MESSAGES as YARN
+from bdops.components.yarn.log_lines import LOG_RULES as YARN
 from bdops.components.yarn.state import YarnState
-from bdops.core.gate import judge
-from bdops.core.log_messages import trouble_of, why_ended
+from bdops.core.gate import evaluate
+from bdops.core.log_messages import find_exit_cause, match_entry
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
 from tests.unit.yarn import kit as yarn
@@ -71,13 +71,13 @@ def test_only_a_master_that_has_long_been_alone_is_asked_what_it_wants(memory_s:
 def test_a_native_library_that_ends_a_nodemanager_is_quoted() -> None:
     """https://github.com/MuhammadBilalYar/Hadoop-On-Window/issues/27"""
     log = ["ERROR Error starting NodeManager", "java.lang.UnsatisfiedLinkError: org.apache.hadoop.io.nativeio.NativeIO"]
-    assert "UnsatisfiedLinkError" in str(why_ended(log, YARN))
+    assert "UnsatisfiedLinkError" in str(find_exit_cause(log, YARN))
 
 
 def test_a_label_that_the_queue_may_not_use_is_known() -> None:
     """https://github.com/prestodb/presto-yarn/issues/59"""
     error = "InvalidResourceRequestException: Invalid resource request, queue=root.default doesn't have permission to "
-    found = trouble_of(error + "access all labels in resource request. labelExpression of resource request=w", YARN)
+    found = match_entry(error + "access all labels in resource request. labelExpression of resource request=w", YARN)
     assert found
     assert "label" in found.advice
 
@@ -119,7 +119,7 @@ def test_other_starts_lose_no_state(before: Job, now: Job) -> None:
 def test_classes_that_ended_jobs_leave_behind_are_named() -> None:
     """https://github.com/DTStack/chunjun/issues/215"""
     log = ["ERROR Fatal error occurred while executing the TaskManager.", "java.lang.OutOfMemoryError: Metaspace."]
-    assert "jvm-metaspace.size" in str(why_ended(log, FLINK))
+    assert "jvm-metaspace.size" in str(find_exit_cause(log, FLINK))
 
 
 def failed(name: str, message: str, count: int = 1) -> of_trino.Ended:
@@ -146,7 +146,7 @@ def test_one_failure_counts_where_it_names_the_worker_that_is_gone(worker: int, 
 def test_a_coordinator_does_not_wait_for_its_queries_so_bdops_does() -> None:
     """https://github.com/stackabletech/trino-operator/issues/797"""
     state = trino.state_of("active", queries=(of_trino.Query(id="q1", state="RUNNING", elapsed_s=17),))
-    assert "TRINO_QUERIES_RUNNING" in str(judge(trino_gates.gate_facts(state), (trino.name_of(0),)))
+    assert "TRINO_QUERIES_RUNNING" in str(evaluate(trino_gates.gate_facts(state), (trino.name_of(0),)))
 
 
 @pytest.mark.parametrize(

@@ -17,8 +17,8 @@ from bdops.components.yarn import log_lines as yarn_lines
 from bdops.components.yarn import parse, waiting
 from bdops.components.yarn.state import App, Queue, YarnState
 from bdops.core.checks import CheckResult, Severity
-from bdops.core.log_messages import LogMessages, ServerLog, explain, telling
-from bdops.core.why import Causation, Causes, problems_of
+from bdops.core.log_messages import LogRules, ServerLog, explain, relevant_log_lines
+from bdops.core.why import Causation, CauseGraph, find_problems
 from bdops.render.why import write_why
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
@@ -33,13 +33,13 @@ NO_WAY = "INFO  TaskExecutor [] - Could not resolve ResourceManager address akka
 TOO_MANY = "Max requests queued per destination 1024 exceeded for HttpDestination[Origin@1[http://{}]]"
 
 
-def logs(name: str, text: str, known: LogMessages) -> tuple[ServerLog, ...]:
-    return (ServerLog(name=name, lines=tuple(telling(text.splitlines(), known))),)
+def logs(name: str, text: str, known: LogRules) -> tuple[ServerLog, ...]:
+    return (ServerLog(name=name, lines=tuple(relevant_log_lines(text.splitlines(), known))),)
 
 
 def why(results: Iterable[CheckResult]) -> str:
-    problems, stream = problems_of(results), io.StringIO()
-    write_why(Causes(problems, Causation()).explain(problems), (), verbose=0, stream=stream)
+    problems, stream = find_problems(results), io.StringIO()
+    write_why(CauseGraph(problems, Causation()).explain(problems), (), verbose=0, stream=stream)
     return stream.getvalue()
 
 
@@ -68,7 +68,7 @@ def test_a_resourcemanager_that_hangs_is_not_to_be_started() -> None:
 )
 def test_why_a_nodemanager_does_not_start(log: str, advice: str) -> None:
     state = yarn.changed(yarn.changed(yarn.HEALTHY, "nodemanagers", 3, **yarn.GONE), "nodes", 3, state="SHUTDOWN")
-    found = yarn.results(replace(state, logs=logs(yarn.nm(3), log, yarn_lines.MESSAGES)))
+    found = yarn.results(replace(state, logs=logs(yarn.nm(3), log, yarn_lines.LOG_RULES)))
     assert advice in str(found["YARN_NODES_LOST"].hint)
 
 
@@ -111,7 +111,7 @@ def test_the_factor_is_read_from_a_real_answer() -> None:
 def test_a_key_is_twice_in_the_configuration() -> None:
     """https://github.com/bitnami/charts/issues/25457"""
     log = "[ERROR] Could not get JVM parameters and dynamic configurations properly.\nfound duplicate key a.b"
-    state = flink.cluster(without=(flink.IDLE,), logs=logs(flink.IDLE, log, flink_lines.MESSAGES))
+    state = flink.cluster(without=(flink.IDLE,), logs=logs(flink.IDLE, log, flink_lines.LOG_RULES))
     assert "once" in flink_hint(state, "FLINK_TASKMANAGERS")
 
 
@@ -126,7 +126,7 @@ def test_a_key_is_twice_in_the_configuration() -> None:
     ],
 )
 def test_a_jobmanager_that_listens_on_its_own_host_alone(later: str, named: bool) -> None:
-    state = flink.cluster(without=(flink.IDLE,), logs=logs(flink.IDLE, f"{NO_WAY}\n{later}", flink_lines.MESSAGES))
+    state = flink.cluster(without=(flink.IDLE,), logs=logs(flink.IDLE, f"{NO_WAY}\n{later}", flink_lines.LOG_RULES))
     for code in ("FLINK_TASKMANAGERS", "FLINK_SERVER_LOG"):
         assert ("jobmanager.bind-host" in flink_hint(state, code)) is named
 
@@ -147,7 +147,7 @@ def test_a_writer_fills_the_heap() -> None:
 def test_a_coordinator_without_its_discovery_server() -> None:
     """https://github.com/prestodb/presto/issues/22046"""
     log = ["ERROR Cannot connect to discovery server for refresh (presto/general): Lookup failed with status code 404"]
-    assert ["discovery-server.enabled" in t.advice for t, _, _ in explain(log, trino_lines.MESSAGES)] == [True]
+    assert ["discovery-server.enabled" in t.advice for t, _, _ in explain(log, trino_lines.LOG_RULES)] == [True]
     for workers in ((), ("unlisted",)):
         state = trino.state_of(*workers, nodes=None, unread={"nodes": trino_state.NO_WORKERS})
         assert "discovery-server.enabled" in str(trino.results(state)["WORKERS"].hint)

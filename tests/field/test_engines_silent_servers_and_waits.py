@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.flink.failures import advice
-from bdops.components.flink.log_lines import MESSAGES as FLINK
+from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.flink.state import Failure
 from bdops.components.trino.state import Group, Query
 from bdops.components.yarn.state import App, Queue, YarnState

@@ -7,13 +7,13 @@ from typing import Any
 
 from bdops.cli.can_stop import notes_of
 from bdops.components.flink import state as flink_state
-from bdops.components.flink.log_lines import MESSAGES as FLINK
+from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.trino import state as trino_state
 from bdops.components.yarn.gates import stop_facts
-from bdops.components.yarn.log_lines import MESSAGES as YARN
+from bdops.components.yarn.log_lines import LOG_RULES as YARN
 from bdops.core.checks import CheckResult
-from bdops.core.gate import judge
-from bdops.core.log_messages import why_ended
+from bdops.core.gate import evaluate
+from bdops.core.log_messages import find_exit_cause
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
 from tests.unit.trino.kit import GIB
@@ -30,7 +30,7 @@ def test_a_resourcemanager_cannot_write_its_labels_to_hdfs() -> None:
         "FATAL resourcemanager.ResourceManager: Error starting ResourceManager",
         "ServiceStateException: File /yarn/node-labels/mirror could only be replicated to 0 nodes",
     ]
-    found = why_ended(log, YARN)
+    found = find_exit_cause(log, YARN)
     assert found
     assert "bdops hdfs check" in found[0].advice
 
@@ -45,7 +45,7 @@ def test_a_dead_node_is_in_no_list_after_a_failover() -> None:
 def test_a_nodemanager_without_recovery_may_stop_only_after_a_drain() -> None:
     """https://github.com/Sunbird-Obsrv/sunbird-data-pipeline/pull/58"""
     facts = stop_facts(yarn.with_setting(yarn.HEALTHY, "nodemanagers", 3, "yarn.nodemanager.recovery.enabled", "false"))
-    (note,) = notes_of(facts, judge(facts, [yarn.nm(3)]))
+    (note,) = notes_of(facts, evaluate(facts, [yarn.nm(3)]))
     assert "drain" in note
     assert "yarn.nodemanager.recovery.enabled=true" in note
 
@@ -53,7 +53,7 @@ def test_a_nodemanager_without_recovery_may_stop_only_after_a_drain() -> None:
 def test_a_jobmanager_does_not_find_one_server_of_zookeeper() -> None:
     """https://github.com/apache/flink/pull/11938"""
     log = ["ERROR Could not start cluster entrypoint X.", "Caused by: java.net.UnknownHostException: zk3"]
-    found = why_ended(log, FLINK)
+    found = find_exit_cause(log, FLINK)
     assert found
     assert "getent hosts" in found[0].advice
     assert "zk3" in found[1]

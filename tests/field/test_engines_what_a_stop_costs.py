@@ -6,21 +6,21 @@ import pytest
 
 from bdops.cli.can_stop import notes_of
 from bdops.components.flink import gates as flink_gates
-from bdops.components.flink.log_lines import MESSAGES as FLINK
+from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.trino import gates as trino_gates
 from bdops.components.trino import parse
-from bdops.components.trino.log_lines import MESSAGES as TRINO
+from bdops.components.trino.log_lines import LOG_RULES as TRINO
 from bdops.components.yarn.gates import stop_facts
-from bdops.components.yarn.log_lines import MESSAGES as YARN
-from bdops.core.gate import GateFacts, judge
-from bdops.core.log_messages import LogMessages, explain, trouble_of, why_ended
+from bdops.components.yarn.log_lines import LOG_RULES as YARN
+from bdops.core.gate import GateFacts, evaluate
+from bdops.core.log_messages import LogRules, explain, find_exit_cause, match_entry
 from tests.unit.flink import kit as flink
 from tests.unit.trino import kit as trino
 from tests.unit.yarn import kit as yarn
 
 
 def notes(facts: GateFacts, *names: str) -> str:
-    return "\n".join(notes_of(facts, judge(facts, names)))
+    return "\n".join(notes_of(facts, evaluate(facts, names)))
 
 
 def test_a_node_with_containers_is_drained_first_and_an_empty_one_needs_no_note() -> None:
@@ -84,9 +84,9 @@ def test_full_collections_are_read_from_the_collector() -> None:
         ("java.lang.IllegalStateException: odd", "deepest cause"),
     ],
 )
-def test_what_ends_any_java_server_is_known_of_each(known: LogMessages, first: str, cause: str, advice: str) -> None:
+def test_what_ends_any_java_server_is_known_of_each(known: LogRules, first: str, cause: str, advice: str) -> None:
     log = [first, f"Caused by: {cause}"]
-    found = why_ended(log, known)
+    found = find_exit_cause(log, known)
     assert found
     assert advice in found[0].advice
     assert next(explain(log, known))[0].advice == found[0].advice
@@ -123,7 +123,7 @@ def test_a_stuck_job_has_the_advice_of_its_state(state: str, advice: str) -> Non
         (TRINO, "ICEBERG_MISSING_METADATA", "register_table"),
     ],
 )
-def test_frequent_errors_of_work_have_a_next_step(known: LogMessages, error: str, advice: str) -> None:
-    found = trouble_of(error, known)
+def test_frequent_errors_of_work_have_a_next_step(known: LogRules, error: str, advice: str) -> None:
+    found = match_entry(error, known)
     assert found
     assert advice in found.advice

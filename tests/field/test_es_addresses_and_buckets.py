@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Decision, Disk, EsState, Explanation, Repository, Unassigned
 from bdops.core.log_messages import explain
 from tests.field.test_es_elections_and_damage import hint, may_stop, with_logs
@@ -15,7 +15,7 @@ from tests.unit.es.states import GONE, UP, cluster, copies
 
 
 def advice(text: str) -> str:
-    return " ".join(trouble.advice for trouble, _, _ in explain(text.splitlines(), MESSAGES))
+    return " ".join(trouble.advice for trouble, _, _ in explain(text.splitlines(), LOG_RULES))
 
 
 def outside(log: str) -> EsState:
@@ -125,4 +125,4 @@ def test_a_bucket_refuses_in_words_without_a_code(told: str, helps: str) -> None
     error = f"{told} (Service: S3, Status Code: 400, Request ID: X)"
     state = cluster(repositories=(Repository(name="r", type="s3", error=error),))
     assert helps in hint(state, "ES_BACKUP_FAILED")
-    assert any(helps in t.means + t.advice for t, _, _ in explain([f'"reason": "{error}"'], MESSAGES))
+    assert any(helps in t.means + t.advice for t, _, _ in explain([f'"reason": "{error}"'], LOG_RULES))

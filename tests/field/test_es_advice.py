@@ -99,7 +99,10 @@ def test_copies_that_a_full_heap_refuses_do_not_wait_for_their_turn() -> None:
     assert hint(short_of_heap(state)).startswith("heap is short on node1, node2, node3, which refuses copies")
 
 
-TOO_LARGE = "org.elasticsearch.common.breaker.CircuitBreakingException: [parent] Data too large, data for [<http_request>] would be [1022127656/974.7mb], which is larger than the limit of [1020054732/972.7mb], real usage: [1022127656/974.7mb], new bytes reserved: "
+TOO_LARGE = (
+    "org.elasticsearch.common.breaker.CircuitBreakingException: [parent] Data too large, data for "
+    "[<http_request>] would be [1022127656/974.7mb], which is larger than the limit of [1020054732/972.7mb], real usage: [1022127656/974.7mb], new bytes reserved: "
+)
 
 
 @pytest.mark.parametrize(
@@ -120,7 +123,10 @@ def test_a_heap_that_is_full_is_told_from_a_request_that_would_fill_it(rest: str
 
 # Masters
 
-ALONE = "[2025-04-04T06:38:48,212][WARN ][o.o.c.c.ClusterFormationFailureHelper] [os02] cluster-manager not discovered or elected yet, an election requires a node with id [9tukJ6SzSb6O5naDEQ0P6Q], have discovered [{os02}{XtQ51}{2-WQ}{os02}{10.0.0.2:9300}{dimr}{a=true}] which is not a quorum; discovery will continue using [%s] from hosts providers and [%s] from last-known cluster state; node term 9, last-accepted version 403 in term 9"
+ALONE = (
+    "[2025-04-04T06:38:48,212][WARN ][o.o.c.c.ClusterFormationFailureHelper] [os02] cluster-manager not "
+    "discovered or elected yet, an election requires a node with id [9tukJ6SzSb6O5naDEQ0P6Q], have discovered [{os02}{XtQ51}{2-WQ}{os02}{10.0.0.2:9300}{dimr}{a=true}] which is not a quorum; discovery will continue using [%s] from hosts providers and [%s] from last-known cluster state; node term 9, last-accepted version 403 in term 9"
+)
 ITSELF = "{os02}{XtQ51}{2-WQ}{os02}{10.0.0.2:9300}{dimr}{a=true}"
 HERE = "127.0.0.1:9300, [::1]:9300, 127.0.1.1:9300"
 
@@ -183,9 +189,15 @@ def test_no_snapshot_is_taken_into_a_repository_that_lost_files() -> None:
 
 def test_a_second_writer_of_a_repository_is_named() -> None:
     """https://github.com/elastic/curator/issues/1161"""
-    said = "[repo] concurrent modification of the index-N file, expected current generation [1290], actual current generation [1293]"
+    said = (
+        "[repo] concurrent modification of the index-N file, expected current generation [1290], actual "
+        "current generation [1293]"
+    )
     assert (mended_by(said) or "").startswith("stop whatever else writes to the repository")
-    line = "[2018-03-06T01:00:00,123][WARN ][o.e.s.SnapshotsService   ] [m1] [repo:curator-1] failed to finalize snapshot\norg.elasticsearch.repositories.RepositoryException: "
+    line = (
+        "[2018-03-06T01:00:00,123][WARN ][o.e.s.SnapshotsService   ] [m1] [repo:curator-1] failed to finalize "
+        "snapshot\norg.elasticsearch.repositories.RepositoryException: "
+    )
     assert "somebody else writes to a repository" in means(line + said)
 
 
@@ -230,7 +242,10 @@ def test_the_zone_that_counts_and_has_no_node_for_an_index_is_named() -> None:
 
 # A repository that not all nodes can use
 
-NOT_ALL = "[r] [[lyNF, 'RemoteTransportException[[n1][internal:admin/repository/verify]]; nested: RepositoryVerificationException[[r] a file written by cluster-manager to the store [/repo] cannot be accessed on the node [{n1}]. This might indicate that the store is not shared"
+NOT_ALL = (
+    "[r] [[lyNF, 'RemoteTransportException[[n1][internal:admin/repository/verify]]; nested: "
+    "RepositoryVerificationException[[r] a file written by cluster-manager to the store [/repo] cannot be accessed on the node [{n1}]. This might indicate that the store is not shared"
+)
 
 
 @pytest.mark.parametrize(
@@ -240,7 +255,10 @@ NOT_ALL = "[r] [[lyNF, 'RemoteTransportException[[n1][internal:admin/repository/
         (NOT_ALL, "Is an upgrade under way? End it first"),
         # https://github.com/elastic/elasticsearch/issues/20541
         (
-            "[r] store location [/data/elk_bak] is not accessible on the node [{n2}]; nested: access_denied_exception: /data/elk_bak/tests-UI5",
+            (
+                "[r] store location [/data/elk_bak] is not accessible on the node [{n2}]; nested: "
+                "access_denied_exception: /data/elk_bak/tests-UI5"
+            ),
             "the same user id",
         ),
         # https://github.com/opensearch-project/OpenSearch/issues/13024
@@ -286,8 +304,10 @@ def test_data_of_a_newer_version_are_kept_for_it() -> None:
     https://github.com/elastic/elasticsearch/issues/41780
     """
     text = (
-        "[2019-05-03T09:09:27,233][ERROR][o.e.b.ElasticsearchUncaughtExceptionHandler] [n1] uncaught exception in thread [main]\n"
-        "org.elasticsearch.bootstrap.StartupException: ElasticsearchException[java.io.IOException: failed to read [id:37, file:/d/_state/global-37.st]]; nested: XContentParseException[[-1:35] [meta_data] unknown field]; nested: IllegalArgumentException[Unexpected field [cluster_uuid_committed]];"
+        "[2019-05-03T09:09:27,233][ERROR][o.e.b.ElasticsearchUncaughtExceptionHandler] [n1] uncaught "
+        "exception in thread [main]\n"
+        "org.elasticsearch.bootstrap.StartupException: ElasticsearchException[java.io.IOException: failed "
+        "to read [id:37, file:/d/_state/global-37.st]]; nested: XContentParseException[[-1:35] [meta_data] unknown field]; nested: IllegalArgumentException[Unexpected field [cluster_uuid_committed]];"
     )
     assert "written by a newer version" in means(text)
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import (
     Decision,
     Disk,
@@ -20,7 +20,7 @@ from bdops.components.es.state import (
     Snapshot,
     Unassigned,
 )
-from bdops.core.log_messages import ServerLog, explain, telling
+from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
 from tests.answers import check_of
 from tests.unit.es.states import GONE, UP, cluster, copies, instance
 
@@ -30,7 +30,10 @@ GAVE_UP = "shard has exceeded the maximum number of retries [5] on failed alloca
 
 
 def with_logs(state: EsState, **texts: str) -> EsState:
-    logs = (ServerLog(name=instance(n), lines=tuple(telling(t.splitlines(), MESSAGES))) for n, t in texts.items())
+    logs = (
+        ServerLog(name=instance(n), lines=tuple(relevant_log_lines(t.splitlines(), LOG_RULES)))
+        for n, t in texts.items()
+    )
     return replace(state, logs=tuple(logs))
 
 
@@ -161,7 +164,7 @@ def hint(state: EsState, code: str = "ES_UNASSIGNED_SHARDS") -> str:
 
 
 def advice_for(log: str) -> str:
-    return next(explain(log.split("\n"), MESSAGES))[0].advice
+    return next(explain(log.split("\n"), LOG_RULES))[0].advice
 
 
 def test_the_source_of_a_shrink_has_left_its_node() -> None:

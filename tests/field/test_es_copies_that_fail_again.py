@@ -10,7 +10,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.es import parse
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.snapshot_failures import mended_by
 from bdops.components.es.state import Decision, EsState, Explanation, Unassigned
 from bdops.core.log_messages import explain
@@ -29,7 +29,7 @@ def hint(state: EsState, code: str) -> str:
 
 
 def told(log: str) -> str:
-    return "\n".join(f"{trouble.means}: {trouble.advice}" for trouble, _, _ in explain(log.splitlines(), MESSAGES))
+    return "\n".join(f"{trouble.means}: {trouble.advice}" for trouble, _, _ in explain(log.splitlines(), LOG_RULES))
 
 
 def without_replica(why: Unassigned, decision: Decision, nodes: tuple[str, ...]) -> str:

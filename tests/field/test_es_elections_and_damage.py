@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Decision, EsState, Explanation, Repository, Snapshot, Unassigned
-from bdops.core.log_messages import ServerLog, explain, telling
+from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
 from bdops.readings.state_file import save_state
 from tests.answers import check_of
 from tests.contract.cli import bdops
@@ -26,7 +26,10 @@ def hint(state: EsState, code: str) -> str:
 
 
 def with_logs(state: EsState, **texts: str) -> EsState:
-    logs = (ServerLog(name=instance(n), lines=tuple(telling(t.splitlines(), MESSAGES))) for n, t in texts.items())
+    logs = (
+        ServerLog(name=instance(n), lines=tuple(relevant_log_lines(t.splitlines(), LOG_RULES)))
+        for n, t in texts.items()
+    )
     return replace(state, logs=tuple(logs))
 
 
@@ -215,7 +218,7 @@ def test_the_repository_has_lost_the_list_of_one_shard() -> None:
     state = failing(NO_LIST, "a", "a")
     assert "register a new repository in an empty place" in hint(state, "ES_BACKUP_FAILED")
     assert "ES_BACKUP_FAILED" in hint(state, "ES_BACKUP_MISSING")
-    ((trouble, _, _),) = explain([NO_LIST], MESSAGES)
+    ((trouble, _, _),) = explain([NO_LIST], LOG_RULES)
     assert "a new repository" in trouble.advice
 
 

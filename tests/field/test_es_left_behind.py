@@ -10,9 +10,9 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.es.leftovers import leftovers
+from bdops.components.es.leftovers import stale_settings
 from bdops.components.es.state import ClusterSettings, Coordination, EsState, Index
-from bdops.core.actor import Leftover
+from bdops.core.actor import StaleSetting
 from tests.answers import check_of
 from tests.unit.es.states import GONE, UP, WATERMARKS, cluster, copies
 
@@ -32,8 +32,8 @@ def published(state: EsState) -> EsState:
     return replace(state, members=members)
 
 
-def only(state: EsState) -> Leftover:
-    (found,) = leftovers(state)
+def only(state: EsState) -> StaleSetting:
+    (found,) = stale_settings(state)
     return found
 
 

@@ -13,11 +13,11 @@ import pytest
 
 from bdops.components.es import mappings, parse
 from bdops.components.es.lifecycle import managed_by_ism
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.read import with_own
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, Lifecycle
 from bdops.core.checks import Severity
-from bdops.core.log_messages import explain, why_ended
+from bdops.core.log_messages import explain, find_exit_cause
 from tests.answers import check_of
 from tests.field.test_reports_es_shards import explained, hint, stop, without_node
 from tests.unit.es.states import GONE, UP, WATERMARKS, cluster, copies, instance
@@ -289,8 +289,8 @@ def joins(name: str) -> str:
 
 
 def test_a_node_that_comes_back_after_a_hard_reset_is_no_copy_of_another() -> None:
-    assert not list(explain([joins("d1")], MESSAGES))
-    ((trouble, _, _),) = explain([joins("d2")], MESSAGES)
+    assert not list(explain([joins("d1")], LOG_RULES))
+    ((trouble, _, _),) = explain([joins("d2")], LOG_RULES)
     assert "copy of another node's" in trouble.means
 
 
@@ -301,8 +301,8 @@ def test_a_trouble_that_was_mended_before_the_server_joined_is_not_why_it_ended(
     start = "[INFO ][o.e.n.Node] [d1] version[8.11.1], pid[7], build[tar]"
     failed = [start, "java.lang.IllegalStateException: failed to obtain node locks, tried [/data]"]
     joined = "[INFO ][o.e.c.s.ClusterApplierService] [d1] master node changed {previous [], current [{m1}{id}]}"
-    assert why_ended([*failed, start], MESSAGES)
-    assert why_ended([*failed, start, joined], MESSAGES) is None
+    assert find_exit_cause([*failed, start], LOG_RULES)
+    assert find_exit_cause([*failed, start, joined], LOG_RULES) is None
 
 
 # Figures that mean something else

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from bdops.components.es import restart
-from bdops.components.es.leftovers import leftovers
+from bdops.components.es.leftovers import stale_settings
 from bdops.components.es.snapshots import parse as snapshots
 from bdops.components.es.snapshots.planning import pick
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index
@@ -44,7 +44,7 @@ def test_a_transient_setting_overrules_the_one_that_was_put_back() -> None:
     state = cluster(shards=without_node("logs", ["node1", None], NEW), settings=both)
     found = check_of(state, "ES_ALLOCATION_SETTINGS")
     assert [f.detail for f in found.objects] == ["primaries (transient)"]
-    assert [(left.key, left.fixable) for left in leftovers(state)] == [(f"transient/{ENABLE}", True)]
+    assert [(left.key, left.fixable) for left in stale_settings(state)] == [(f"transient/{ENABLE}", True)]
 
 
 def test_an_index_is_made_right_before_a_node_stops() -> None:

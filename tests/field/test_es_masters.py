@@ -16,7 +16,7 @@ import pytest
 
 from bdops.components.es import parse
 from bdops.components.es.gates import gate_facts
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import (
     ClusterSettings,
     Coordination,
@@ -27,7 +27,7 @@ from bdops.components.es.state import (
     Repository,
 )
 from bdops.core.checks import Severity
-from bdops.core.log_messages import explain, telling, why_ended
+from bdops.core.log_messages import explain, find_exit_cause, relevant_log_lines
 from tests.answers import check_of
 from tests.field.test_reports_es_shards import explained, hint, without_node
 from tests.unit.es.states import GONE, UP, WATERMARKS, cluster, copies
@@ -124,7 +124,10 @@ def failed(details: str, holders: Sequence[str | None] = ("node1", None)) -> str
         ),
         ("failure FileSystemException[/data/nodes/0/indices/x/0/_state: Stale file handle]", "`bdops es restart NODE`"),
         (
-            "failure LockObtainFailedException[Lock held by another program: /data/nodes/0/indices/x/0/index/write.lock]",
+            (
+                "failure LockObtainFailedException[Lock held by another program: "
+                "/data/nodes/0/indices/x/0/index/write.lock]"
+            ),
             "a second node on the same `path.data`",
         ),
         (
@@ -328,28 +331,37 @@ def test_nobody_waits_for_a_snapshot_that_hangs(hours: int, version: str, shard:
 
 # Logs
 
-_OLD = "[gc][old][18216][301] duration [41.2s], collections [1]/[41.9s], total [41.2s]/[1.3h], memory [3.9gb]->[3.8gb]/[3.9gb]"
+_OLD = (
+    "[gc][old][18216][301] duration [41.2s], collections [1]/[41.9s], total [41.2s]/[1.3h], memory "
+    "[3.9gb]->[3.8gb]/[3.9gb]"
+)
 
 
 @pytest.mark.parametrize(
     "text",
     [
         # https://github.com/irods/contrib/issues/39
-        "[2024-05-09T18:37:12,243][ERROR][o.e.b.Elasticsearch      ] [elk] fatal exception while booting Elasticsearchorg.apache.lucene.store.AlreadyClosedException: Underlying file changed by an external force at 2024-05-09T18:37:12Z, (lock=NativeFSLock(path=/var/lib/elasticsearch/node.lock))",
+        (
+            "[2024-05-09T18:37:12,243][ERROR][o.e.b.Elasticsearch      ] [elk] fatal exception while booting "
+            "Elasticsearchorg.apache.lucene.store.AlreadyClosedException: Underlying file changed by an external force at 2024-05-09T18:37:12Z, (lock=NativeFSLock(path=/var/lib/elasticsearch/node.lock))"
+        ),
         # https://github.com/elastic/elasticsearch/issues/53553
-        "[2020-03-13T20:49:55,626][ERROR][o.e.b.ElasticsearchUncaughtExceptionHandler] [h2] fatal error in thread [elasticsearch[h2][refresh][T#2]], exiting\njava.lang.AssertionError: Unexpected AlreadyClosedException\n\tat org.elasticsearch.index.engine.InternalEngine.refresh(InternalEngine.java:1410)\nCaused by: org.apache.lucene.store.AlreadyClosedException: Underlying file changed by an external force at 2020-03-13T12:49:54Z",
+        (
+            "[2020-03-13T20:49:55,626][ERROR][o.e.b.ElasticsearchUncaughtExceptionHandler] [h2] fatal error in "
+            "thread [elasticsearch[h2][refresh][T#2]], exiting\njava.lang.AssertionError: Unexpected AlreadyClosedException\n\tat org.elasticsearch.index.engine.InternalEngine.refresh(InternalEngine.java:1410)\nCaused by: org.apache.lucene.store.AlreadyClosedException: Underlying file changed by an external force at 2020-03-13T12:49:54Z"
+        ),
     ],
 )
 def test_a_lock_file_that_somebody_else_changed(text: str) -> None:
-    ended = why_ended(list(telling(text.splitlines(), MESSAGES)), MESSAGES)
+    ended = find_exit_cause(list(relevant_log_lines(text.splitlines(), LOG_RULES)), LOG_RULES)
     assert ended
     assert "lock file" in ended[0].means
-    assert "lock file" in next(explain(text.splitlines(), MESSAGES))[0].means
+    assert "lock file" in next(explain(text.splitlines(), LOG_RULES))[0].means
 
 
 def test_short_collections_are_no_trouble() -> None:
     often = ["x"] * 100 + [f"[2021-04-15T10:22:31,203][INFO ][o.e.m.j.JvmGcMonitorService] [n] {_OLD}"]
-    assert not list(explain(often, MESSAGES))
+    assert not list(explain(often, LOG_RULES))
 
 
 @pytest.mark.parametrize(("minimum", "rule"), [(3, "ES_QUORUM"), (2, None)])

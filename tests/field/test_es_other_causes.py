@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bdops.components.es.checks.joining import DEPOSED, NO_REASON, UNHEALTHY
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Decision, Explanation, Index, Repository, Snapshot, Unassigned
 from bdops.core.log_messages import UNKNOWN, explain
 from bdops.render.logs import log_report
@@ -68,7 +68,7 @@ def test_an_index_that_was_only_left_out_of_the_snapshots(saved: tuple[str, ...]
 def test_a_start_hangs_on_a_stale_mount() -> None:
     """https://github.com/elastic/elasticsearch/issues/24361"""
     assert "jstack" in (check_of(cluster({"node1": UP, "node2": UP, "node3": GONE}), "ES_NODES").hint or "")
-    assert "jstack" in (log_report(["[INFO ][o.e.n.Node] [node3] initializing ..."], MESSAGES).tables[0].empty or "")
+    assert "jstack" in (log_report(["[INFO ][o.e.n.Node] [node3] initializing ..."], LOG_RULES).tables[0].empty or "")
 
 
 def test_a_package_upgrade_leaves_the_node_stopped() -> None:
@@ -112,9 +112,9 @@ BOOT = "[ERROR][o.e.b.Elasticsearch] [n] fatal exception while booting Elasticse
     ],
 )
 def test_the_log_leads_to_the_cause(log: str, advice: str) -> None:
-    assert advice in next(explain(log.split("\n"), MESSAGES))[0].advice
+    assert advice in next(explain(log.split("\n"), LOG_RULES))[0].advice
 
 
 def test_each_message_that_a_check_picks_has_its_key_once() -> None:
-    keys = [t.key for t in (*MESSAGES.ends, *MESSAGES.others) if t.key]
+    keys = [t.key for t in (*LOG_RULES.ends, *LOG_RULES.others) if t.key]
     assert sorted(keys) == sorted({DEPOSED, UNHEALTHY, UNKNOWN, *NO_REASON})

@@ -12,7 +12,7 @@ from typing import Any
 
 from bdops.components.es import parse
 from bdops.components.es.lifecycle import left_out, lifecycle, policies_of_ism
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.schedules import retentions, undeleted
 from bdops.components.es.state import (
     Breaker,
@@ -112,7 +112,7 @@ def test_a_long_line_is_shown_where_it_tells_something() -> None:
     line = (
         f"[WARN ] Could not index event to Elasticsearch. {'x' * 300} mapper [port] cannot be changed from type [long]"
     )
-    ((_, count, shown),) = explain([line], MESSAGES)
+    ((_, count, shown),) = explain([line], LOG_RULES)
     assert (count, "mapper [port]" in shown, len(shown) < 240) == (1, True, True)
     assert shown.startswith("[WARN ] Could not index event")
 

@@ -12,14 +12,14 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.es.client import Node
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.snapshots import parse, planning
 from bdops.components.es.snapshots.replacement import require_not_newer
 from bdops.components.es.snapshots.vault import EsVault
 from bdops.components.es.state import Disk, Repository
 from bdops.core.log_messages import explain
 from bdops.errors import Refused
-from bdops.snapshots.planning import Occasion
+from bdops.snapshots.planning import RequestInfo
 from tests.field.test_common_es import by_path
 from tests.field.test_es_stuck import ended, means
 from tests.field.test_reports_es_shards import hint, without_node
@@ -29,7 +29,10 @@ from tests.unit.es.states import cluster, copies
 from tests.unit.es.test_es_client import instance
 from tests.unit.es.test_es_states import assert_live_run_tells_as_much
 
-_MAIN = "[2022-07-13T07:47:49,123][ERROR][o.o.b.OpenSearchUncaughtExceptionHandler] [m-2] uncaught exception in thread [main]\norg.opensearch.bootstrap.StartupException: "
+_MAIN = (
+    "[2022-07-13T07:47:49,123][ERROR][o.o.b.OpenSearchUncaughtExceptionHandler] [m-2] uncaught exception in "
+    "thread [main]\norg.opensearch.bootstrap.StartupException: "
+)
 
 
 # Shards, users and masters that wait
@@ -66,7 +69,10 @@ def test_a_primary_without_files_may_have_them_on_a_disk_that_is_not_mounted(roo
     ],
 )
 def test_a_shard_that_was_not_restored_is_no_damage_of_its_node(nested: str, cause: str) -> None:
-    details = f"failed recovery, failure RecoveryFailedException[[l][4]: Recovery failed on {{d}}]; nested: IndexShardRestoreFailedException[restore failed]; nested: {nested}; "
+    details = (
+        f"failed recovery, failure RecoveryFailedException[[l][4]: Recovery failed on {{d}}]; nested: "
+        f"IndexShardRestoreFailedException[restore failed]; nested: {nested}; "
+    )
     info = {"reason": "ALLOCATION_FAILED", "failed_attempts": 5, "details": details}
     said = hint(cluster(shards=without_node("l", [None], info)))
     assert cause in said
@@ -77,7 +83,10 @@ def test_a_shard_that_was_not_restored_is_no_damage_of_its_node(nested: str, cau
 
 
 def test_a_restore_that_is_still_tried_is_left_alone() -> None:
-    details = "failed recovery; nested: IndexShardRestoreFailedException[restore failed]; nested: SocketTimeoutException[Read timed out]; "
+    details = (
+        "failed recovery; nested: IndexShardRestoreFailedException[restore failed]; nested: "
+        "SocketTimeoutException[Read timed out]; "
+    )
     said = hint(
         cluster(
             shards=without_node("l", [None], {"reason": "ALLOCATION_FAILED", "failed_attempts": 2, "details": details})
@@ -88,7 +97,10 @@ def test_a_restore_that_is_still_tried_is_left_alone() -> None:
 
 def test_what_is_mounted_from_a_snapshot_is_tried_again_and_not_deleted() -> None:
     """Its shards come out of the snapshot whenever a node is lost; only a restore that was asked for is given up."""
-    details = "failed recovery; nested: IndexShardRestoreFailedException[restore failed]; nested: SocketTimeoutException[Read timed out]; "
+    details = (
+        "failed recovery; nested: IndexShardRestoreFailedException[restore failed]; nested: "
+        "SocketTimeoutException[Read timed out]; "
+    )
     info = {"reason": "ALLOCATION_FAILED", "failed_attempts": 5, "details": details}
     state = cluster(shards=without_node("l", [None], info))
     mounted = tuple(replace(i, mounted_from="r/s") for i in state.indices or ())
@@ -112,14 +124,18 @@ def test_policies_delete_nothing_in_a_red_opensearch(version: str, waits: bool) 
 
 def test_a_master_that_took_a_node_in_at_last_refuses_it_no_more() -> None:
     refused = "[2019-08-13T14:46:32,200][INFO ][o.e.c.c.JoinHelper] [e2] failed to join {e0} with JoinRequest{x}"
-    joined = "[2019-08-13T14:46:42,200][INFO ][o.e.c.s.ClusterApplierService] [e2] master node changed {previous [], current [{e0}]}"
+    joined = (
+        "[2019-08-13T14:46:42,200][INFO ][o.e.c.s.ClusterApplierService] [e2] master node changed {previous "
+        "[], current [{e0}]}"
+    )
     assert means(f"{refused}\n{joined}") == ""
 
 
 def test_an_error_that_java_tells_itself_is_known() -> None:
     """https://sevenmachines.org/post/2016-01-09-elasticsearch-a-struggling-master/"""
     assert "heap was too small" in ended(
-        'Exception: java.lang.OutOfMemoryError thrown from the UncaughtExceptionHandler in thread "elasticsearch[i][http][T#8]"'
+        "Exception: java.lang.OutOfMemoryError thrown from the UncaughtExceptionHandler in thread "
+        '"elasticsearch[i][http][T#8]"'
     )
 
 
@@ -150,7 +166,8 @@ def test_a_storage_says_what_it_lacks(said: str, helps: str) -> None:
 def test_a_first_pod_that_waits_for_the_others_needs_them() -> None:
     """https://github.com/opensearch-project/opensearch-k8s-operator/issues/685"""
     assert "until there is a master" in means(
-        "[2023-12-07T16:51:54,777][INFO ][o.o.s.c.ConfigurationRepository] [main-0] Wait for cluster to be available ..."
+        "[2023-12-07T16:51:54,777][INFO ][o.o.s.c.ConfigurationRepository] [main-0] Wait for cluster to be "
+        "available ..."
     )
 
 
@@ -160,7 +177,7 @@ def test_a_first_pod_that_waits_for_the_others_needs_them() -> None:
 def test_as_many_files_as_the_server_asks_for() -> None:
     """It had 65,535, one too few. https://github.com/elastic/elasticsearch/issues/26538"""
     line = "[1]: max file descriptors [65535] for elasticsearch process is too low, increase to at least [65536]"
-    ((trouble, _, _),) = explain([line], MESSAGES)
+    ((trouble, _, _),) = explain([line], LOG_RULES)
     assert "LimitNOFILE=65536" in trouble.advice
 
 
@@ -191,7 +208,10 @@ Normal   Pulled            8m  kubelet            Container image "elasticsearch
 def test_an_old_index_in_a_snapshot_is_no_reason_to_install_the_old_version() -> None:
     old = "org.apache.lucene.index.IndexFormatTooOldException: Format version is not supported"
     assert "too old for this version" in ended(f"{_MAIN}{old}")
-    restore = f"[2024-01-01T00:00:00,000][WARN ][o.e.i.c.IndicesClusterStateService] [n] [l][0] failed to restore snapshot\nCaused by: {old}"
+    restore = (
+        f"[2024-01-01T00:00:00,000][WARN ][o.e.i.c.IndicesClusterStateService] [n] [l][0] failed to restore "
+        f"snapshot\nCaused by: {old}"
+    )
     assert "too old for this version" not in means(restore)
 
 
@@ -237,4 +257,4 @@ def test_the_master_is_asked_for_its_version_when_a_restore_is_planned(into_plac
     with serving(by_path(answers)) as port:
         vault = EsVault("s3", lambda: Node(instance(port)))
         with pytest.raises(Refused, match=r"this cluster is of 8\.11\.4"):
-            planning.restore(vault, "prod", wish, Occasion("anna", None, NOW))
+            planning.restore(vault, "prod", wish, RequestInfo("anna", None, NOW))

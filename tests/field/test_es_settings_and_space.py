@@ -33,7 +33,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.es.actor import EsActor
-from bdops.components.es.leftovers import leftovers
+from bdops.components.es.leftovers import stale_settings
 from bdops.components.es.snapshot_failures import mended_by
 from bdops.components.es.state import Breaker, ClusterSettings, Disk, EsState, Index, ShardSize
 from bdops.core.checks import Severity
@@ -68,7 +68,7 @@ def test_settings_of_the_version_before_are_in_the_way_of_all_others() -> None:
     found = check_of(state, "ES_VERSIONS")
     assert found.severity is Severity.WARNING
     assert "no other cluster setting can be changed" in found.summary
-    (left,) = leftovers(state)
+    (left,) = stale_settings(state)
     assert (left.key, left.fixable) == ("persistent/archived.*", True), "one alone could not be removed"
     assert "secret" not in f"{left.value}{found.summary}"
     assert_live_run_tells_as_much(state)

@@ -12,11 +12,11 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.snapshots import parse
 from bdops.core.plan import Step
 from bdops.errors import OperationFailed, UsageError
-from bdops.snapshots.arguments import Deletion
+from bdops.snapshots.arguments import DeleteArgs
 from bdops.snapshots.planning import to_prune
 from bdops.snapshots.record import SnapshotRecord, for_retention
 from bdops.snapshots.retention import Fate, decide, parse_keep
@@ -73,13 +73,13 @@ def test_the_last_copy_of_a_deleted_index_goes_when_nobody_wants_it_and_that_is_
     oldest = prune_targets(fates, "s3", lost)[0]
     assert "in no good one any more: logs-2026.11, orders" in oldest.note
     step = Step(id="1", component="es", name="weekly", acts=oldest.acts, args=oldest.args)
-    require_unneeded(CURATOR[0], CURATOR, arguments_of(step, Deletion))
+    require_unneeded(CURATOR[0], CURATOR, step_arguments(step, DeleteArgs))
 
 
 def test_a_snapshot_that_became_the_last_with_an_index_since_the_plan_was_made_does_not_go() -> None:
     (target,) = (t for t in prune_targets(pruned(CURATOR, {"customers"}), "s3") if t.name == "customers-2")
     step = Step(id="1", component="es", name="customers-2", acts=target.acts, args=target.args)
-    planned = arguments_of(step, Deletion)
+    planned = step_arguments(step, DeleteArgs)
     require_unneeded(CURATOR[2], CURATOR, planned)
     others = recorded(snapshot("orders-1", 0, "orders"))
     with pytest.raises(OperationFailed, match="the last good one with customers"):

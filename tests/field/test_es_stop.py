@@ -17,7 +17,7 @@ from bdops.components.es.component import COMPONENT
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, Shard, Unassigned
 from bdops.core.checks import run_checks
-from bdops.core.gate import Answer, judge
+from bdops.core.gate import GateResult, evaluate
 from tests.unit.es.states import REFUSED, UP, WATERMARKS, cluster, copies, instance
 
 PAIR = copies("a", 0, ("node1", "node2"))
@@ -28,8 +28,8 @@ NODES = ("node1", "node2", "node3")
 
 def asked(
     state: EsState, *nodes: str, accepted: Sequence[str] = (), baseline: Mapping[str, Any] | None = None
-) -> Answer:
-    return judge(gate_facts(state, baseline), [instance(n) for n in nodes], accepted)
+) -> GateResult:
+    return evaluate(gate_facts(state, baseline), [instance(n) for n in nodes], accepted)
 
 
 def rules(state: EsState, *nodes: str, **kwargs: Any) -> dict[str, str]:

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import (
     Decision,
     EsState,
@@ -30,7 +30,7 @@ NOT_STARTED = "[2026-11-24T23:54:48,901][WARN ][o.e.b.Handler] [node3] uncaught 
 
 def told(*lines: str) -> str:
     """The gravest of what these lines of a log mean, with its advice."""
-    return next((f"{t.means}: {t.advice}" for t, _, _ in explain(lines, MESSAGES)), "")
+    return next((f"{t.means}: {t.advice}" for t, _, _ in explain(lines, LOG_RULES)), "")
 
 
 def unread(error: str) -> str:

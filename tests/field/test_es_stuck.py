@@ -14,7 +14,7 @@ import pytest
 
 from bdops.components.es import parse
 from bdops.components.es.lifecycle import managed_by_ism
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import (
     ClusterSettings,
     EsState,
@@ -26,7 +26,7 @@ from bdops.components.es.state import (
     Shutdown,
     Snapshot,
 )
-from bdops.core.log_messages import explain, telling, why_ended
+from bdops.core.log_messages import explain, find_exit_cause, relevant_log_lines
 from tests.answers import check_of
 from tests.field.test_reports_es_shards import explained, hint, without_node
 from tests.unit.es.states import GONE, WATERMARKS, cluster, copies
@@ -37,11 +37,11 @@ NOW = datetime(2026, 11, 25, tzinfo=UTC)
 
 def means(text: str) -> str:
     """What a pasted log is said to mean, the gravest first."""
-    return "; ".join(trouble.means for trouble, _, _ in explain(text.splitlines(), MESSAGES))
+    return "; ".join(trouble.means for trouble, _, _ in explain(text.splitlines(), LOG_RULES))
 
 
 def ended(text: str) -> str:
-    found = why_ended(telling(text.splitlines(), MESSAGES), MESSAGES)
+    found = find_exit_cause(relevant_log_lines(text.splitlines(), LOG_RULES), LOG_RULES)
     return found[0].means if found else ""
 
 
@@ -101,7 +101,10 @@ def test_a_master_that_counts_out_half_of_its_nodes_is_left_alone(minutes: int, 
             "detach-cluster",
         ),
         (
-            "master not discovered or elected yet, an election requires one or more nodes that have already participated as master-eligible nodes in the cluster but this node was not master-eligible the last time it joined the cluster, have only discovered non-quorum [{n0}]",
+            (
+                "master not discovered or elected yet, an election requires one or more nodes that have "
+                "already participated as master-eligible nodes in the cluster but this node was not master-eligible the last time it joined the cluster, have only discovered non-quorum [{n0}]"
+            ),
             "became a master only now",
         ),
     ],
@@ -120,7 +123,10 @@ def test_a_shard_that_does_not_close_needs_a_restart() -> None:
         f"[2015-07-08 08:32:35,531][WARN ][indices.cluster] [n2] failed to create shard\nCaused by: {thrown}"
     )
     for age, step in ((5100, "nothing needs mending"), (86400000, "`bdops es restart NODE`")):
-        held = f"[a][3]: obtaining shard lock for [starting shard] timed out after [5000ms], lock already held for [closing shard] with age [{age}ms]"
+        held = (
+            f"[a][3]: obtaining shard lock for [starting shard] timed out after [5000ms], lock already held "
+            f"for [closing shard] with age [{age}ms]"
+        )
         info = {
             "reason": "ALLOCATION_FAILED",
             "failed_attempts": 5,
@@ -278,9 +284,15 @@ def test_a_rollover_that_nobody_runs_is_late(days: float, rolled_over: bool, lat
         # https://github.com/elastic/elasticsearch/issues/16495
         "failed to create engine; nested: NoSuchFileException[/data/nodes/0/indices/l/2/translog/translog-226.ckp];",
         # https://github.com/elastic/elasticsearch/issues/12055
-        "nested: IllegalStateException[latest found translog has a lower generation that the excepcted uncommitted 14 > -1];",
+        (
+            "nested: IllegalStateException[latest found translog has a lower generation that the excepcted "
+            "uncommitted 14 > -1];"
+        ),
         # https://github.com/elastic/elasticsearch/issues/19938
-        "nested: IllegalStateException[Checkpoint file translog-3759.ckp already exists but has corrupted content expected: x]",
+        (
+            "nested: IllegalStateException[Checkpoint file translog-3759.ckp already exists but has corrupted "
+            "content expected: x]"
+        ),
     ],
 )
 def test_a_broken_translog_is_damage(details: str) -> None:

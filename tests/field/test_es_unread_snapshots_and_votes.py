@@ -9,9 +9,9 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Decision, EsState, Explanation, Repository, Snapshot, Unassigned
-from bdops.core.log_messages import ServerLog, explain, telling
+from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
 from tests.answers import check_of
 from tests.unit.es.states import GONE, UP, cluster, copies, instance
 
@@ -23,7 +23,9 @@ def hint(state: EsState, code: str) -> str:
 
 
 def with_log(state: EsState, node: str, log: str) -> EsState:
-    return replace(state, logs=(ServerLog(name=instance(node), lines=tuple(telling(log.splitlines(), MESSAGES))),))
+    return replace(
+        state, logs=(ServerLog(name=instance(node), lines=tuple(relevant_log_lines(log.splitlines(), LOG_RULES))),)
+    )
 
 
 def waiting(votes: str) -> str:
@@ -118,7 +120,7 @@ def test_to_delete_a_snapshot_that_cannot_be_read_has_a_condition_and_a_loss(cau
 def test_two_clusters_broke_the_list_of_a_repository(thrown: str) -> None:
     """https://github.com/elastic/elasticsearch/issues/29052"""
     log = f"[WARN ][o.e.s.SnapshotsService] [node1] [r:s/id] failed to finalize snapshot\n{thrown}"
-    ((trouble, _, _),) = explain(log.splitlines(), MESSAGES)
+    ((trouble, _, _),) = explain(log.splitlines(), LOG_RULES)
     assert "`readonly=true`" in trouble.advice
     assert "new repository" in trouble.advice
 

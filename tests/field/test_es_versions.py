@@ -15,7 +15,7 @@ from bdops.components.es import lists, parse, restart
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.read import with_own
 from bdops.components.es.state import ClusterSettings, EsState
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from tests.answers import check_of
 from tests.unit.es.states import WATERMARKS, cluster, instance
 
@@ -67,14 +67,14 @@ def test_data_nodes_are_data_nodes_and_masters_masters(version: str) -> None:
 def test_full_disks_and_allocation_left_off_speak_against_a_stop(version: str) -> None:
     off = ClusterSettings(defaults=WATERMARKS, persistent={"cluster.routing.allocation.enable": "none"})
     state = read(version, available=10, settings=off)
-    rules = {r.rule for r in judge(gate_facts(state), [instance("node1")]).reasons}
+    rules = {r.rule for r in evaluate(gate_facts(state), [instance("node1")]).reasons}
     assert {"ES_FLOOD", "ES_ALLOCATION_LEFT"} <= rules
 
 
 def test_a_node_that_tells_nothing_has_the_roles_of_the_inventory() -> None:
     off = ClusterSettings(defaults=WATERMARKS, persistent={"cluster.routing.allocation.enable": "none"})
     state = read("opensearch 2", told=("node1",), settings=off)
-    assert "ES_ALLOCATION_LEFT" in {r.rule for r in judge(gate_facts(state), [instance("node3")]).reasons}
+    assert "ES_ALLOCATION_LEFT" in {r.rule for r in evaluate(gate_facts(state), [instance("node3")]).reasons}
 
 
 def test_where_nobody_tells_the_roles_no_limit_is_reckoned_and_the_node_may_hold_data() -> None:
@@ -82,7 +82,7 @@ def test_where_nobody_tells_the_roles_no_limit_is_reckoned_and_the_node_may_hold
     state = read("opensearch 2", told=(), settings=off)
     bare = replace(state, expected=tuple(replace(n, roles=()) for n in state.expected or ()))
     assert check_of(bare, "ES_SHARD_LIMIT").severity.value == "unknown"
-    assert "ES_ALLOCATION_LEFT" in {r.rule for r in judge(gate_facts(bare), [instance("node1")]).reasons}
+    assert "ES_ALLOCATION_LEFT" in {r.rule for r in evaluate(gate_facts(bare), [instance("node1")]).reasons}
 
 
 def test_a_coordinating_node_of_a_newer_server_tells_an_empty_list() -> None:

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.ageing.choice import Aged, Wish, choose
 from bdops.components.es.ageing.dates import end_of_period
 from bdops.components.es.ageing.facts import IndexFacts
@@ -43,7 +43,7 @@ def test_a_group_is_set_to_one_exact_offset() -> None:
     now = Now(group=None, committed=dict.fromkeys(both, 200), topics={"t": 2}, starts=starts, ends=ends)
     chosen = partitions(now, "g", ["t:1"])
     (target,) = reset_targets("g", Place.parse("123", NOW), chosen, now)
-    assert arguments_of(target, Reset).offsets == {"t-1": 123}
+    assert step_arguments(target, Reset).offsets == {"t-1": 123}
     with pytest.raises(UsageError, match="they end at 300"):
         reset_targets("g", Place.parse("9999", NOW), chosen, now)
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.ageing import steps
 from bdops.components.es.ageing.choice import WITHIN, Aged, aged, choose
 from bdops.components.es.ageing.facts import IndexFacts, facts_of
@@ -120,7 +120,7 @@ def test_indices_go_by_the_date_in_their_alias() -> None:
 
 def test_the_job_does_not_stop_at_the_index_that_it_has_left_alone_in_an_alias() -> None:
     going = going_by_alias({"a1": [OLD], "b1": [OLD]})
-    first, last = (arguments_of(t, steps.OfIndex) for t in steps.targets(steps.DELETE, going, _wish(["*"]), NOW))
+    first, last = (step_arguments(t, steps.OfIndex) for t in steps.targets(steps.DELETE, going, _wish(["*"]), NOW))
 
     def refused(args: steps.OfIndex, *aliases: str, **how: bool) -> bool:
         facts = with_aliases({args.index: list(aliases)}, **how)[args.index]

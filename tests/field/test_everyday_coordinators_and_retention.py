@@ -16,7 +16,7 @@ import pytest
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.state import ClusterSettings, EsState
 from bdops.components.kafka.state import Group, GroupSample, KafkaState
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from tests.answers import check_of
 from tests.field.test_everyday_limits_and_copies import advice
 from tests.field.test_snapshot_upkeep import NOW, RUNS, asked, ms
@@ -77,8 +77,8 @@ def test_an_index_that_the_first_upgraded_node_made_does_not_hold_the_others_up(
     state = es.cluster(shards=es.copies(".opensearch-observability", 0, ["node1", None]))
     members = tuple(replace(m, version="2.8.0" if m.name == "node1" else "2.4.1") for m in state.members or ())
     facts = gate_facts(replace(state, members=members))
-    assert judge(facts, ["prod/es/node2"]).verdict is Permission.OK
-    assert judge(facts, ["prod/es/node1"]).verdict is Permission.REFUSE
+    assert evaluate(facts, ["prod/es/node2"]).verdict is Permission.OK
+    assert evaluate(facts, ["prod/es/node1"]).verdict is Permission.REFUSE
 
 
 # Kafka

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.ageing.choice import aged, choose
 from bdops.components.es.ageing.facts import IndexFacts
 from bdops.components.es.commands.indices import _wish
@@ -72,7 +72,7 @@ def test_so_it_is_with_a_broker_that_is_not_registered_and_with_a_failed_disk() 
     assert STALE in hint(view.state)
     (p,) = lost.without_leader(view, ["t-0"]).values()
     target = lost.stale_target(view, "t-0", p, lost.Remains(ends={2: 980}), None)
-    assert not list(lost.against(arguments_of(target, lost.Election), view))
+    assert not list(lost.against(step_arguments(target, lost.Election), view))
 
 
 def test_no_loss_is_offered_for_a_broker_that_starts_or_that_has_no_last_copy() -> None:
@@ -94,7 +94,7 @@ def test_a_topic_that_went_to_another_group_is_forgotten() -> None:
     """https://github.com/IBM/sarama/issues/1912"""
     now = replace(RUNNING, committed={"t-0": 2, "t-1": 50, "u-0": 9}, subscribed=frozenset({"u"}))
     (target,) = deletion_targets("g", ["t"], now)
-    deletion = arguments_of(target, Deletion)
+    deletion = step_arguments(target, Deletion)
     assert (set(deletion.previous), list(against_deletion(deletion, now))) == ({"t-0", "t-1"}, [])
 
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.ageing.choice import aged, choose
 from bdops.components.es.ageing.facts import IndexFacts
 from bdops.components.es.ageing.room import room_of
@@ -44,7 +44,7 @@ STOPPED = Now(
 
 def offsets(to: str, now: Now, *wanted: str) -> dict[str, int]:
     targets = reset_targets("g", Place.parse(to, NOW), partitions(now, "g", wanted), now)
-    return {p: at for target in targets for p, at in arguments_of(target, Reset).offsets.items()}
+    return {p: at for target in targets for p, at in step_arguments(target, Reset).offsets.items()}
 
 
 def advice(system: str, line: str) -> str:

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.hdfs.usage import emptying
 from bdops.components.hdfs.usage.trash import Heap, Trash, made_at
 from bdops.components.kafka.consumers.members import members_report
@@ -78,7 +78,7 @@ def test_a_topic_that_others_read_is_forgotten_by_one_group() -> None:
     """https://github.com/brave-intl/bat-go/issues/1706"""
     now = replace(RUNNING, committed={"t-0": 2, "t-1": 5, "u-0": 9}, subscribed=frozenset({"u"}))
     (target,) = deletion_targets("g", ["t"], now)
-    assert not list(against_deletion(arguments_of(target, Deletion), now))
+    assert not list(against_deletion(step_arguments(target, Deletion), now))
 
 
 @pytest.mark.parametrize(("policy", "differs"), [("delete, compact", 0), ("compact,delete", 0), ("compact", 1)])
@@ -103,7 +103,7 @@ def test_one_partition_is_given_up_and_not_its_topic() -> None:
     view = KafkaView(cluster(1, topic("t", partition(0, (1,)), gone, partition(2, (1,))), controllers=(1,), minimum=1))
     assert "elect-empty t-1" in hint(view.state)
     (target,) = lost.empty_targets(view, lost.without_leader(view, ["t-1"]), {"t-1": lost.Remains()})
-    assert not list(lost.against(arguments_of(target, lost.Election), view))
+    assert not list(lost.against(step_arguments(target, lost.Election), view))
 
 
 @pytest.mark.parametrize("voters", [3, 4])

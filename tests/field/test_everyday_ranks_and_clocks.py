@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.ageing import steps
 from bdops.components.es.ageing.choice import Aged, aged, choose
 from bdops.components.es.ageing.facts import IndexFacts
@@ -46,7 +46,7 @@ def test_offsets_that_never_expire_in_a_running_group_are_deleted() -> None:
     """https://www.alibabacloud.com/help/en/apsaramq-for-kafka/cloud-message-queue-for-kafka/support/why-are-expired-consumer-offsets-retained"""
     now = replace(RUNNING, committed={"t-0": 2, "u-0": 9}, subscribed=frozenset({"t"}))
     (target,) = deletion_targets("g", ["u"], now)
-    assert not list(against_deletion(arguments_of(target, Deletion), now))
+    assert not list(against_deletion(step_arguments(target, Deletion), now))
 
 
 def test_partitions_are_added_though_the_replicas_need_another_command() -> None:

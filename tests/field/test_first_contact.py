@@ -25,10 +25,10 @@ from bdops.core.model import Deployment, Host, Kerberos, Service, Ssh
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, StateUnknown, Unreachable, UsageError
 from bdops.hosts import ssh_connect
 from bdops.hosts.kerberos import NO_KEY, refusal
-from bdops.hosts.services import status_questions, statuses
+from bdops.hosts.services import status_queries, statuses
 from bdops.hosts.ssh import SshPool
 from bdops.inventory.ansible import import_inventory
-from bdops.inventory.discovered import Named, asked, discovered
+from bdops.inventory.discovered import SeedAddress, discover_from_seed, seed_instance
 from bdops.inventory.load import load_inventory
 from bdops.net.failures import untrusted_hint
 from bdops.registry import component
@@ -50,7 +50,7 @@ class TestLocalhost:
     @pytest.mark.parametrize("host", ["localhost", "127.0.1.1"])
     def test_a_broker_is_where_it_was_asked(self, host: str) -> None:
         """127.0.1.1 is what Debian's /etc/hosts makes of a machine's own name."""
-        one = asked(Named.of("kafka", "192.168.1.44:19092"), {})
+        one = seed_instance(SeedAddress.of("kafka", "192.168.1.44:19092"), {})
         broker, told = Broker(id=1, host=host, port=9092), {VOTERS: f"1@{host}:9093"}
         found = described(one, [broker], 1, told, by_zookeeper=False)
         assert [(s.address, s.settings["port"], s.settings["controller_port"]) for s in found.servers] == [
@@ -67,7 +67,7 @@ class TestLocalhost:
 @pytest.mark.parametrize("text", ["zk1:2181,zk2:2181,zk3:2181/kafka", "zk1:2181/kafka,zk2:2181/kafka"])
 def test_a_connection_string_as_clients_have_it(text: str) -> None:
     """https://github.com/karafka/karafka/issues/59"""
-    assert Named.of("zk", text) == Named(component="zk", host="zk1", port=2181)
+    assert SeedAddress.of("zk", text) == SeedAddress(component="zk", host="zk1", port=2181)
 
 
 @pytest.mark.parametrize(
@@ -84,7 +84,7 @@ def test_a_url_with_more_than_an_address(text: str, said: str) -> None:
     https://github.com/ElasticHQ/elasticsearch-HQ/issues/503
     """
     with pytest.raises(UsageError) as caught:
-        Named.of("es", text)
+        SeedAddress.of("es", text)
     assert said in caught.value.message + (caught.value.hint or "")
     assert "pw@" not in caught.value.message
 
@@ -98,7 +98,7 @@ def test_nodes_that_have_no_address() -> None:
     body = json.dumps({"nodes": {"fQOZTtH-T02SgbQWbiEL7w": node}})
     head = f"HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: {len(body)}\r\n\r\n"
     with serving(answers(head + body)) as port, pytest.raises(StateUnknown, match="does not say where its 1 node"):
-        discovered(Named.of("es", f"127.0.0.1:{port}"), {}, timeout_s=5)
+        discover_from_seed(SeedAddress.of("es", f"127.0.0.1:{port}"), {}, timeout_s=5)
 
 
 def test_the_port_of_the_file_system_for_that_of_the_web_pages() -> None:
@@ -106,7 +106,7 @@ def test_the_port_of_the_file_system_for_that_of_the_web_pages() -> None:
     ipc = "It looks like you are making an HTTP request to a Hadoop IPC port."
     page = answers(f"HTTP/1.1 404 Not Found\r\nContent-type: text/plain\r\n\r\n{ipc}")
     with serving(page) as port, pytest.raises(BdopsError) as caught:
-        discovered(Named.of("hdfs", f"hdfs://127.0.0.1:{port}"), {}, timeout_s=5)
+        discover_from_seed(SeedAddress.of("hdfs", f"hdfs://127.0.0.1:{port}"), {}, timeout_s=5)
     assert "50070 in Hadoop 2" in (caught.value.hint or "")
 
 
@@ -116,7 +116,7 @@ def test_a_zookeeper_at_another_port() -> None:
     https://github.com/stackabletech/documentation/pull/732
     """
     with pytest.raises(Unreachable) as caught:
-        discovered(Named.of("zk", f"127.0.0.1:{unused_port()}"), {}, timeout_s=1)
+        discover_from_seed(SeedAddress.of("zk", f"127.0.0.1:{unused_port()}"), {}, timeout_s=1)
     assert "connection refused" in caught.value.message
     assert "clientPort" in (caught.value.hint or "")
 
@@ -168,7 +168,7 @@ def test_a_sudo_that_does_not_let_us(said: str) -> None:
     https://github.com/rundeck/rundeck/issues/3475
     """
     service = Service(manager="commands", sudo=True, status=("/opt/zk", "status"))
-    status = statuses(status_questions({"zk": service})[0], 1, said)["zk"]
+    status = statuses(status_queries({"zk": service})[0], 1, said)["zk"]
     assert status.state == "unknown"
     one = host_with(1, service="unknown")
     found = check_of(state(one), "HOST_SERVICE")
@@ -325,7 +325,7 @@ def test_names_that_this_machine_cannot_resolve() -> None:
         ("es", "ES_NODES"),
         ("hdfs", "HDFS_NAMENODE_DOWN"),
     ):
-        one = asked(Named.of(name, "9c95dafd9323.invalid"), {})
+        one = seed_instance(SeedAddress.of(name, "9c95dafd9323.invalid"), {})
         deployment = Deployment(cluster="prod", component=name, instances=(one,), settings=one.settings)
         found = check_of(component(name).read_state(deployment, timeout_s=5), code)
         assert found.severity is Severity.UNKNOWN, found

@@ -17,7 +17,7 @@ from bdops.components.trino.checks.queries import COMMITS_HANG
 from bdops.components.trino.failures import known_error
 from bdops.components.trino.state import Catalog, Ended, Failure, Query, TrinoState
 from bdops.core.checks import CheckResult, Severity
-from bdops.core.log_messages import explain, telling, why_ended
+from bdops.core.log_messages import explain, find_exit_cause, relevant_log_lines
 from bdops.readings.state_file import save_state
 from bdops.registry import component
 from tests.unit.flink import kit as flink
@@ -193,7 +193,7 @@ ENTRYPOINT = "2026-03-01 12:00:00,000 ERROR ClusterEntrypoint [] - Fatal error o
 def test_a_start_that_fails(system: str, log: list[str], means: str) -> None:
     known = component(system).messages
     assert known
-    found = why_ended(list(telling(log, known)), known)
+    found = find_exit_cause(list(relevant_log_lines(log, known)), known)
     assert found
     assert means in found[0].means
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bdops.components.flink import parse
-from bdops.components.flink.log_lines import MESSAGES
+from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.state import Failure
 from bdops.render.logs import log_report
 from tests.unit.flink import kit
@@ -22,7 +22,7 @@ def stack(error: str, calls: str) -> str:
 
 def logged(*entries: str) -> str:
     lines = "\n".join(f"2026-01-01 10:00:00,000 {entry}" for entry in entries).split("\n")
-    report = log_report(lines, MESSAGES, "flink")
+    report = log_report(lines, LOG_RULES, "flink")
     return f"{report.summary} {report.tables[0].rows} {report.facts['_advice']}"
 
 

@@ -10,19 +10,19 @@ from pathlib import Path
 from typing import Any
 
 from bdops.components.kafka.gates import gate_facts
-from bdops.components.kafka.log_lines import MESSAGES
+from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.state import KafkaState, MetadataQuorum, Reassignment
 from bdops.components.zk.component import COMPONENT as ZK
 from bdops.components.zk.gates import gate_facts as zk_facts
 from bdops.components.zk.host_files import read_folders
-from bdops.components.zk.log_lines import MESSAGES as ZK_MESSAGES
+from bdops.components.zk.log_lines import LOG_RULES as ZK_MESSAGES
 from bdops.components.zk.settings import Settings
 from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
 from bdops.core.checks import run_checks
-from bdops.core.gate import Permission, judge
-from bdops.core.log_messages import LogMessages, explain
+from bdops.core.gate import Permission, evaluate
+from bdops.core.log_messages import LogRules, explain
 from bdops.core.model import Deployment, Host, Instance
-from bdops.core.why import Causes, problems_of
+from bdops.core.why import CauseGraph, find_problems
 from bdops.hosts.ssh import Completed, SshPool
 from bdops.readings.state_file import save_state
 from tests.contract.cli import bdops
@@ -31,7 +31,7 @@ from tests.unit.kafka.kit import cluster, name, partition, topic
 from tests.unit.zk.kit import change, name_of, state_of
 
 
-def advice(log: str, messages: LogMessages = MESSAGES) -> str:
+def advice(log: str, messages: LogRules = LOG_RULES) -> str:
     """All that an operator is told to do about a log."""
     return " ".join(trouble.advice for trouble, _, _ in explain(log.splitlines(), messages))
 
@@ -44,17 +44,17 @@ def test_a_broker_with_a_full_disk_is_not_restarted() -> None:
     full = disk(1, {"user-activity-raw-0": 500 * GIB}, size=500)
     nearly = disk(2, {"user-activity-raw-0": 490 * GIB}, size=500)
     state = cluster(3, topic("user-activity-raw", (1, 2, 3)), log_dirs=(full, nearly))
-    answer = judge(gate_facts(state), [name(1)])
+    answer = evaluate(gate_facts(state), [name(1)])
     assert answer.verdict is Permission.REFUSE
     assert "it would not start again. Make room while it runs" in answer.reasons[0].harm
-    assert judge(gate_facts(state), [name(1)], ["KAFKA_DISK_FULL"]).verdict is Permission.OK
-    assert judge(gate_facts(state), [name(2)]).verdict is Permission.OK
+    assert evaluate(gate_facts(state), [name(1)], ["KAFKA_DISK_FULL"]).verdict is Permission.OK
+    assert evaluate(gate_facts(state), [name(2)]).verdict is Permission.OK
     # The gate of a job reads no more than the volumes. A small one is full later; one that tells no size is not full.
     small = replace(full, total_bytes=GIB // 4, usable_bytes=GIB // 64)
     for volume in (small, replace(full, total_bytes=None, usable_bytes=None)):
         told = replace(state, log_dirs=None, volumes=(volume,))
-        assert judge(gate_facts(told), [name(1)]).verdict is Permission.OK
-    assert judge(gate_facts(replace(state, log_dirs=None, volumes=(full,))), [name(1)]).verdict is Permission.REFUSE
+        assert evaluate(gate_facts(told), [name(1)]).verdict is Permission.OK
+    assert evaluate(gate_facts(replace(state, log_dirs=None, volumes=(full,))), [name(1)]).verdict is Permission.REFUSE
 
 
 def test_the_text_logs_of_a_broker_fill_its_disk() -> None:
@@ -113,8 +113,8 @@ def test_who_runs_and_waits_for_the_others_is_no_cause() -> None:
     https://github.com/strimzi/strimzi-kafka-operator/issues/6084
     """
     found = run_checks(ZK.checks, state_of("looking", "refused", "refused"), component="zk")
-    problems = problems_of(found)
-    causes = Causes(problems, ZK.causation)
+    problems = find_problems(found)
+    causes = CauseGraph(problems, ZK.causation)
     assert {p.object for p in problems if p.code == "ZK_SERVER_DOWN"} == {"node2", "node3"}
     for problem in problems:
         if problem.code != "ZK_SERVER_DOWN":
@@ -122,7 +122,7 @@ def test_who_runs_and_waits_for_the_others_is_no_cause() -> None:
             assert {link.cause.code for link in causes.of(problem)} == {cause}, problem
     # Enough run: what keeps each of them from a quorum is its own.
     enough = run_checks(ZK.checks, state_of("looking", "looking", "refused"), component="zk")
-    assert {p.object for p in problems_of(enough) if p.code == "ZK_SERVER_DOWN"} == {"node1", "node2", "node3"}
+    assert {p.object for p in find_problems(enough) if p.code == "ZK_SERVER_DOWN"} == {"node1", "node2", "node3"}
 
 
 def test_the_port_that_refuses_is_the_one_of_the_line() -> None:
@@ -139,7 +139,7 @@ def test_the_port_that_refuses_is_the_one_of_the_line() -> None:
 
 
 def may_stop(state: ZkState, number: int, *accepted: str) -> tuple[Permission, set[str]]:
-    answer = judge(zk_facts(state), [name_of(number)], accepted)
+    answer = evaluate(zk_facts(state), [name_of(number)], accepted)
     return answer.verdict, {r.rule for r in answer.reasons}
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.core.log_messages import why_ended
+from bdops.core.log_messages import find_exit_cause
 from bdops.registry import component
 
 HARMLESS = {
@@ -17,4 +17,4 @@ HARMLESS = {
 
 @pytest.mark.parametrize("system", HARMLESS)
 def test_a_server_that_was_killed_is_not_explained_by_a_line_of_its_start(system: str) -> None:
-    assert why_ended([HARMLESS[system]], component(system).messages) is None
+    assert find_exit_cause([HARMLESS[system]], component(system).messages) is None

@@ -18,7 +18,7 @@ from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.source import saved_blocks
 from bdops.components.hdfs.state import BlockState, BlockSurvey
 from bdops.components.hdfs.walk import survey
-from bdops.core.gate import Answer, judge
+from bdops.core.gate import GateResult, evaluate
 from tests.answers import check_of
 from tests.unit.hdfs.test_states import state_of
 
@@ -59,9 +59,9 @@ def surveyed(*entries: FileEntry) -> BlockSurvey:
     return survey(found, scanned, named_blocks=10, files_limit=100, until=float("inf"))
 
 
-def judged(found: BlockSurvey, tmp_path: Path, *hosts: str) -> Answer:
+def judged(found: BlockSurvey, tmp_path: Path, *hosts: str) -> GateResult:
     state = replace(state_of({}, tmp_path), survey=found)
-    return judge(gate_facts(state), [f"prod/hdfs/{host}/datanode" for host in hosts])
+    return evaluate(gate_facts(state), [f"prod/hdfs/{host}/datanode" for host in hosts])
 
 
 @pytest.mark.parametrize(

@@ -12,8 +12,8 @@ from bdops.components.hdfs.gates import gate_facts
 from bdops.components.hdfs.read import read_state
 from bdops.components.hdfs.settings import SETTINGS
 from bdops.components.hdfs.state import BlockPool, HdfsState, SingleCopies
-from bdops.core.checks import Severity, needed_readings
-from bdops.core.gate import Answer, Permission, judge
+from bdops.core.checks import Severity, required_fields
+from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.errors import BdopsError
 from bdops.inventory.load import load_inventory
 from bdops.inventory.origins import LoadedInventory
@@ -76,8 +76,8 @@ def two(folder: Path) -> tuple[HdfsState, HdfsState]:
     return ours, theirs
 
 
-def stop_first(state: HdfsState) -> Answer:
-    return judge(gate_facts(state), [state.expected_of("datanode")[0].name])
+def stop_first(state: HdfsState) -> GateResult:
+    return evaluate(gate_facts(state), [state.expected_of("datanode")[0].name])
 
 
 def test_the_only_copy_of_another_nameservices_file_is_seen(tmp_path: Path) -> None:
@@ -152,6 +152,6 @@ def test_checks_ask_for_the_block_pools_and_the_other_nameservices(tmp_path: Pat
     """Nothing listens at these addresses."""
     here = INVENTORY.replace("10.0.1.1", "127.0.91.1").replace("10.0.2.1", "127.0.92.1")
     first = loaded(tmp_path, here).clusters[0].deployments[0]
-    state = read_state(first, timeout_s=10, readings=needed_readings(CHECKS, {}) - {"logs"})
+    state = read_state(first, timeout_s=10, readings=required_fields(CHECKS, {}) - {"logs"})
     assert [(s.nameservice, len(s.namenodes or ())) for s in state.beside] == [("ns2", 1)]
     assert "no DataNode tells its block pools" in check_of(state, POOLS).summary

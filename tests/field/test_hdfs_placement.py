@@ -30,7 +30,7 @@ from bdops.components.hdfs.state import (
     VolumeState,
 )
 from bdops.core.checks import Severity
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.hadoop.http import HttpServer
 from bdops.hosts.services import own_log_argv
 from tests.answers import check_of
@@ -235,7 +235,7 @@ REFUSED = {"error": "nothing listens on its port", "error_kind": "not_running"}
 
 def verdict(state: HdfsState, role: str, count: int | None = None) -> Permission:
     """Whether the first of a role may be stopped, so many together; all of them where no number is given."""
-    return judge(gate_facts(state), [e.name for e in state.expected_of(role)][:count]).verdict  # type: ignore[arg-type]
+    return evaluate(gate_facts(state), [e.name for e in state.expected_of(role)][:count]).verdict  # type: ignore[arg-type]
 
 
 class TestWrongPortsInTheInventory:

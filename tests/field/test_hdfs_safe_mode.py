@@ -16,9 +16,9 @@ from bdops.components.hdfs.gates import gate_facts
 from bdops.components.hdfs.safe_mode import safe_mode_of
 from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import HdfsState
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.readings.state_file import load_state
-from bdops.readings.survey import judge_states
+from bdops.readings.survey import check_states
 from tests.answers import checks_of
 from tests.unit.hdfs.test_states import state_of
 
@@ -48,12 +48,12 @@ def test_a_safe_mode_that_cannot_end_is_told_with_what_to_do() -> None:
     assert "cannot end by itself: all 4 DataNodes have reported" in found.objects[0].detail
     assert "automatically" not in found.objects[0].detail
     assert "blocks --missing" in (found.hint or "")
-    answer = judge(gate_facts(lost_blocks()), ["fieldhd/hdfs/node3/datanode"])
+    answer = evaluate(gate_facts(lost_blocks()), ["fieldhd/hdfs/node3/datanode"])
     assert answer.verdict.value == "refuse"
 
 
 def test_two_namenodes_in_safe_mode_are_not_the_fault_of_their_rack() -> None:
-    assert judge_states([(COMPONENT, lost_blocks())]).cause is None
+    assert check_states([(COMPONENT, lost_blocks())]).cause is None
 
 
 def test_status_says_of_safe_mode_what_the_check_says() -> None:
@@ -103,5 +103,5 @@ def test_each_safe_mode_has_its_own_advice(
 def test_safe_mode_by_hand_may_be_accepted_for_maintenance(tmp_path: Path) -> None:
     changes = {"namenodes.0.safe_mode": True, "namenodes.0.safe_mode_reason": "It was turned on manually."}
     facts = gate_facts(state_of(changes, tmp_path))
-    assert judge(facts, ["prod/hdfs/node4/datanode"]).verdict.value == "refuse"
-    assert judge(facts, ["prod/hdfs/node4/datanode"], ("HDFS_SAFE_MODE",)).verdict.value == "ok"
+    assert evaluate(facts, ["prod/hdfs/node4/datanode"]).verdict.value == "refuse"
+    assert evaluate(facts, ["prod/hdfs/node4/datanode"], ("HDFS_SAFE_MODE",)).verdict.value == "ok"

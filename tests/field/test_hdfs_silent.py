@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 from dataclasses import replace
 
-from bdops.components.hdfs.log_lines import MESSAGES
+from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.state import BlockState, CorruptFiles, DegradedBlocks, HdfsState, Pending
 from bdops.core.checks import Severity
 from bdops.core.log_messages import explain
@@ -26,7 +26,7 @@ JOURNALS = (
 
 def test_the_line_with_the_cause_is_shown() -> None:
     text = START + "java.lang.InternalError\n\tat sun.security.ec.SunEC.initialize(Native Method)"
-    assert [line for _, _, line in explain(text.splitlines(), MESSAGES)] == ["java.lang.InternalError"]
+    assert [line for _, _, line in explain(text.splitlines(), LOG_RULES)] == ["java.lang.InternalError"]
 
 
 def test_what_is_no_trouble_of_a_server() -> None:
@@ -117,7 +117,7 @@ def test_a_log_in_json_has_its_exceptions_in_a_list() -> None:
         "java.io.IOException: java.lang.NullPointerException",
         "Caused by: java.lang.NullPointerException",
     ]
-    assert [line for _, _, line in explain([json.dumps(entry)], MESSAGES)] == [
+    assert [line for _, _, line in explain([json.dumps(entry)], LOG_RULES)] == [
         "Caused by: java.lang.NullPointerException"
     ]
 

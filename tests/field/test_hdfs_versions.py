@@ -17,10 +17,10 @@ from bdops.components.hdfs.namenode import BlockStats, DataNodeReport, NameNode
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.snapshots.calls import snapshots_of
 from bdops.components.hdfs.state import HdfsState
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.hadoop.proto import ipc_pb2 as ipc
 from bdops.hadoop.rpc import Connection
-from bdops.readings.reading import why_unread
+from bdops.readings.reading import describe_error
 from tests.servers import serving
 from tests.unit.hdfs.servers import error, hadoop
 from tests.unit.hdfs.test_states import state_of
@@ -111,7 +111,7 @@ def test_snapshots_are_listed_as_directories_before_hadoop_3_4() -> None:
 
 
 def test_a_fact_that_an_answer_lacks_is_told_in_words() -> None:
-    assert why_unread(KeyError("uuid")).startswith("the server's answer has no 'uuid'")
+    assert describe_error(KeyError("uuid")).startswith("the server's answer has no 'uuid'")
 
 
 def counted(low: int, on_one_rack: int | None, tmp_path: Any) -> HdfsState:
@@ -139,5 +139,5 @@ def test_racks_prove_nothing_while_blocks_may_be_on_one(
 ) -> None:
     """The count of such blocks is new in Hadoop 3.4; "not told" was taken for "none", and both DataNodes let go."""
     facts = gate_facts(counted(low, on_one_rack, tmp_path))
-    assert judge(facts, ["prod/hdfs/node3/datanode"]).verdict.value == one
-    assert judge(facts, ["prod/hdfs/node3/datanode", "prod/hdfs/node4/datanode"]).verdict.value == rack
+    assert evaluate(facts, ["prod/hdfs/node3/datanode"]).verdict.value == one
+    assert evaluate(facts, ["prod/hdfs/node3/datanode", "prod/hdfs/node4/datanode"]).verdict.value == rack

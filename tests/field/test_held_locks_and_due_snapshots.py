@@ -14,13 +14,13 @@ import pytest
 
 from bdops.components.es.gates import gate_facts as es_facts
 from bdops.components.es.state import Decision, Explanation, Index, Unassigned
-from bdops.components.hdfs.log_lines import MESSAGES
+from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.state import NameNodeState
 from bdops.components.kafka.gates import gate_facts as kafka_facts
 from bdops.components.zk.state import DataFolder, ServerFiles
 from bdops.core.checks import CheckResult, Severity
-from bdops.core.gate import Permission, judge
-from bdops.core.log_messages import ServerLog, explain, telling
+from bdops.core.gate import Permission, evaluate
+from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
 from tests.answers import check_of
 from tests.field.test_everyday_limits_and_copies import advice
 from tests.field.test_reports_hdfs_datanodes import cluster
@@ -45,7 +45,7 @@ def ended_with(*lines: str) -> CheckResult:
     state = cluster(4)
     first, second = state.namenodes or ()
     down = NameNodeState(instance=first.instance, error="connection refused", error_kind="not_running")
-    log = ServerLog(name=first.instance, lines=tuple(telling("\n".join(lines).splitlines(), MESSAGES)))
+    log = ServerLog(name=first.instance, lines=tuple(relevant_log_lines("\n".join(lines).splitlines(), LOG_RULES)))
     return check_of(replace(state, namenodes=(down, replace(second, state="active")), logs=(log,)), "HDFS_SERVER_LOG")
 
 
@@ -72,7 +72,7 @@ def test_what_was_short_or_long_ago_is_not_blamed(line: str) -> None:
 
 
 def test_one_very_long_lock_is_told_in_a_long_log() -> None:
-    ((trouble, *_),) = explain([LOCK, *["INFO all is well"] * 100], MESSAGES)
+    ((trouble, *_),) = explain([LOCK, *["INFO all is well"] * 100], LOG_RULES)
     assert "failover" in trouble.means
 
 
@@ -138,7 +138,7 @@ def test_the_last_replica_finds_all_other_nodes_at_their_limit() -> None:
 def test_the_stop_of_a_cold_node_has_its_shards_mounted_anew() -> None:
     """https://github.com/elastic/elasticsearch/issues/93114"""
     index = Index(name="a", replicas=0, from_snapshot=True, mounted_from="s3")
-    answer = judge(es_facts(es.cluster(shards=es.copies("a", 0, ["node3"]), indices=[index])), ["prod/es/node3"])
+    answer = evaluate(es_facts(es.cluster(shards=es.copies("a", 0, ["node3"]), indices=[index])), ["prod/es/node3"])
     assert "mounted again" in answer.reasons[0].harm
 
 
@@ -148,8 +148,8 @@ def test_the_stop_of_a_cold_node_has_its_shards_mounted_anew() -> None:
 def test_one_broker_may_stop_where_just_enough_stay_in_sync() -> None:
     """https://github.com/strimzi/strimzi-kafka-operator/issues/13031"""
     facts = kafka_facts(kafka.cluster(4, kafka.topic("t", (1, 2, 3), (3, 4, 1))))
-    assert judge(facts, [kafka.name(4)]).verdict is Permission.OK
-    assert judge(facts, [kafka.name(4), kafka.name(1)]).verdict is Permission.REFUSE
+    assert evaluate(facts, [kafka.name(4)]).verdict is Permission.OK
+    assert evaluate(facts, [kafka.name(4), kafka.name(1)]).verdict is Permission.REFUSE
 
 
 def test_a_broker_whose_connections_to_zookeeper_are_cut() -> None:

@@ -10,7 +10,7 @@ import pytest
 
 from bdops.components.hive import parse
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.log_lines import MESSAGES
+from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state import Compaction, Query
 from bdops.core.checks import Severity
 from bdops.core.log_messages import explain
@@ -160,4 +160,4 @@ def test_an_exception_without_words_is_known_by_its_first_frame(frame: str, sett
         "java.lang.NullPointerException",
         f"\tat org.apache.hadoop.hive.ql.{frame}(Some.java:10)",
     ]
-    assert [setting in trouble.advice for trouble, _, _ in explain(lines, MESSAGES)] == [True]
+    assert [setting in trouble.advice for trouble, _, _ in explain(lines, LOG_RULES)] == [True]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.log_lines import MESSAGES
+from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state import Query
 from bdops.core.checks import Severity
 from bdops.core.log_messages import explain
@@ -214,14 +214,14 @@ TYPICAL = {
 
 @pytest.mark.parametrize(("error", "said"), REPORTED.items())
 def test_log_and_check_tell_one_cause(error: str, said: str) -> None:
-    [(trouble, _, _)] = explain(error.splitlines(), MESSAGES)
+    [(trouble, _, _)] = explain(error.splitlines(), LOG_RULES)
     assert said in trouble.advice
     assert said in hint_for(error)
 
 
 @pytest.mark.parametrize(("error", "said"), TYPICAL.items())
 def test_the_advice_has_the_fix(error: str, said: str) -> None:
-    assert said in " ".join(trouble.advice for trouble, _, _ in explain(error.splitlines(), MESSAGES))
+    assert said in " ".join(trouble.advice for trouble, _, _ in explain(error.splitlines(), LOG_RULES))
 
 
 @pytest.mark.parametrize(("sql", "is_quoted"), [("EXPLAIN DEPENDENCY SELECT 1", False), ("SELECT 1", True)])

@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.doris.state import Loads, RoutineLoad
-from bdops.components.hive.log_lines import MESSAGES as HIVE
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.components.hive.state import Lock
-from bdops.components.trino.log_lines import MESSAGES as TRINO
-from bdops.core.log_messages import LogMessages, explain
+from bdops.components.trino.log_lines import LOG_RULES as TRINO
+from bdops.core.log_messages import LogRules, explain
 from tests.field.test_reports_hive_doris import OLAP, result
 from tests.unit.doris.test_doris_checks import judged, seen, set_
 from tests.unit.hive.test_hive import HEALTHY
@@ -53,7 +53,7 @@ NO_THREAD = "failed to send task: errCode = 2, detailMessage = failed to submit 
         (DORIS, '"Message": "body exceed max size, max_body_bytes=10737418240"', "streaming_load_max_mb"),
     ],
 )
-def test_a_log_leads_to_the_cause(known: LogMessages, text: str, said: str) -> None:
+def test_a_log_leads_to_the_cause(known: LogRules, text: str, said: str) -> None:
     [(trouble, _, _)] = explain([text], known)
     assert said in trouble.advice
 

@@ -14,7 +14,7 @@ from bdops.components.hive.advice.advise import advice
 from bdops.components.hive.advice.sql import Statement
 from bdops.components.hive.client.metastore import shapes
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.log_lines import MESSAGES
+from bdops.components.hive.log_lines import LOG_RULES
 from bdops.core.checks import CheckResult
 from bdops.core.component import Component
 from bdops.core.log_messages import explain
@@ -137,5 +137,5 @@ def test_the_summary_of_mapreduce_is_no_cause() -> None:
         "Stage-Stage-1: Map: 1  Reduce: 1   HDFS Read: 0 HDFS Write: 0 FAIL",
         "Total MapReduce CPU Time Spent: 0 msec",
     )
-    (row,) = log_report(lines, MESSAGES, "hive").tables[0].rows
+    (row,) = log_report(lines, LOG_RULES, "hive").tables[0].rows
     assert row["advice"].startswith("Code 2")

@@ -8,10 +8,10 @@ from datetime import timedelta
 import pytest
 
 from bdops.components.doris import state as doris
-from bdops.components.doris.log_lines import MESSAGES as OF_DORIS
+from bdops.components.doris.log_lines import LOG_RULES as OF_DORIS
 from bdops.components.doris.stop_notes import stop_notes
-from bdops.components.hive.log_lines import MESSAGES as OF_HIVE
-from bdops.core.log_messages import LogMessages, explain, meaning
+from bdops.components.hive.log_lines import LOG_RULES as OF_HIVE
+from bdops.core.log_messages import LogRules, describe_error, explain
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_hive_doris_odd_names_and_new_disks import noted
 from tests.field.test_reports_hive_doris import result
@@ -68,8 +68,8 @@ def told_of_a_change(state: doris.DorisState) -> list[bool]:
 
 
 @pytest.mark.parametrize(("known", "error", "words"), TOLD)
-def test_an_error_leads_to_its_cause(known: LogMessages, error: str, words: str) -> None:
-    found = meaning(error, known)
+def test_an_error_leads_to_its_cause(known: LogRules, error: str, words: str) -> None:
+    found = describe_error(error, known)
     assert found
     assert words in found.advice
 

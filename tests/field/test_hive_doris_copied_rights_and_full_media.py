@@ -17,7 +17,7 @@ from bdops.components.hive.read import COUNTED
 from bdops.components.hive.state import Lock
 from bdops.components.hive.state_database import DatabaseLoad
 from bdops.core.checks import Severity
-from bdops.core.log_messages import LogMessages, explain
+from bdops.core.log_messages import LogRules, explain
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks, with_rows
 from tests.field.test_hive_doris_last_replicas_and_long_listings import LISTING, busy_with
 from tests.field.test_reports_hive_doris import result
@@ -30,7 +30,7 @@ SWOLLEN = with_rows(TBL_COL_PRIVS=300_000_000, PART_COL_STATS=21_000_000)
 ANSWER = 'ERROR app <<< {{\n    "TxnId": 5,\n    "Status": "{}",\n    "Message": "{}",\n    "LoadBytes": 9\n}}'
 
 
-def advice(known: LogMessages | None, log: str) -> str:
+def advice(known: LogRules | None, log: str) -> str:
     assert known
     return "\n".join(trouble.advice for trouble, _, _ in explain(log.splitlines(), known))
 

@@ -19,7 +19,7 @@ from bdops.components.hive.state import HiveState
 from bdops.components.hive.state_database import DatabaseState
 from bdops.core.checks import Severity
 from bdops.core.component import Component
-from bdops.core.log_messages import entries_since_start, explain, gravest
+from bdops.core.log_messages import entries_since_start, explain, most_severe
 from tests.field.test_reports_hive_doris import ms_ago, reported, result, with_backend
 from tests.unit.doris.test_doris_gates import against
 from tests.unit.hive.queries import BAD, MORE_BAD
@@ -85,7 +85,7 @@ def test_a_message_leads_to_the_cause(component: Component[Any], text: str, said
 
 def test_an_unknown_exception_that_was_pasted_alone_is_not_taken_for_a_killed_server() -> None:
     assert HIVE.messages
-    found = gravest(
+    found = most_severe(
         entries_since_start(
             ["java.lang.RuntimeException: odd", "\tat a.B.c", "Caused by: a.OddError: deep"], HIVE.messages
         )

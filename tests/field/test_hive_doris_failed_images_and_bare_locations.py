@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from bdops.components.doris.gates import gate_facts
-from bdops.components.doris.log_lines import MESSAGES as DORIS
-from bdops.components.hive.log_lines import MESSAGES as HIVE
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.core.gate import Permission
-from bdops.core.log_messages import LogMessages
+from bdops.core.log_messages import LogRules
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_hive_doris_full_pools_and_queues import master
 from tests.field.test_hive_doris_old_addresses_and_large_images import read
@@ -49,7 +49,7 @@ WENT_BACK = "2024-07-29 15:57:28,122 WARN (scheduler|55) Kafka offset fallback. 
         (DORIS, "I0105 10:53:46.8 2 c.h:86] ApiVersionRequest failed: Local: Bad message format", "version.fallback"),
     ],
 )
-def test_a_log_leads_to_the_cause(known: LogMessages, text: str, words: str) -> None:
+def test_a_log_leads_to_the_cause(known: LogRules, text: str, words: str) -> None:
     assert words in said(known, text)
 
 

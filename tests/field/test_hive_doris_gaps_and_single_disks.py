@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.doris.state import Commit, Disk, DorisState
 from bdops.components.hive.state import HiveState, Lock, Metrics, Session
 from bdops.render.logs import log_report

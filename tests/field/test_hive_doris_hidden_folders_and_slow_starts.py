@@ -10,12 +10,12 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
-from bdops.components.hive.log_lines import MESSAGES as HIVE
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.components.hive.tables import overview
 from bdops.components.hive.tables.facts import Part, Table
 from bdops.components.hive.tables.notes import notes
-from bdops.core.log_messages import LogMessages
+from bdops.core.log_messages import LogRules
 from tests.field.test_hive_doris_old_addresses_and_large_images import read, told
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_hive_families import advised
@@ -47,7 +47,7 @@ BOTH = "SELECT id FROM orders UNION ALL SELECT user_id FROM orders"
         (DORIS, "current outputstream offset is 423597 not equal to request 421590, cause by: null", "fewer"),
     ],
 )
-def test_a_log_leads_to_the_cause(known: LogMessages, text: str, words: str) -> None:
+def test_a_log_leads_to_the_cause(known: LogRules, text: str, words: str) -> None:
     assert words in said(known, text)
 
 

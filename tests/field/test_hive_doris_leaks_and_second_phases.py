@@ -19,7 +19,7 @@ from bdops.components.hive.advice.advise import advice
 from bdops.components.hive.advice.sql import Statement
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Heap, Process
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.core.log_messages import explain
 from bdops.render.logs import log_report
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
@@ -104,7 +104,7 @@ def test_a_metastore_in_full_collections_leads_to_its_audit_lines() -> None:
 
 def test_no_restart_while_an_update_has_left_replicas_behind() -> None:
     # https://insight.xiaoduoai.com/intelligent-frontiers/tech/how-to-solve-the-doris-error-caused-by-sql-what-should-i-do-if-the-cpu-load-of-the-doris-cluster-data-node-is-full.html
-    reasons = judge(gate_facts(with_tablets("VersionIncomplete")), {"prod/doris/be1/be"}).reasons
+    reasons = evaluate(gate_facts(with_tablets("VersionIncomplete")), {"prod/doris/be1/be"}).reasons
     assert "DORIS_TABLETS_SHORT" in {one.rule for one in reasons}
     assert "restore the partition" in (result(with_tablets("Unrecoverable"), "DORIS_TABLETS_UNHEALTHY").hint or "")
 

@@ -8,12 +8,12 @@ from datetime import timedelta
 import pytest
 
 from bdops.components.doris import state as doris
-from bdops.components.doris.log_lines import MESSAGES as DORIS
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.hive import standing
-from bdops.components.hive.log_lines import MESSAGES as HIVE
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.components.hive.state import HiveState, Lock, Query
 from bdops.components.hive.state_database import Blocker, DatabaseState
-from bdops.core.log_messages import LogMessages, explain
+from bdops.core.log_messages import LogRules, explain
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, first_be, looks
 from tests.field.test_reports_hive_doris import result
 from tests.unit.hive.test_hive import HEALTHY, M1, S4, changed
@@ -27,7 +27,7 @@ NO_ZOOKEEPER = (
 )
 
 
-def told(text: str, known: LogMessages) -> str:
+def told(text: str, known: LogRules) -> str:
     return "\n".join(f"{one.means}: {one.advice}" for one, _, _ in explain(text.splitlines(), known))
 
 

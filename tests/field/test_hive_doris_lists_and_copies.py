@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
-from bdops.components.hive.log_lines import MESSAGES as HIVE
-from bdops.components.trino.log_lines import MESSAGES as TRINO
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
+from bdops.components.trino.log_lines import LOG_RULES as TRINO
 from bdops.core.log_messages import explain
 from tests.field.test_doris_families import WELL, says, tablets
 from tests.field.test_reports_hive_doris import result

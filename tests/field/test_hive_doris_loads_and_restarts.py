@@ -12,7 +12,7 @@ from bdops.components.doris.state import Database, DorisState
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Query, Transaction, Transactions
 from bdops.core.checks import Severity, run_checks
-from bdops.core.log_messages import chief_of, entries_since_start, explain
+from bdops.core.log_messages import entries_since_start, explain, most_relevant_entry
 from bdops.core.why import unseen_notes
 from tests.field.test_reports_hive_doris import NO_LOCK, OLAP, result
 from tests.unit.hive.test_hive import HEALTHY, NOW, S4, changed, failing
@@ -68,7 +68,7 @@ def test_a_server_that_has_the_wrong_port_of_hdfs() -> None:
         "Caused by: java.net.ConnectException: Call From hive to namenode:8020 failed on connection exception",
     ]
     assert HIVE.messages
-    chief = chief_of([entry for entry in entries_since_start(log, HIVE.messages) if entry.is_warning])
+    chief = most_relevant_entry([entry for entry in entries_since_start(log, HIVE.messages) if entry.is_warning])
     assert chief
     assert "namenode:8020" in chief[0].shown
 

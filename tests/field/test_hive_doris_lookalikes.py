@@ -6,9 +6,9 @@ import re
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
-from bdops.components.hive.log_lines import MESSAGES as HIVE
-from bdops.core.log_messages import LogMessages
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
+from bdops.core.log_messages import LogRules
 from bdops.render.logs import log_report
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 
@@ -24,7 +24,7 @@ NOT_IN_RANGE = "ip address range configured for priority_networks does not inclu
         (HIVE, "java.io.FileNotFoundException: File file:/user/hive/warehouse/t/000000_0 does not exist", "-mkdir"),
     ],
 )
-def test_a_line_is_not_taken_for_another(known: LogMessages, line: str, wrong: str) -> None:
+def test_a_line_is_not_taken_for_another(known: LogRules, line: str, wrong: str) -> None:
     assert wrong not in said(known, line)
 
 

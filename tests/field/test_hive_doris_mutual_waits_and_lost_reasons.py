@@ -10,7 +10,7 @@ import pytest
 from bdops.components.doris.gates import gate_facts
 from bdops.components.doris.state import DorisState
 from bdops.components.hive.causation import CAUSATION
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from tests.field.test_hive_doris_waits_and_leftovers import said
 from tests.field.test_reports_hive_doris import result
 from tests.unit.doris.answers import Cluster
@@ -93,5 +93,5 @@ def test_a_second_follower_of_three_may_not_go(tmp_path: Path) -> None:
     # https://github.com/apache/doris/pull/28101
     cluster = Cluster("3.0")
     cluster.frontends["fe3"].runs = False
-    reasons = judge(gate_facts(read(cluster, tmp_path)), ("prod/doris/fe1/fe",)).reasons
+    reasons = evaluate(gate_facts(read(cluster, tmp_path)), ("prod/doris/fe1/fe",)).reasons
     assert "DORIS_FE_MAJORITY" in {reason.rule for reason in reasons}

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
-from bdops.components.hive.log_lines import MESSAGES as HIVE
-from bdops.core.log_messages import LogMessages, explain, reading
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
+from bdops.core.log_messages import LogRules, explain, interpret_unknown_error
 
 NO_CLIENT = "Unable to instantiate org.apache.hadoop.hive.ql.metadata.SessionHiveMetaStoreClient"
 BAD_NAME = "java.net.URISyntaxException Illegal character in hostname at index 13: thrift://hms.lake_default:9083"
@@ -25,7 +25,7 @@ def crash(tablet: int) -> str:
     return f"*** Query id: 0-0 ***\n*** tablet id: {tablet} ***\n*** SIGABRT unknown detail explain received by PID 8"
 
 
-def first_advice(text: str, known: LogMessages) -> str:
+def first_advice(text: str, known: LogRules) -> str:
     return next((trouble.advice for trouble, _, _ in explain(text.splitlines(), known)), "")
 
 
@@ -65,7 +65,7 @@ def first_advice(text: str, known: LogMessages) -> str:
         (DORIS, "kernel: traps: doris_be[14201] trap invalid opcode ip:5622 sp:7ffd error:0 in doris_be", "avx2"),
     ],
 )
-def test_a_log_leads_to_the_cause(known: LogMessages, text: str, said: str) -> None:
+def test_a_log_leads_to_the_cause(known: LogRules, text: str, said: str) -> None:
     assert said in first_advice(text, known)
 
 
@@ -90,4 +90,4 @@ def test_no_tablet_is_blamed_unless_the_last_crash_names_one(text: str) -> None:
 
 
 def test_what_the_metastore_answers_to_trino_is_not_trinos_error() -> None:
-    assert "trino check" not in " ".join(reading(f"{PASSED_ON}something odd", HIVE).said)
+    assert "trino check" not in " ".join(interpret_unknown_error(f"{PASSED_ON}something odd", HIVE).said)

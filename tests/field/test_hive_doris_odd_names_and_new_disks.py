@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.hive.state import Transaction, Transactions
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.notes import notes

@@ -15,7 +15,7 @@ from bdops.components.hive.advice.plan import plan_of
 from bdops.components.hive.advice.sql import Statement
 from bdops.components.hive.advice.writing import kept_by_overwrite
 from bdops.components.hive.checks.statements import IF_NO_JOB
-from bdops.components.hive.log_lines import MESSAGES
+from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.problems import Problem
 from bdops.render.logs import NO_START, log_report
@@ -72,7 +72,7 @@ def test_slow_statements_on_metadata_get_their_step_once(elapsed_s: int) -> None
     ],
 )
 def test_only_a_failed_start_leads_to_the_start_script(line: str, is_of_a_start: bool) -> None:
-    assert (NO_START in str(log_report([line], MESSAGES).facts["_advice"])) is is_of_a_start
+    assert (NO_START in str(log_report([line], LOG_RULES).facts["_advice"])) is is_of_a_start
 
 
 @pytest.mark.parametrize(

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
-from bdops.components.hive.log_lines import MESSAGES as HIVE
-from bdops.core.log_messages import LogMessages
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
+from bdops.core.log_messages import LogRules
 from bdops.render.logs import log_report
 
 CASES = [
@@ -421,7 +421,7 @@ CASES = [
 
 
 @pytest.mark.parametrize(("known", "text", "words"), CASES)
-def test_the_first_answer_leads_to_the_cause(known: LogMessages, text: str, words: str) -> None:
+def test_the_first_answer_leads_to_the_cause(known: LogRules, text: str, words: str) -> None:
     (table,) = log_report(text.splitlines(), known).tables
     assert words in next((f"{row['means']}. {row['advice']}" for row in table.rows), table.empty)
 

@@ -20,7 +20,7 @@ from bdops.components.kafka.component import COMPONENT as KAFKA
 from bdops.components.trino.component import COMPONENT as TRINO
 from bdops.components.zk.component import COMPONENT as ZK
 from bdops.core.component import Component
-from bdops.core.log_messages import explain, meaning, why_ended
+from bdops.core.log_messages import describe_error, explain, find_exit_cause
 from tests.contract.cli import bdops
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_reports_hive_doris import result
@@ -76,7 +76,7 @@ def test_a_heap_without_a_unit_is_not_taken_for_a_missing_hadoop() -> None:
 @pytest.mark.parametrize("line", ["Too small initial heap", "Too small maximum heap"])
 def test_any_server_ends_of_a_heap_without_a_unit(component: Component[Any], line: str) -> None:
     assert component.messages
-    ended = why_ended([NO_VM, line], component.messages)
+    ended = find_exit_cause([NO_VM, line], component.messages)
     assert ended
     assert "unit" in ended[0].advice
 
@@ -91,7 +91,7 @@ def test_any_server_ends_of_a_heap_without_a_unit(component: Component[Any], lin
 )
 def test_other_options_that_java_refuses_are_no_missing_hadoop(line: str) -> None:
     assert HIVE.messages
-    ended = why_ended(["Unable to determine Hadoop version information.", line], HIVE.messages)
+    ended = find_exit_cause(["Unable to determine Hadoop version information.", line], HIVE.messages)
     assert ended
     assert "HADOOP_CLIENT_OPTS" in ended[0].advice
 
@@ -109,7 +109,7 @@ def test_other_options_that_java_refuses_are_no_missing_hadoop(line: str) -> Non
 )
 def test_an_error_leads_to_its_cause(component: Component[Any], text: str, advised: str) -> None:
     assert component.messages
-    trouble = meaning(text, component.messages)
+    trouble = describe_error(text, component.messages)
     assert trouble
     assert advised in trouble.advice
 

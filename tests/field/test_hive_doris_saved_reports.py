@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.core.java_traces import thrown_in
-from bdops.core.log_messages import recognise
-from bdops.core.log_text import plain, searchable, shortened, unwrapped
+from bdops.core.java_traces import parse_trace
+from bdops.core.log_messages import find_rule
+from bdops.core.log_text import plain, searchable, shorten_line, unwrapped
 from bdops.core.thread_dumps import without_margin
 from bdops.registry import component
 from bdops.render.logs import SAME_ERROR, log_report
@@ -56,7 +56,7 @@ def test_a_cause_is_told_once(tmp_path: Path) -> None:
 
 def test_the_class_of_a_storage_handler_keeps_its_package() -> None:
     line = "Error in loading storage handler.org.apache.iceberg.mr.hive.HiveIcebergStorageHandler"
-    assert shortened(line) == line
+    assert shorten_line(line) == line
 
 
 def told(system: str, text: str, home: Path, column: str = "means") -> list[str]:
@@ -171,7 +171,7 @@ def test_two_errors_below_each_other_are_not_taken_for_one_that_is_wrapped(tmp_p
 def test_joined_lines_show_no_secret() -> None:
     first = "ERROR 1105 (HY000): errCode = 2, detailMessage = Unexpected exception: no password:"
     (whole,) = unwrapped([first, "password: S3cretPw was refused"])
-    assert "S3cretPw" not in shortened(whole)
+    assert "S3cretPw" not in shorten_line(whole)
 
 
 def test_an_exception_below_a_full_line_stays_a_line_of_its_own() -> None:
@@ -227,7 +227,7 @@ def test_two_slow_statements_on_metadata_are_no_pattern(tmp_path: Path) -> None:
 
 def test_a_failed_cast_keeps_the_package_of_its_class() -> None:
     line = "Integer cannot be cast to com.example.serde.Row"
-    assert shortened(line) == line
+    assert shorten_line(line) == line
 
 
 def test_an_error_of_a_client_gets_no_advice_on_starting(tmp_path: Path) -> None:
@@ -366,7 +366,7 @@ def test_an_error_that_only_looks_alike_is_not_named(system: str, line: str, wor
 
 def test_the_calls_of_java_stay_below_a_line_of_python() -> None:
     lines = ["java.io.IOException: it failed", 'File "udf.py", line 3, in <module>', "\tat a.Udf.run(Udf.java:1)"]
-    assert thrown_in(lines)[0].frames == ("a.Udf.run",)
+    assert parse_trace(lines)[0].frames == ("a.Udf.run",)
 
 
 @pytest.mark.parametrize(
@@ -495,7 +495,7 @@ def test_why_tells_where_a_single_stack_stands(tmp_path: Path) -> None:
 def test_a_class_that_java_does_not_archive_was_not_thrown(system: str, name: str, tmp_path: Path) -> None:
     line = f"[12.345s][warning][cds] Skipping {name}: Not linked"
     assert told(system, f"{line}\n", tmp_path) == []
-    assert recognise([line], component(system).messages.others) is None, "so a check reads what a host has sent"
+    assert find_rule([line], component(system).messages.others) is None, "so a check reads what a host has sent"
 
 
 def test_a_heap_that_fills_while_a_plan_is_sent_leads_to_partitions(tmp_path: Path) -> None:

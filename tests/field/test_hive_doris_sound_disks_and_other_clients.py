@@ -8,7 +8,7 @@ import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.core.log_messages import LogMessages, explain
+from bdops.core.log_messages import LogRules, explain
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_hive_scripts_and_plans import DAY
 from tests.field.test_hive_scripts_and_plans import said as advised
@@ -18,7 +18,7 @@ from tests.unit.hive.test_hive import HEALTHY, M1, M2, changed
 TIMED_OUT = "hms:9083: java.net.SocketTimeoutException: Read timed out"
 
 
-def said(known: LogMessages | None, text: str) -> str:
+def said(known: LogRules | None, text: str) -> str:
     assert known
     return "\n".join(f"{one.means}: {one.advice}" for one, _, _ in explain(text.splitlines(), known))
 

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.doris.state import Database, Disk, DorisState, Repair
 from bdops.components.hive.state import HiveState, Lock
 from tests.field.test_hive_doris_before_an_alarm import WELL

@@ -13,11 +13,11 @@ import pytest
 
 from bdops.components.doris import parse
 from bdops.components.doris import state as doris
-from bdops.components.doris.log_lines import MESSAGES as OF_DORIS
-from bdops.components.hive.log_lines import MESSAGES
+from bdops.components.doris.log_lines import LOG_RULES as OF_DORIS
+from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state import HiveState, Query
 from bdops.core.checks import Severity
-from bdops.core.log_messages import meaning
+from bdops.core.log_messages import describe_error
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_reports_hive_doris import result
 from tests.unit.hive.recorded import Recorded, load, printed
@@ -80,14 +80,14 @@ def test_a_slow_query_is_told_its_cause(text: str) -> None:
 )
 def test_a_closed_connection_leads_to_the_pool(cause: str) -> None:
     # https://github.com/prestodb/presto/issues/3994
-    known = meaning(f"javax.jdo.JDOException: Exception thrown when executing query\n{cause}", MESSAGES)
+    known = describe_error(f"javax.jdo.JDOException: Exception thrown when executing query\n{cause}", LOG_RULES)
     assert known
     assert "maxLifetime" in known.advice
 
 
 def test_a_closed_connection_to_hive_is_none_to_its_database() -> None:
     line = "java.sql.SQLException: Connection is closed\n\tat org.apache.hive.jdbc.HiveConnection.createStatement"
-    known = meaning(line, MESSAGES)
+    known = describe_error(line, LOG_RULES)
     assert not known or "maxLifetime" not in known.advice
 
 
@@ -115,7 +115,7 @@ def test_quick_or_single_statements_and_jobs_are_usual(state: HiveState) -> None
 
 def test_a_repair_that_fills_the_heap_leads_to_the_partitions() -> None:
     # https://github.com/CommBank/maestro/issues/459
-    known = meaning("java.lang.OutOfMemoryError: GC overhead limit exceeded", MESSAGES)
+    known = describe_error("java.lang.OutOfMemoryError: GC overhead limit exceeded", LOG_RULES)
     assert known
     assert "very many partitions" in known.advice
 
@@ -160,7 +160,7 @@ def test_a_master_that_is_only_not_heard_is_not_missing(state: doris.DorisState)
 def test_loads_that_time_out_lead_to_a_restart() -> None:
     # https://github.com/apache/doris/issues/1080
     line = "failed to send batch, error=RPC call is timed out, error_text=[E1008]Reached timeout=50000ms @be1:8060"
-    known = meaning(line, OF_DORIS)
+    known = describe_error(line, OF_DORIS)
     assert known
     assert "restarted" in known.advice
 

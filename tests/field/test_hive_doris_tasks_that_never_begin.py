@@ -14,7 +14,7 @@ from bdops.components.doris.gates import gate_facts as doris_facts
 from bdops.components.hive.gates import gate_facts
 from bdops.components.hive.state import Metrics, Session
 from bdops.core.checks import Severity
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.core.log_messages import explain
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, looks, running, with_rows
 from tests.field.test_reports_hive_doris import result
@@ -66,7 +66,7 @@ def test_idle_sessions_take_all_threads() -> None:
 def test_two_replicas_take_no_load_while_one_is_down() -> None:
     # https://github.com/apache/doris/issues/24993
     state = replace(WELL, spreads=(doris.Spread(table="shop.t", replicas=2),))
-    assert "DORIS_WRITE_MAJORITY" in {one.rule for one in judge(doris_facts(state), {"prod/doris/be1/be"}).reasons}
+    assert "DORIS_WRITE_MAJORITY" in {one.rule for one in evaluate(doris_facts(state), {"prod/doris/be1/be"}).reasons}
 
 
 def test_a_job_that_never_read_and_tells_no_lag_leads_to_its_offsets() -> None:

@@ -15,7 +15,7 @@ from bdops.components.hive.gates import gate_facts
 from bdops.components.hive.state import HiveState
 from bdops.core.component import Component
 from bdops.core.gate import Permission
-from bdops.core.log_messages import entries_since_start, explain, gravest
+from bdops.core.log_messages import entries_since_start, explain, most_severe
 from tests.field.test_reports_hive_doris import OLAP, result
 from tests.unit.hive.queries import BAD
 from tests.unit.hive.test_hive import HEALTHY, M1, M2, S3, changed, failing
@@ -67,7 +67,7 @@ def test_statements_that_fail_in_the_database_get_the_same_advice() -> None:
 
 def test_an_unknown_error_at_the_end_of_a_long_line_is_not_cut_off() -> None:
     assert HIVE.messages
-    found = gravest(
+    found = most_severe(
         entries_since_start([f"{RETRY} with error: javax.jdo.JDOFatalException: the moon is in the way"], HIVE.messages)
     )
     assert found

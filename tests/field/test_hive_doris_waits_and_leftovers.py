@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.doris.state import Job
-from bdops.components.hive.log_lines import MESSAGES as HIVE
-from bdops.core.log_messages import LogMessages, explain
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
+from bdops.core.log_messages import LogRules, explain
 from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import OLAP, result
 from tests.unit.hive.test_hive import HEALTHY, M1, changed
@@ -30,7 +30,7 @@ def thread(name: str, state: str, *frames: str, lock: str = "") -> str:
     return f'"{name}" #7 prio=5\n   java.lang.Thread.State: {state}\n{stack}\t{lock}\n\n'
 
 
-def said(text: str, known: LogMessages = HIVE) -> str:
+def said(text: str, known: LogRules = HIVE) -> str:
     table = log_report(text.splitlines(), known).tables[0]
     return "\n".join(f"{row['means']} ({row['times']}): {row['advice']}" for row in table.rows) or str(table.empty)
 
@@ -61,7 +61,7 @@ def said(text: str, known: LogMessages = HIVE) -> str:
         (DORIS, "*** Query id: 77d1-b07b ***\n*** SIGSEGV address not mapped to object (@0x2e0) ***", "fe.audit.log"),
     ],
 )
-def test_a_log_leads_to_the_cause(known: LogMessages, text: str, words: str) -> None:
+def test_a_log_leads_to_the_cause(known: LogRules, text: str, words: str) -> None:
     assert words in said(text, known)
 
 
@@ -82,7 +82,7 @@ IDLE = thread("pool-1", "WAITING (parking)", *PARKED)
 
 
 @pytest.mark.parametrize("known", [HIVE, DORIS])
-def test_a_long_dump_names_the_thread_that_holds_the_others_up(known: LogMessages) -> None:
+def test_a_long_dump_names_the_thread_that_holds_the_others_up(known: LogRules) -> None:
     told = said(HOLDER + BLOCKED * 3 + IDLE * 500, known)
     assert "Table.read (3)" in told
     assert '"report" holds it, in Client.call' in told

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.hive.checks.verdicts import hint_for
-from bdops.components.hive.log_lines import MESSAGES as HIVE
-from bdops.core.log_messages import LogMessages
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
+from bdops.core.log_messages import LogRules
 from bdops.render.logs import log_report
 
 
-def said(text: str, known: LogMessages) -> str:
+def said(text: str, known: LogRules) -> str:
     return " ".join(str(row["advice"]) for row in log_report(text.splitlines(), known).tables[0].rows)
 
 

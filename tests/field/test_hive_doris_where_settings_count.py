@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
-from bdops.components.hive.log_lines import MESSAGES as HIVE
-from bdops.core.log_messages import LogMessages, explain
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
+from bdops.core.log_messages import LogRules, explain
 
 NOT_MADE = "ERROR XJ041: Failed to create database 'metastore_db', see the next exception for details.\n"
 NO_FOLDER = "\tERROR XBM0H: Directory /tmp/jobs/7/metastore_db cannot be created."
@@ -53,7 +53,7 @@ NO_ACID = "[Error 10294]: Attempt to do update or delete using transaction manag
         (DORIS, "replication num should be less than the number of available backends.", "`replication_num`"),
     ],
 )
-def test_an_error_leads_to_its_cause(known: LogMessages, text: str, said: str) -> None:
+def test_an_error_leads_to_its_cause(known: LogRules, text: str, said: str) -> None:
     [(trouble, _, _)] = explain(text.splitlines(), known)
     assert said in trouble.advice
 

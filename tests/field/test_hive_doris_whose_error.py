@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
-from bdops.components.hive.log_lines import MESSAGES as HIVE
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.components.hive.state import Lock
-from bdops.core.log_messages import LogMessages, explain
+from bdops.core.log_messages import LogRules, explain
 from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import result
 from tests.unit.hive.test_hive import HEALTHY, failing
@@ -72,7 +72,7 @@ def rows(text: str) -> list[Any]:
         (DORIS, f"{NO_WRITE}REPLICA.", "statement"),
     ],
 )
-def test_a_log_leads_to_the_cause(known: LogMessages, text: str, said: str) -> None:
+def test_a_log_leads_to_the_cause(known: LogRules, text: str, said: str) -> None:
     assert said in next(explain(text.splitlines(), known))[0].advice
 
 
@@ -106,7 +106,7 @@ def test_a_lock_that_a_writer_left_is_found() -> None:
         (DORIS, f"{KILLED}\nstart time: Tue Jan 5 09:49:16 CST 2021"),
     ],
 )
-def test_what_is_over_or_does_no_harm_is_not_told(known: LogMessages, text: str) -> None:
+def test_what_is_over_or_does_no_harm_is_not_told(known: LogRules, text: str) -> None:
     assert not list(explain(text.splitlines(), known))
 
 

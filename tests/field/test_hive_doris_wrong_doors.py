@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.doris.log_lines import MESSAGES as DORIS
-from bdops.components.hive.log_lines import MESSAGES as HIVE
-from bdops.core.log_messages import LogMessages, entries_since_start, explain, gravest
+from bdops.components.doris.log_lines import LOG_RULES as DORIS
+from bdops.components.hive.log_lines import LOG_RULES as HIVE
+from bdops.core.log_messages import LogRules, entries_since_start, explain, most_severe
 from tests.unit.hive.queries import MORE_BAD
 from tests.unit.hive.test_hive_advice import advised
 
@@ -45,7 +45,7 @@ NO_MASTER = "W0911 10:59:53.2 1 utils.cpp:136] master client, get client from ca
         (DORIS, "E0527 12:27:45.1 1 main.cpp:217] Doris Be http service did not start correctly, exiting", "ss -ltnp"),
     ],
 )
-def test_a_log_leads_to_the_cause(known: LogMessages, text: str, said: str) -> None:
+def test_a_log_leads_to_the_cause(known: LogRules, text: str, said: str) -> None:
     assert said in next(explain(text.splitlines(), known))[0].advice
 
 
@@ -62,8 +62,8 @@ def test_a_frame_of_a_stack_is_no_missing_method(line: str) -> None:
 
 
 def test_a_log4j_without_settings_is_not_the_error() -> None:
-    assert gravest(entries_since_start([NO_LOG4J], HIVE)) is None
-    assert gravest(entries_since_start(["ERROR StatusLogger Unable to write to stream hive.log"], HIVE))
+    assert most_severe(entries_since_start([NO_LOG4J], HIVE)) is None
+    assert most_severe(entries_since_start(["ERROR StatusLogger Unable to write to stream hive.log"], HIVE))
 
 
 def test_a_sort_of_all_rows_is_named() -> None:

@@ -13,7 +13,7 @@ from bdops.components.hive.advice.advise import Advice, advice
 from bdops.components.hive.advice.sql import Statement
 from bdops.components.hive.client.server import Answer
 from bdops.components.hive.gates import gate_facts
-from bdops.components.hive.log_lines import MESSAGES
+from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.read import _table_waits
 from bdops.components.hive.settings import Database
 from bdops.components.hive.state import (
@@ -104,17 +104,17 @@ def remark(state: HiveState, code: str) -> str:
 @pytest.mark.parametrize(("error", "said"), ERRORS)
 def test_an_error_gets_the_next_step_of_its_family(error: str, said: str) -> None:
     assert said in hint(failing(parse.root_error(error) or ""), "QUERIES_FAILING")
-    assert said in next(explain(error.splitlines(), MESSAGES))[0].advice
+    assert said in next(explain(error.splitlines(), LOG_RULES))[0].advice
 
 
 def test_a_full_heap_of_beeline_is_not_that_of_a_server() -> None:
     lines = ["java.lang.OutOfMemoryError: Java heap space", "\tat a.B.c(B.java:1)"]
-    [(trouble, _, _)] = explain([*lines, "\tat org.apache.hive.beeline.BufferedRows.<init>(B.java:4)"], MESSAGES)
+    [(trouble, _, _)] = explain([*lines, "\tat org.apache.hive.beeline.BufferedRows.<init>(B.java:4)"], LOG_RULES)
     assert "--incremental" in trouble.advice
 
 
 def test_a_wrapper_shows_its_deepest_cause() -> None:
-    [(_, _, line)] = explain(f"{ROW}a.OddException: deep{STACK}".splitlines(), MESSAGES)
+    [(_, _, line)] = explain(f"{ROW}a.OddException: deep{STACK}".splitlines(), LOG_RULES)
     assert line.endswith("OddException: deep")
 
 
@@ -142,7 +142,7 @@ def test_a_password_beside_a_known_message_is_not_kept() -> None:
     ],
 )
 def test_a_line_of_a_healthy_server_is_no_trouble(line: str) -> None:
-    assert not list(explain([line], MESSAGES))
+    assert not list(explain([line], LOG_RULES))
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.log_lines import MESSAGES
+from bdops.components.hive.log_lines import LOG_RULES
 from bdops.render.logs import log_report
 
 MRS = "https://support.huaweicloud.com/trouble-mrs/mrs_03_0{}.html".format
@@ -552,7 +552,7 @@ TROUBLES = [
 
 
 def told(text: str) -> str:
-    report = log_report(text.splitlines(), MESSAGES, "hive")
+    report = log_report(text.splitlines(), LOG_RULES, "hive")
     rows = [row for table in report.tables[:1] for row in table.rows]
     return " ".join([*(f"{row['means']}: {row['advice']}" for row in rows), str(report.facts["_advice"] or "")])
 

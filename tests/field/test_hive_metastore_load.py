@@ -13,7 +13,7 @@ from bdops.components.hive.read_load import load_of
 from bdops.components.hive.state import Heap, HiveState, Process
 from bdops.components.hive.state_database import DatabaseLoad
 from bdops.core.checks import WORTH_A_LOOK, Severity, run_checks
-from bdops.core.why import Causes, problems_of
+from bdops.core.why import CauseGraph, find_problems
 from bdops.errors import StateUnknown
 from bdops.hosts.listeners import collections_of, parse_listener
 from tests.field.test_reports_hive_doris import result
@@ -81,8 +81,8 @@ def test_a_limit_that_is_not_told_raises_no_alarm_while_it_serves() -> None:
 )
 def test_its_host_says_why_a_metastore_hangs(fields: dict[str, Any], cause: str) -> None:
     state = seen(changed(TOLD, M1, **HANGS, conf={}), **fields)
-    problems = problems_of(run_checks(COMPONENT.checks, state, component="hive"))
-    (down,) = Causes(problems, COMPONENT.causation).explain(p for p in problems if p.code == "HIVE_METASTORE_DOWN")
+    problems = find_problems(run_checks(COMPONENT.checks, state, component="hive"))
+    (down,) = CauseGraph(problems, COMPONENT.causation).explain(p for p in problems if p.code == "HIVE_METASTORE_DOWN")
     assert [one.code for one in down.because] == [cause]
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bdops.components.hive import parse
-from bdops.components.hive.log_lines import MESSAGES
-from bdops.core.log_evidence import LogEnd, brought
+from bdops.components.hive.log_lines import LOG_RULES
+from bdops.core.log_evidence import LogTail, new_log_lines
 from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import result
 from tests.unit.hive.test_hive import failing
@@ -25,13 +25,13 @@ def of_a_task(words: str, call: str = f"{HIVE}.ql.exec.Utilities.run") -> str:
 
 
 def by_log(text: str) -> str:
-    report = log_report(text.splitlines(), MESSAGES, "hive")
+    report = log_report(text.splitlines(), LOG_RULES, "hive")
     return str(report.facts["_advice"] or " ".join(str(row["advice"]) for row in report.tables[0].rows))
 
 
 def by_why(text: str) -> str:
-    log = LogEnd(server="hive.log", system="hive", lines=tuple(text.splitlines()))
-    return " ".join(one.hint for one in brought(log, MESSAGES))
+    log = LogTail(server="hive.log", system="hive", lines=tuple(text.splitlines()))
+    return " ".join(one.hint for one in new_log_lines(log, LOG_RULES))
 
 
 OF_STATEMENTS = [
@@ -89,7 +89,7 @@ def test_an_error_without_a_wrapper_gets_the_step_of_its_family(words: str, call
 
 
 def test_a_family_is_not_passed_off_as_the_cause() -> None:
-    report = log_report(f"ERROR : {OF_STATEMENTS[0][0]}".splitlines(), MESSAGES, "hive")
+    report = log_report(f"ERROR : {OF_STATEMENTS[0][0]}".splitlines(), LOG_RULES, "hive")
     assert "knows only the kind" in str(report.summary)
 
 
@@ -97,7 +97,7 @@ def test_a_bare_return_code_is_read_by_the_stack_that_its_thread_logged() -> Non
     stack = thrown("no moon", "org.apache.hadoop.yarn.client.api.impl.TimelineConnector.run")
     log = f"ERROR [T-1] exec.Task: Failed to execute tez graph.\n{stack}\nERROR [T-1] ql.Driver: {FAILED}.tez.TezTask"
     assert "timeline-service" in by_log(log)
-    wrapper, _ = log_report(log.replace("[T-1] ql", "[T-2] ql").splitlines(), MESSAGES, "hive").tables[0].rows
+    wrapper, _ = log_report(log.replace("[T-1] ql", "[T-2] ql").splitlines(), LOG_RULES, "hive").tables[0].rows
     assert "timeline-service" not in str(wrapper["advice"])
 
 

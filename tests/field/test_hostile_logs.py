@@ -11,8 +11,8 @@ from bdops.components.doris import parse_work
 from bdops.components.flink import parse as flink
 from bdops.components.hive import parse as hive
 from bdops.components.trino import parse as trino
-from bdops.core.log_evidence import LogEnd, of_one_that_runs
-from bdops.core.log_messages import recognise
+from bdops.core.log_evidence import LogTail, running_server_evidence
+from bdops.core.log_messages import find_rule
 from bdops.registry import component
 from bdops.render.logs import log_report
 from tests.contract.cli import bdops
@@ -52,7 +52,7 @@ def test_no_quote_of_a_log_or_an_error_has_a_secret(secret: str) -> None:
     quotes = (
         log_report([ERROR, thrown], known),
         log_report([ERROR + full], known),
-        recognise([ERROR + full], (*known.ends, *known.others)),
+        find_rule([ERROR + full], (*known.ends, *known.others)),
         parse_work.one_line(thrown),
         hive.root_error(thrown),
         trino.message({"message": thrown}),
@@ -101,8 +101,8 @@ def test_no_log_takes_long(unit: str, joint: str) -> None:
     lines = (ERROR + rest[0], "a.b.OddException: odd", *rest, "\tIncompatible clusterID for journal")
     began = time.process_time()
     log_report(lines, known, "hdfs")
-    log = LogEnd(server="a", system="hdfs", lines=lines)
-    of_one_that_runs(log, known, is_blamed=True, serves=True, others_run=True)
+    log = LogTail(server="a", system="hdfs", lines=lines)
+    running_server_evidence(log, known, is_blamed=True, serves=True, others_run=True)
     assert time.process_time() - began < 8
 
 
@@ -123,5 +123,5 @@ def test_the_error_of_a_nodemanager_for_each_application_that_it_has_not_run_is_
     known, said = component("yarn").messages, "ERROR security.NMTokenSecretManagerInNM: No application Attempt for"
     assert known
     lines = tuple(f"{said} application : application_17_000{n} started on this NM." for n in range(5))
-    log = LogEnd(server="a", system="yarn", lines=lines)
-    assert of_one_that_runs(log, known, is_blamed=False, serves=True, others_run=True) == []
+    log = LogTail(server="a", system="yarn", lines=lines)
+    assert running_server_evidence(log, known, is_blamed=False, serves=True, others_run=True) == []

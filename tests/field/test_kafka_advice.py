@@ -23,14 +23,14 @@ from bdops.components.kafka.causation import CAUSATION
 from bdops.components.kafka.checks.coordinators import keeper
 from bdops.components.kafka.connection import Endpoint, connect
 from bdops.components.kafka.largest import judged
-from bdops.components.kafka.log_lines import MESSAGES
+from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.questions import EARLIEST, LATEST
 from bdops.components.kafka.sampling import Sampler
 from bdops.components.kafka.settings import Security
 from bdops.components.kafka.state import Group, GroupSample, KafkaState, LogDir, OpenTransaction, Term, Topic
 from bdops.core.checks import Severity
-from bdops.core.log_messages import explain, why_ended
-from bdops.core.why import Causes, problems_of
+from bdops.core.log_messages import explain, find_exit_cause
+from bdops.core.why import CauseGraph, find_problems
 from tests.field.test_common_kafka import GIB, OFFSETS, check, disk, large_log, said
 from tests.servers import serving
 from tests.unit.kafka.kit import cluster, partition, running, topic
@@ -96,8 +96,8 @@ def test_a_group_whose_offsets_cannot_be_written_is_not_at_fault(code: str, stat
     tracks = topic("tracks", (2, 3))
     late = behind(cluster(3, tracks, own_topic(OFFSETS, 25)), group)
     assert "LocalizeTracks is not at fault: it cannot join or commit before __consumer_offsets-25" in said(late, code)
-    problems = problems_of([check(late, c) for c in (code, "KAFKA_UNDER_MIN_ISR")])
-    causes = Causes(problems, CAUSATION).of(next(p for p in problems if p.code == code))
+    problems = find_problems([check(late, c) for c in (code, "KAFKA_UNDER_MIN_ISR")])
+    causes = CauseGraph(problems, CAUSATION).of(next(p for p in problems if p.code == code))
     assert [(c.cause.code, c.via) for c in causes] == [("KAFKA_UNDER_MIN_ISR", "__consumer_offsets-25")]
     # Another partition that is late has nothing to do with it.
     other = behind(cluster(3, tracks, own_topic(OFFSETS, 24)), group)
@@ -260,10 +260,10 @@ def test_a_broker_that_was_started_again_was_not_told_to_stop() -> None:
     """It was starting, and the check said to start it."""
     start = "INFO Registered kafka:type=kafka.Log4jController MBean"
     told = "INFO Terminating process due to signal SIGTERM"
-    assert why_ended([start, told, start], MESSAGES) is None
-    assert why_ended([start, start, told], MESSAGES)
+    assert find_exit_cause([start, told, start], LOG_RULES) is None
+    assert find_exit_cause([start, start, told], LOG_RULES)
     # One that ends again and again may just have begun anew.
-    assert why_ended([start, "java.net.BindException: Address already in use", start], MESSAGES)
+    assert find_exit_cause([start, "java.net.BindException: Address already in use", start], LOG_RULES)
 
 
 # Settings that run, and explain what is seen
@@ -418,7 +418,7 @@ def test_a_broker_that_is_called_at_its_old_address(line: str) -> None:
     head = (
         "[2016-10-13 23:32:31,327] WARN [ReplicaFetcherThread-0-1], Error in fetch (kafka.server.ReplicaFetcherThread)"
     )
-    ((trouble, _, shown),) = explain([head, line], MESSAGES)
+    ((trouble, _, shown),) = explain([head, line], LOG_RULES)
     assert "it keeps the old address" in trouble.advice
     assert "Connection to" in shown
 

@@ -18,7 +18,7 @@ from bdops.components.kafka.reassign.obstacles import obstacles
 from bdops.components.kafka.reassign.targets import MoveLimits, decommission_target, emptied, move_targets
 from bdops.components.kafka.standing import KafkaView
 from bdops.components.kafka.state import KafkaState, LogDir
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.core.plan import TAKEN_DOWN
 from bdops.errors import UsageError
 from bdops.placement.model import Request
@@ -91,7 +91,7 @@ def test_its_service_is_stopped_where_its_host_still_answers() -> None:
 
 def test_the_plan_holds_against_the_stop_of_a_broker_nothing_that_its_drain_mends() -> None:
     def rules(state: KafkaState) -> set[str]:
-        return {reason.rule for reason in judge(gate_facts(state), [name(4)]).reasons}
+        return {reason.rule for reason in evaluate(gate_facts(state), [name(4)]).reasons}
 
     state = cluster(4, topic("single", (4,)), topic("pairs", (1, 4)), minimum=2)
     assert rules(state) == {"KAFKA_SINGLE_REPLICA", "KAFKA_REPLICAS_AT_MIN"}

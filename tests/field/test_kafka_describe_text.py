@@ -14,7 +14,10 @@ from bdops.core.checks import Severity
 from bdops.errors import ConfigError, StateUnknown
 from tests.field.test_common_kafka import check
 
-HEADER = "Topic: orders\tTopicId: 5mT6uJbQRgKk1m9rL0aZxw\tPartitionCount: 2\tReplicationFactor: 2\tConfigs: min.insync.replicas=2\n"  # noqa: E501
+HEADER = (
+    "Topic: orders\tTopicId: 5mT6uJbQRgKk1m9rL0aZxw\tPartitionCount: 2\tReplicationFactor: 2\tConfigs: "
+    "min.insync.replicas=2\n"
+)  # noqa: E501
 FIRST = "\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\n"
 SECOND = "\tTopic: orders\tPartition: 1\tLeader: 2\tReplicas: 2,1\tIsr: 2,1\n"
 TEXT = HEADER + FIRST + SECOND

@@ -17,7 +17,7 @@ from bdops.components.kafka.reassign.targets import decommission_target
 from bdops.components.kafka.standing import KafkaView, Standing
 from bdops.components.kafka.state import KafkaState, with_unlisted
 from bdops.core.checks import CheckResult, Severity, run_checks
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from tests.unit.kafka.kit import cluster, name, partition, topic
 
 HIDDEN = 4
@@ -54,7 +54,7 @@ def test_a_broker_without_the_listener_is_neither_down_nor_unregistered() -> Non
 
 
 def test_the_gate_counts_it_as_serving() -> None:
-    answer = judge(gate_facts(over_a_new_listener(), {}), {name(2)})
+    answer = evaluate(gate_facts(over_a_new_listener(), {}), {name(2)})
     assert "KAFKA_MIN_ISR" not in {r.rule for r in answer.reasons}
 
 

@@ -11,9 +11,9 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.components.kafka.log_lines import MESSAGES
+from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.state import Broker, LogDir, Reassignment, ReassignmentSample
-from bdops.core.log_messages import explain, why_ended
+from bdops.core.log_messages import explain, find_exit_cause
 from tests.field.test_common_kafka import GIB, said
 from tests.unit.kafka.kit import cluster, partition, topic
 
@@ -23,7 +23,7 @@ NODE = "Connection to node 1 (c1/10.42.0.43:9093)"
 
 def test_a_broker_that_keeps_what_its_leader_lacks_is_told_why_it_ended() -> None:
     log = "FATAL Exiting because log truncation is not allowed for partition t-0\nINFO [KafkaServer id=2] shutting down"
-    trouble, _ = why_ended(log.splitlines(), MESSAGES) or pytest.fail("nothing is told")
+    trouble, _ = find_exit_cause(log.splitlines(), LOG_RULES) or pytest.fail("nothing is told")
     assert "Delete nothing" in trouble.advice
 
 
@@ -45,7 +45,7 @@ def test_a_broker_that_keeps_what_its_leader_lacks_is_told_why_it_ended() -> Non
 )
 def test_why_tls_fails_comes_first(thrown: str, means: str) -> None:
     log = f"ERROR [Controller id=1] {NODE} failed authentication due to: SSL handshake failed\nSSLException: {thrown}"
-    assert means in next(explain(log.splitlines(), MESSAGES))[0].means
+    assert means in next(explain(log.splitlines(), LOG_RULES))[0].means
 
 
 def test_clients_that_went_away_do_not_hide_why() -> None:
@@ -55,7 +55,7 @@ def test_clients_that_went_away_do_not_hide_why() -> None:
     """
     grave = "INFO Client session timed out, have not heard from server in 7613ms for sessionid 0x20d9c3d684a0030"
     gone = "WARN Attempting to send response via channel for which there is no open connection, connection id x"
-    first, second = explain([grave, *[gone] * 30], MESSAGES)
+    first, second = explain([grave, *[gone] * 30], LOG_RULES)
     assert "does not hear ZooKeeper" in first[0].means
     assert "closed its connection" in second[0].means
 
@@ -68,7 +68,10 @@ def test_clients_that_went_away_do_not_hide_why() -> None:
         # The first groups of a new cluster.
         ["INFO Creating topic __consumer_offsets with configuration {cleanup.policy=compact}"] * 2,
         [
-            "INFO Finished loading offsets and group metadata from __consumer_offsets-1 in 59999 milliseconds for epoch 6"
+            (
+                "INFO Finished loading offsets and group metadata from __consumer_offsets-1 in 59999 "
+                "milliseconds for epoch 6"
+            )
         ],
         # Brokers that were down for long, or have an empty disk: once for each partition.
         [
@@ -83,7 +86,7 @@ def test_clients_that_went_away_do_not_hide_why() -> None:
     ],
 )
 def test_no_trouble(lines: list[str]) -> None:
-    assert not list(explain(lines, MESSAGES))
+    assert not list(explain(lines, LOG_RULES))
 
 
 def test_files_that_are_deleted_and_still_open() -> None:

@@ -16,7 +16,7 @@ from bdops.components.kafka.planner.tool_formats import read_reassignment
 from bdops.components.kafka.questions import partition_of
 from bdops.components.kafka.state import Broker, Group, GroupSample, KafkaState, LogDir, MetadataQuorum
 from bdops.core.checks import Severity
-from bdops.core.gate import Answer, judge
+from bdops.core.gate import GateResult, evaluate
 from bdops.errors import ConfigError
 from tests.answers import check_of
 from tests.unit.kafka.kit import cluster, name, partition, running, topic
@@ -24,8 +24,8 @@ from tests.unit.kafka.kit import cluster, name, partition, running, topic
 GIB = 1 << 30
 
 
-def can_stop(state: KafkaState, number: int) -> Answer:
-    return judge(gate_facts(state), [name(number)], ())
+def can_stop(state: KafkaState, number: int) -> GateResult:
+    return evaluate(gate_facts(state), [name(number)], ())
 
 
 def told(replicas: list[int], in_sync: list[int]) -> MetadataResponse:

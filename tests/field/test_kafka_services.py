@@ -18,7 +18,7 @@ from bdops.components.kafka.read import read_state
 from bdops.components.kafka.services import kept_back
 from bdops.components.kafka.state import KafkaState
 from bdops.core.checks import Severity
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from tests.answers import checks_of
 from tests.field.test_reports_kafka_brokers import old_cluster, speaking
 from tests.servers import serving
@@ -93,7 +93,7 @@ def test_where_a_group_has_no_offset_the_end_is_kept() -> None:
 
 def test_a_stop_is_not_allowed_where_the_controllers_are_not_known() -> None:
     state = read(REDPANDA)
-    assert judge(gate_facts(state), ["old/kafka/kafka-1"], ()).verdict is not Permission.OK
+    assert evaluate(gate_facts(state), ["old/kafka/kafka-1"], ()).verdict is not Permission.OK
 
 
 @pytest.mark.parametrize("version", [(0, 10, 2), (1, 1), (2, 8), (3, 3), (3, 9), (4, 0)])

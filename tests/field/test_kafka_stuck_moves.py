@@ -11,14 +11,17 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.components.kafka.log_lines import MESSAGES
+from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.state import MetadataQuorum, Reassignment, ReassignmentSample
 from bdops.core.checks import Severity
-from bdops.core.log_messages import why_ended
+from bdops.core.log_messages import find_exit_cause
 from tests.field.test_common_kafka import GIB, check, disk, said
 from tests.unit.kafka.kit import cluster, partition, topic
 
-DIRS = "\nINFO Stopping serving logs in dir /data (kafka.log.LogManager)\nERROR Shutdown broker because all log dirs in /data have failed"
+DIRS = (
+    "\nINFO Stopping serving logs in dir /data (kafka.log.LogManager)\nERROR Shutdown broker because all log "
+    "dirs in /data have failed"
+)
 FETCHER = "[ReplicaFetcher replicaId=1, leaderId=2, fetcherId=0]"
 
 
@@ -34,7 +37,7 @@ FETCHER = "[ReplicaFetcher replicaId=1, leaderId=2, fetcherId=0]"
     ],
 )
 def test_what_does_not_say_that_its_disk_or_files_are_lost(thrown: str) -> None:
-    assert why_ended(["ERROR x", thrown], MESSAGES) is None
+    assert find_exit_cause(["ERROR x", thrown], LOG_RULES) is None
 
 
 def test_topics_that_the_cluster_has_forgotten() -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from bdops.components.kafka.checks.moves import throttles
 from bdops.components.kafka.leftovers import still_in_force
 from bdops.components.kafka.state import KafkaState
-from bdops.core.actor import Leftover
+from bdops.core.actor import StaleSetting
 from tests.unit.kafka.kit import cluster
 
 KEY = "follower.replication.throttled.rate"
@@ -25,8 +25,8 @@ def found(state: KafkaState) -> list[tuple[str, str]]:
     return [(entity, value) for entity, _, value, _ in throttles(state)]
 
 
-def leftover(object: str, value: str) -> Leftover:
-    return Leftover(component="kafka", object=object, key=KEY, value=value, harm="")
+def leftover(object: str, value: str) -> StaleSetting:
+    return StaleSetting(component="kafka", object=object, key=KEY, value=value, harm="")
 
 
 def test_inherited_throttles_are_the_one_of_all_brokers() -> None:

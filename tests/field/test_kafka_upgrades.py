@@ -12,7 +12,7 @@ import pytest
 
 from bdops.components.kafka import questions
 from bdops.components.kafka.largest import judged
-from bdops.components.kafka.log_lines import MESSAGES
+from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.snapshots.content import quota_text
 from bdops.components.kafka.state import Broker, KafkaState, LargeLog, LogDir
 from bdops.core.checks import Severity
@@ -94,8 +94,8 @@ UNATTACHED = "INFO [RaftManager id=0] Completed transition to Unattached(epoch={
 def test_a_few_elections_are_of_every_restart() -> None:
     lines = ["INFO [KafkaRaftServer nodeId=0] Kafka Server started (kafka.server.KafkaRaftServer)"] + ["INFO x"] * 99
     few = [UNATTACHED.format(n) for n in range(4)]
-    assert not list(explain([*lines, *few], MESSAGES))
-    assert list(explain([*lines, *few * 5], MESSAGES))
+    assert not list(explain([*lines, *few], LOG_RULES))
+    assert list(explain([*lines, *few * 5], LOG_RULES))
 
 
 # Disks that a shorter retention does not empty

@@ -18,7 +18,7 @@ from bdops.components.kafka.state import Broker, Group, GroupSample, KafkaState,
 from bdops.components.zk.checks.quorum import GROW
 from bdops.components.zk.component import COMPONENT as ZK
 from bdops.core.checks import Severity, run_checks
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.placement.model import Layout, Request
 from tests.field.test_common_kafka import check, said
 from tests.unit.kafka.kit import cluster, name, topic
@@ -94,9 +94,9 @@ def test_a_broker_that_recovers_its_logs_is_not_to_be_started() -> None:
 def test_a_broker_that_hangs_is_not_said_to_fetch_metadata() -> None:
     """It froze in a rolling restart, and was fenced. https://github.com/apache/kafka/pull/20331"""
     frozen = cluster(3, controllers=(4, 5, 6), apart=True, leader=4, fenced=(3,), lags={3: 95_000})
-    (reason,) = judge(gate_facts(frozen), [name(3)]).reasons
+    (reason,) = evaluate(gate_facts(frozen), [name(3)]).reasons
     assert "If not, it hangs: accept this" in reason.harm
-    assert judge(gate_facts(frozen), [name(3)], ["KAFKA_RECOVERING"]).verdict is Permission.OK
+    assert evaluate(gate_facts(frozen), [name(3)], ["KAFKA_RECOVERING"]).verdict is Permission.OK
 
 
 def moved_alone() -> KafkaState:
@@ -115,7 +115,7 @@ def test_a_broker_that_went_to_controllers_without_metadata_stays_the_only_one()
     assert check(state, "KAFKA_UPGRADE_UNFINISHED").severity is Severity.CRITICAL
     assert "restart no other broker" in said(state, "KAFKA_UPGRADE_UNFINISHED")
     assert "it may be in a cluster of its own" in said(state, "KAFKA_BROKER_MISSING")
-    stops = {n: {r.rule for r in judge(gate_facts(state), [name(n)]).reasons} for n in (1, 2)}
+    stops = {n: {r.rule for r in evaluate(gate_facts(state), [name(n)]).reasons} for n in (1, 2)}
     assert ["KAFKA_METADATA_LOST" in stops[n] for n in (1, 2)] == [False, True]
     # In a migration all see each other.
     together = replace(state, brokers=(Broker(id=1), *(state.brokers or ())))

@@ -14,7 +14,7 @@ from bdops.components.es.state import PendingTask, PendingTasks, Repository, Sna
 from bdops.components.hdfs.read import _unheard
 from bdops.components.hdfs.state import DataNodeProbe, HdfsState
 from bdops.components.zk.state import ServerFiles
-from bdops.core.log_messages import ServerLog, explain, telling
+from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
 from bdops.registry import component
 from tests.answers import check_of
 from tests.field.test_common_zk import NO_QUORUM, ensemble
@@ -126,7 +126,7 @@ def test_the_thread_that_votes_ends_and_the_process_lives(cause: str, said: str)
     known = component("zk").messages
     assert known is not None
     log = f"{THREAD_ENDS}java.lang.ExceptionInInitializerError\nCaused by: {cause}"
-    files = ServerFiles(name="meta/zk/node1", log=tuple(telling(log.splitlines(), known)))
+    files = ServerFiles(name="meta/zk/node1", log=tuple(relevant_log_lines(log.splitlines(), known)))
     state = replace(ensemble(NO_QUORUM, NO_QUORUM, NO_QUORUM), files=(files,))
     assert said in (check_of(state, "ZK_SERVER_LOG").hint or "")
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.log_messages import explain, telling, why_ended
+from bdops.core.log_messages import explain, find_exit_cause, relevant_log_lines
 from bdops.registry import component
 
 PAGES = sorted((Path(__file__).parent / "logs").glob("*.md"))
@@ -31,5 +31,5 @@ def test_a_log_is_explained(system: str, means: str, lines: list[str]) -> None:
     parts = means.split(" | ") if means else []
     assert len(found) == len(parts)
     assert all(part in trouble.means for part, trouble in zip(parts, found, strict=True))
-    ended = why_ended([*telling(lines, known)], known)
+    ended = find_exit_cause([*relevant_log_lines(lines, known)], known)
     assert ([ended[0]] if ended else []) == [trouble for trouble in found if trouble in known.ends]

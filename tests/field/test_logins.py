@@ -26,7 +26,7 @@ from bdops.errors import ConfigError, Unreachable
 from bdops.hosts.kerberos import SERVER_UNKNOWN, refusal
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.ssh_config import settings_of
-from bdops.inventory.discovered import Named, asked, discovered
+from bdops.inventory.discovered import SeedAddress, discover_from_seed, seed_instance
 from bdops.registry import component
 from tests.answers import checks_of
 from tests.servers import Handler, answers, certificate, serving
@@ -77,7 +77,7 @@ def with_file(folder: Path, text: str) -> dict[str, Any]:
 
 def checked(name: str, port: int, **settings: Any) -> dict[str, CheckResult]:
     """What `bdops check` says of one server, by code."""
-    one = asked(Named.of(name, f"127.0.0.1:{port}"), settings)
+    one = seed_instance(SeedAddress.of(name, f"127.0.0.1:{port}"), settings)
     deployment = Deployment(cluster="prod", component=name, instances=(one,), settings=one.settings)
     return checks_of(component(name).read_state(deployment, timeout_s=5))
 
@@ -145,7 +145,7 @@ def test_brokers_alone() -> None:
     https://github.com/provectus/kafka-ui/issues/2184
     """
     with serving(listener([])) as port:
-        one = asked(Named.of("kafka", f"127.0.0.1:{port}"), {"controller_port": unused_port()})
+        one = seed_instance(SeedAddress.of("kafka", f"127.0.0.1:{port}"), {"controller_port": unused_port()})
         clients, controllers = visits(DOORS.of(replace(one, roles=frozenset({"broker", "controller"}))))
     assert (clients.state, controllers.state) == ("open", "shut")
     assert "without `controller`" in (controllers.change or "")
@@ -268,7 +268,7 @@ def test_a_first_inventory_of_a_cluster_with_its_own_authority(tmp_path: Path) -
     """
     _, context = certificate(tmp_path)
     with serving(answers(""), tls=context) as port, pytest.raises(Unreachable) as caught:
-        discovered(Named.of("es", f"https://127.0.0.1:{port}"), {"tls": {}}, timeout_s=5)
+        discover_from_seed(SeedAddress.of("es", f"https://127.0.0.1:{port}"), {"tls": {}}, timeout_s=5)
     assert "--setting es.KEY=VALUE" in (caught.value.hint or "")
 
 

@@ -10,10 +10,10 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.es.component import COMPONENT
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.read import with_logs
 from bdops.core.checks import Severity, run_checks
-from bdops.core.log_messages import ServerLog, explain, telling
+from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
 from bdops.readings.server_logs import named_in, since_started
 from bdops.render.logs import log_report
 from tests.answers import checks_of
@@ -155,17 +155,17 @@ def lines(text: str) -> list[str]:
 @pytest.mark.parametrize("address", REPORTS)
 def test_a_pasted_log_is_explained_by_its_deepest_cause(address: str) -> None:
     pasted, means, shown = REPORTS[address]
-    trouble, _, line = next(explain(lines(pasted), MESSAGES))
+    trouble, _, line = next(explain(lines(pasted), LOG_RULES))
     assert means in trouble.means
     assert shown in line
 
 
 def test_a_healthy_start_tells_of_no_trouble() -> None:
-    assert list(explain(lines(HEALTHY_START), MESSAGES)) == []
+    assert list(explain(lines(HEALTHY_START), LOG_RULES)) == []
 
 
 def test_what_was_wrong_before_the_last_start_is_over() -> None:
-    assert list(explain(lines(MEMORY_MAPS + HEALTHY_START), MESSAGES)) == []
+    assert list(explain(lines(MEMORY_MAPS + HEALTHY_START), LOG_RULES)) == []
 
 
 def test_a_check_that_only_warns_ends_no_server() -> None:
@@ -174,18 +174,21 @@ def test_a_check_that_only_warns_ends_no_server() -> None:
         "[2022-06-08T17:27:54,672][WARN ][o.e.b.BootstrapChecks] [node-1] Transport SSL must be enabled if security is "
         "enabled. Please set [xpack.security.transport.ssl.enabled] to [true]"
     )
-    assert [said.means for said, *_ in explain([warned], MESSAGES) if said in MESSAGES.ends] == []
+    assert [said.means for said, *_ in explain([warned], LOG_RULES) if said in LOG_RULES.ends] == []
 
 
 def test_a_search_for_a_master_is_over_once_there_is_one() -> None:
     searching = lines(REPORTS["https://github.com/elastic/elasticsearch/issues/38867"][0])
-    found = "[2019-02-13T03:34:00,000][INFO ][o.e.c.s.ClusterApplierService] [n] master node changed {previous [], current [{n}]}"
-    assert list(explain([*searching, found], MESSAGES)) == []
-    assert list(explain([found, *searching], MESSAGES))
+    found = (
+        "[2019-02-13T03:34:00,000][INFO ][o.e.c.s.ClusterApplierService] [n] master node changed {previous [], "
+        "current [{n}]}"
+    )
+    assert list(explain([*searching, found], LOG_RULES)) == []
+    assert list(explain([found, *searching], LOG_RULES))
 
 
 def test_the_command_explains_a_log() -> None:
-    assert COMPONENT.messages is MESSAGES
+    assert COMPONENT.messages is LOG_RULES
     assert log_report(lines(MEMORY_MAPS), COMPONENT.messages).summary == "1 known message"
     assert COMPONENT.messages
     started = log_report([COMPONENT.messages.start, *lines(MEMORY_MAPS)], COMPONENT.messages)
@@ -198,7 +201,7 @@ def test_an_entry_in_json_that_was_cut_or_garbled_is_read_all_the_same() -> None
         rf'{{"level": "ERROR", "message": "{text} \d"}}',
         f'{{"level": "WARN", "message": "flood stage disk watermark [95%] exceeded on [n] {text}',
     ):
-        assert list(explain([entry], MESSAGES))
+        assert list(explain([entry], LOG_RULES))
 
 
 def test_a_journal_is_read_since_the_last_start_alone() -> None:
@@ -212,12 +215,12 @@ def test_a_journal_may_name_the_servers_own_log() -> None:
     said = (
         "ERROR: OpenSearch did not exit normally - check the logs at /usr/share/opensearch/logs/opensearch-cluster.log"
     )
-    assert named_in(["Starting", said], MESSAGES) == "/usr/share/opensearch/logs/opensearch-cluster.log"
-    assert named_in(["Starting"], MESSAGES) is None
+    assert named_in(["Starting", said], LOG_RULES) == "/usr/share/opensearch/logs/opensearch-cluster.log"
+    assert named_in(["Starting"], LOG_RULES) is None
 
 
 def test_the_checks_say_why_a_node_is_down_and_what_to_do() -> None:
-    log = ServerLog(name="prod/es/node3", lines=tuple(telling(lines(MEMORY_MAPS), MESSAGES)))
+    log = ServerLog(name="prod/es/node3", lines=tuple(relevant_log_lines(lines(MEMORY_MAPS), LOG_RULES)))
     state = replace(cluster({"node1": UP, "node2": UP, "node3": GONE}), logs=(log,))
     results = checks_of(state)
     assert results["ES_SERVER_LOG"].severity is Severity.CRITICAL

@@ -11,11 +11,11 @@ from dataclasses import replace
 from pathlib import Path
 
 from bdops.components.hdfs.component import COMPONENT
-from bdops.components.hdfs.log_lines import MESSAGES
+from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.settings import Settings
 from bdops.components.hdfs.standing import HdfsView
 from bdops.core.checks import CheckResult, Severity, run_checks
-from bdops.core.log_messages import ServerLog, explain, telling
+from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
 from bdops.hosts.services import own_log_argv
 from tests.field.test_log_lines import PAGES, cases
 from tests.field.test_reports import load
@@ -24,7 +24,7 @@ from tests.field.test_reports_hdfs_datanodes import cluster, with_datanode
 
 def told(text: str) -> list[tuple[str, str]]:
     """What `bdops hdfs log` says: what it means, and what to do."""
-    return [(trouble.means, trouble.advice) for trouble, _, _ in explain(text.strip().splitlines(), MESSAGES)]
+    return [(trouble.means, trouble.advice) for trouble, _, _ in explain(text.strip().splitlines(), LOG_RULES)]
 
 
 ENDED = {means: "\n".join(lines) for page in PAGES if page.stem == "hdfs" for means, lines in reversed(cases(page))}
@@ -32,7 +32,7 @@ ENDED = {means: "\n".join(lines) for page in PAGES if page.stem == "hdfs" for me
 
 def test_no_advice_formats_a_namenode_or_deletes_data() -> None:
     """The web's advice for `Incompatible clusterIDs` and `not formatted` is to do both."""
-    for trouble in (*MESSAGES.ends, *MESSAGES.others):
+    for trouble in (*LOG_RULES.ends, *LOG_RULES.others):
         assert "namenode -format" not in trouble.advice
         assert not re.search(r"\brm -r", trouble.advice)
     assert "Delete nothing" in told(ENDED["another file system"])[0][1]
@@ -95,7 +95,7 @@ def test_an_unknown_reason_is_shown_as_it_is() -> None:
 2020-01-01 00:00:00,000 ERROR namenode.NameNode: Failed to start namenode.
 java.lang.IllegalStateException: something new
 \tat org.apache.hadoop.hdfs.server.namenode.NameNode.main(NameNode.java:1741)"""
-    ((trouble, _, line),) = explain(text.strip().splitlines(), MESSAGES)
+    ((trouble, _, line),) = explain(text.strip().splitlines(), LOG_RULES)
     assert "does not know" in trouble.means
     assert line == "java.lang.IllegalStateException: something new"
 
@@ -127,14 +127,14 @@ The reported blocks 0 needs additional 331 blocks to reach the threshold 0.9990 
 
 
 def test_a_usual_start_is_no_trouble() -> None:
-    assert {means for means, _ in told(STARTUP)} <= {trouble.means for trouble in MESSAGES.troubles()["harmless"]}
+    assert {means for means, _ in told(STARTUP)} <= {trouble.means for trouble in LOG_RULES.troubles()["harmless"]}
 
 
 def _with_logs(name: str, text: str) -> tuple[dict[str, CheckResult], str]:
     """A saved state whose first missed server has this log, and what the checks say."""
     state = load(name)
     server = sorted(HdfsView(state).missed)[0]
-    log = ServerLog(name=server, lines=tuple(telling(text.strip().splitlines(), MESSAGES)))
+    log = ServerLog(name=server, lines=tuple(relevant_log_lines(text.strip().splitlines(), LOG_RULES)))
     results = run_checks(COMPONENT.checks, replace(state, logs=(log,)), component="hdfs")
     return {r.code: r for r in results}, server
 

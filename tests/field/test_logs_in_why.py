@@ -11,8 +11,15 @@ import pytest
 from bdops.cli.why_logs import in_order
 from bdops.components.trino.state import Query
 from bdops.core.checks import WORTH_A_LOOK, CheckResult, Severity
-from bdops.core.log_evidence import LogEnd, Logged, of_one_that_is_down, of_one_that_runs, together, without_error
-from bdops.core.log_text import shortened
+from bdops.core.log_evidence import (
+    LogEvidence,
+    LogTail,
+    merge_evidence,
+    running_server_evidence,
+    stopped_server_evidence,
+    without_error,
+)
+from bdops.core.log_text import shorten_line
 from bdops.core.model import Host, Instance
 from bdops.readings.state_file import save_state
 from bdops.registry import COMPONENTS, component
@@ -107,19 +114,19 @@ def test_nor_beside_the_failed_status_of_a_server_in_cpp() -> None:
 def test_a_long_line_keeps_its_deepest_cause_whole() -> None:
     cause = f"OddException: {'the table that was asked for ' * 9}has no column price"
     line = f"ERROR it failed: {'org.a.b.WrapperException: could not do the work: ' * 12}org.a.b.{cause}"
-    assert shortened(line, ["it failed"]).endswith(cause)
-    assert len(shortened(line)) < len(line) / 2
-    assert shortened(f"WARN {'many words ' * 60}as the disk is gone").endswith("as the disk is gone")
+    assert shorten_line(line, ["it failed"]).endswith(cause)
+    assert len(shorten_line(line)) < len(line) / 2
+    assert shorten_line(f"WARN {'many words ' * 60}as the disk is gone").endswith("as the disk is gone")
 
 
 def at(minute: int, *lines: str) -> list[str]:
     return [f"2026-03-01 12:{minute:02}:00,000 {lines[0]}", *lines[1:]]
 
 
-def lately(lines: list[str], *, quiet_s: float = 0, is_blamed: bool = False, server: str = "a") -> list[Logged]:
-    log, known = LogEnd(server=server, system="yarn", lines=tuple(lines), quiet_s=quiet_s), component("yarn").messages
+def lately(lines: list[str], *, quiet_s: float = 0, is_blamed: bool = False, server: str = "a") -> list[LogEvidence]:
+    log, known = LogTail(server=server, system="yarn", lines=tuple(lines), quiet_s=quiet_s), component("yarn").messages
     assert known
-    return of_one_that_runs(log, known, is_blamed=is_blamed, serves=True, others_run=True)
+    return running_server_evidence(log, known, is_blamed=is_blamed, serves=True, others_run=True)
 
 
 def odd(minute: int) -> list[str]:
@@ -151,15 +158,15 @@ def test_what_a_server_said_only_while_it_started_is_over() -> None:
 
 
 def test_servers_that_say_the_same_are_told_as_one() -> None:
-    (found,) = together([*lately(odd(1) * 3, server="a"), *lately(odd(2) * 4, server="b")])
+    (found,) = merge_evidence([*lately(odd(1) * 3, server="a"), *lately(odd(2) * 4, server="b")])
     assert (found.servers, found.times) == (("a", "b"), 7)
 
 
 def test_the_last_error_of_one_that_is_down_counts_however_old_unless_it_was_stopped() -> None:
-    def last_words(lines: list[str]) -> list[Logged]:
+    def last_words(lines: list[str]) -> list[LogEvidence]:
         known = component("yarn").messages
         assert known
-        return of_one_that_is_down(LogEnd(server="a", system="yarn", lines=tuple(lines), quiet_s=9000), known)
+        return stopped_server_evidence(LogTail(server="a", system="yarn", lines=tuple(lines), quiet_s=9000), known)
 
     assert [one.age_s for one in last_words(odd(1))] == [9000]
     assert last_words(odd(1) + at(2, "ERROR RECEIVED SIGNAL 15: SIGTERM")) == []
@@ -169,7 +176,7 @@ def test_a_log_is_said_to_end_without_an_error_only_where_it_has_no_exception() 
     def means(*lines: str) -> list[str | None]:
         known = component("yarn").messages
         assert known
-        return [one.means for one in without_error(LogEnd(server="a", system="yarn", lines=lines), known)]
+        return [one.means for one in without_error(LogTail(server="a", system="yarn", lines=lines), known)]
 
     assert means("INFO on it goes") == ["its last lines have no error"]
     assert means("ERROR RECEIVED SIGNAL 15: SIGTERM") == ["it was told to stop"]

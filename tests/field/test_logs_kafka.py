@@ -12,12 +12,12 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.kafka.gates import GATE_READINGS
-from bdops.components.kafka.log_lines import MESSAGES
+from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.read import read_state
 from bdops.components.kafka.settings import Settings
 from bdops.components.kafka.state import KafkaState, Server
 from bdops.core.checks import Severity
-from bdops.core.log_messages import ServerLog, telling
+from bdops.core.log_messages import ServerLog, relevant_log_lines
 from bdops.core.model import Deployment, Host, Instance, Service, Ssh
 from bdops.render.logs import log_report
 from tests.answers import checks_of
@@ -25,7 +25,10 @@ from tests.unit.kafka.kit import cluster, name
 from tests.unit.zk.test_client import unused_port
 
 FATAL = "[2024-06-17 04:55:46,504] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)\n"
-STARTUP = "[2023-04-12 10:40:29,818] ERROR [KafkaServer id=2] Fatal error during KafkaServer startup. Prepare to shutdown (kafka.server.KafkaServer)\n"
+STARTUP = (
+    "[2023-04-12 10:40:29,818] ERROR [KafkaServer id=2] Fatal error during KafkaServer startup. Prepare to "
+    "shutdown (kafka.server.KafkaServer)\n"
+)
 FAULT = "ERROR Encountered fatal fault: {} (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)\n"
 
 NOT_STARTING = [
@@ -33,18 +36,22 @@ NOT_STARTING = [
     (STARTUP + "kafka.common.InconsistentBrokerIdException: Configured broker.id 1 doesn't match stored broker.id 0 in "
      "meta.properties. If you intend to create a new broker, you should remove all data", "Do not empty `log.dirs`"),
     # https://github.com/getsentry/snuba/issues/6562
-    (FATAL + "kafka.common.InconsistentNodeIdException: Configured node.id `1001` doesn't match stored node.id `1389' in "
+    (FATAL + "kafka.common.InconsistentNodeIdException: Configured node.id `1001` doesn't match stored node.id "
+"`1389' in "
      "meta.properties.", "back to the stored number"),
-    (FATAL + "java.lang.RuntimeException: Stored node id 3 doesn't match previous node id 2 in /data/meta.properties. If "
+    (FATAL + "java.lang.RuntimeException: Stored node id 3 doesn't match previous node id 2 in "
+"/data/meta.properties. If "
      "you moved your data", "back to the stored number"),
     # https://github.com/bitnami/charts/issues/6017
-    ("kafka.common.InconsistentClusterIdException: The Cluster ID mtrImbVDTm-jUIEpt8-jZQ doesn't match stored clusterId "
+    ("kafka.common.InconsistentClusterIdException: The Cluster ID mtrImbVDTm-jUIEpt8-jZQ doesn't match "
+"stored clusterId "
      "Some(OivcewOYSn2m-mUMUMMJUw) in meta.properties. The broker is trying to join the wrong cluster.",
      "Do not remove `meta.properties`"),
     # https://github.com/itboon/kafka-helm/issues/13
     (FATAL + "java.lang.RuntimeException: No readable meta.properties files found.", "mounted?"),
     # https://github.com/apache/kafka/pull/22751
-    (FATAL + "java.lang.RuntimeException: Found unexpected version in /srv/kafka/meta.properties. ZK-based brokers that "
+    (FATAL + "java.lang.RuntimeException: Found unexpected version in /srv/kafka/meta.properties. ZK-based brokers "
+"that "
      "are not migrating only support version 0", "process.roles"),
     # https://github.com/bitnami/charts/issues/18004
     (FATAL + "java.lang.IllegalArgumentException: No MetadataVersion with metadata version 11", "newest release"),
@@ -57,7 +64,8 @@ NOT_STARTING = [
      "Kafka instance in another process or thread is using this directory.", "Do not delete `.lock`"),
     # https://github.com/getsentry/self-hosted/issues/3133
     ("ERROR Error while appending records to events-0 in dir /var/lib/kafka/data (LogDirFailureChannel)\n"
-     "java.io.IOException: No space left on device\n\tat java.base/sun.nio.ch.FileDispatcherImpl.write0(Native Method)\n"
+     "java.io.IOException: No space left on device\n\tat "
+"java.base/sun.nio.ch.FileDispatcherImpl.write0(Native Method)\n"
      "ERROR Shutdown broker because all log dirs in /var/lib/kafka/data have failed (kafka.log.LogManager)",
      "Delete no segment files"),
     # https://github.com/dCache/dcache/pull/4233
@@ -69,20 +77,24 @@ NOT_STARTING = [
      "Caused by: java.lang.OutOfMemoryError: Map failed", "vm.max_map_count"),
     # https://github.com/sentry-kubernetes/charts/issues/1733
     ("[2025-03-20 08:04:15,034] ERROR Processor got uncaught exception. (kafka.network.Processor)\n"
-     "java.lang.OutOfMemoryError: Cannot reserve 369295617 bytes of direct buffer memory (allocated: 1866930914, limit: "
+     "java.lang.OutOfMemoryError: Cannot reserve 369295617 bytes of direct buffer memory (allocated: "
+"1866930914, limit: "
      "2147483648)", "socket.request.max.bytes"),
     # https://github.com/eventuate-foundation/eventuate-messaging-kafka/issues/53
     (STARTUP + "java.lang.OutOfMemoryError: Java heap space", "KAFKA_HEAP_OPTS"),
     # https://github.com/LigaData/Kamanja/issues/1200
     ("kafka.common.KafkaException: Socket server failed to bind to 0.0.0.0:9092: Address already in use.", "ss -ltnp"),
     # https://github.com/mesos/kafka/issues/135
-    ("kafka.common.KafkaException: Socket server failed to bind to 10.203.53.13:31000: Cannot assign requested address.",
+    ("kafka.common.KafkaException: Socket server failed to bind to 10.203.53.13:31000: Cannot assign "
+"requested address.",
      "advertised.listeners"),
     # https://github.com/strimzi/strimzi-kafka-operator/issues/1307
-    ("ERROR There was an error in one of the threads during logs loading: org.apache.kafka.common.KafkaException: Found "
+    ("ERROR There was an error in one of the threads during logs loading: "
+"org.apache.kafka.common.KafkaException: Found "
      "directory /var/lib/kafka/data/lost+found, 'lost+found' is not in the form of topic-partition", "rmdir"),
     # https://github.com/confluentinc/kafka/pull/491
-    ("java.lang.IllegalStateException: Duplicate log directories for topic-0 are found in both /a/topic-0 and /b/topic-0",
+    ("java.lang.IllegalStateException: Duplicate log directories for topic-0 are found in both /a/topic-0 "
+"and /b/topic-0",
      "Keep it until"),
     # https://github.com/strimzi/strimzi-kafka-operator/issues/3794
     ("ERROR Disk error while locking directory /var/lib/kafka/data-0/kafka-log0 (kafka.server.LogDirFailureChannel)\n"
@@ -90,7 +102,8 @@ NOT_STARTING = [
     # https://github.com/ches/docker-kafka/issues/9
     (STARTUP + "java.io.IOException: Permission denied", "chown"),
     # https://github.com/wurstmeister/kafka-docker/issues/660
-    ("ERROR Error while creating ephemeral at /brokers/ids/0, node already exists and owner '72058047193481216' does not "
+    ("ERROR Error while creating ephemeral at /brokers/ids/0, node already exists and owner "
+"'72058047193481216' does not "
      "match current session '72058053053317120' (kafka.zk.KafkaZkClient$CheckedEphemeral)\n" + STARTUP +
      "org.apache.zookeeper.KeeperException$NodeExistsException: KeeperErrorCode = NodeExists",
      "Do not delete the znode"),
@@ -98,19 +111,23 @@ NOT_STARTING = [
      "CONNECTING", "bdops zk check"),
     # https://github.com/apache/kafka/pull/13050
     ("INFO [BrokerLifecycleManager id=0] Unable to register broker 0 because the controller returned error "
-     "UNSUPPORTED_VERSION (kafka.server.BrokerLifecycleManager)\nERROR [BrokerLifecycleManager id=0] Shutting down because "
-     "we were unable to register with the controller quorum. (kafka.server.BrokerLifecycleManager)", "release that the"),
+     "UNSUPPORTED_VERSION (kafka.server.BrokerLifecycleManager)\nERROR [BrokerLifecycleManager id=0] "
+"Shutting down because "
+     "we were unable to register with the controller quorum. "
+"(kafka.server.BrokerLifecycleManager)", "release that the"),
     ("ERROR [RaftManager id=4] Unexpected error INCONSISTENT_CLUSTER_ID in FETCH response: InboundResponse(...)",
      "Format only a server that never had data"),
     # https://github.com/bitnami/containers/issues/53286
     (FATAL + "org.apache.kafka.common.KafkaException: org.apache.kafka.common.config.ConfigException: Invalid value "
-     "javax.net.ssl.SSLHandshakeException: No available authentication scheme for configuration A client SSLEngine created "
+     "javax.net.ssl.SSLHandshakeException: No available authentication scheme for configuration A client "
+"SSLEngine created "
      "with the provided settings can't connect to a server SSLEngine created with those settings.", "truststore"),
     # https://github.com/bitnami/charts/issues/9782
     (FATAL + "org.apache.kafka.common.config.ConfigException: Missing required configuration `zookeeper.connect` which "
      "has no default value.", "server.properties"),
     # https://github.com/bitnami/containers/issues/52211
-    ('Exception in thread "main" java.lang.IllegalArgumentException: requirement failed: If process.roles contains just '
+    ('Exception in thread "main" java.lang.IllegalArgumentException: requirement failed: If process.roles '
+'contains just '
      "the 'broker' role, the node id 0 must not be included in the set of voters", "server.properties"),
     # https://github.com/bitnami/charts/issues/29167
     (FAULT.format("Unable to apply TopicRecord record at offset 163 on standby controller") +
@@ -119,10 +136,12 @@ NOT_STARTING = [
     # https://github.com/confluentinc/kafka-images/issues/132
     ("ERROR Shutdown broker because all log dirs in /var/lib/kafka/data have failed (kafka.log.LogManager)", "mounted"),
     # https://github.com/sentry-kubernetes/charts/issues/907
-    ("[2023-06-14 04:29:49,730] ERROR [KafkaServer id=2] Fatal error during KafkaServer shutdown. (kafka.server.KafkaServer)"
+    ("[2023-06-14 04:29:49,730] ERROR [KafkaServer id=2] Fatal error during KafkaServer shutdown. "
+"(kafka.server.KafkaServer)"
      "\njava.lang.IllegalStateException: Kafka server is still starting up, cannot shut down!", "startupProbe"),
     # https://github.com/bitnami/containers/issues/5586
-    ("INFO [Log partition=__consumer_offsets-38, dir=/bitnami/kafka/data] Recovering unflushed segment 0 (kafka.log.Log)",
+    ("INFO [Log partition=__consumer_offsets-38, dir=/bitnami/kafka/data] Recovering unflushed segment 0 "
+"(kafka.log.Log)",
      "Wait"),
 ]  # fmt: skip
 
@@ -140,7 +159,7 @@ def down(*logs: str | None) -> KafkaState:
     read = tuple(
         ServerLog(name=n, error="no route to host")
         if log is None
-        else ServerLog(name=n, lines=tuple(telling(log.splitlines(), MESSAGES)))
+        else ServerLog(name=n, lines=tuple(relevant_log_lines(log.splitlines(), LOG_RULES)))
         for n, log in zip(names, logs, strict=True)
     )
     return replace(state, servers=servers, logs=read)
@@ -158,7 +177,7 @@ def test_the_log_of_a_server_that_is_down_tells_what_to_do(log: str, advice: str
 def test_a_log_that_somebody_brings_tells_the_same(log: str, advice: str) -> None:
     """As `docker compose logs` writes it."""
     lines = [f"kafka-1  | {line}" for line in log.splitlines()]
-    first = next(iter(log_report(lines, MESSAGES).tables[0].rows))
+    first = next(iter(log_report(lines, LOG_RULES).tables[0].rows))
     assert advice in first["advice"]
     assert not first["line"].startswith("kafka-1")
 
@@ -249,7 +268,7 @@ BY_KRAFT = (
 
 @pytest.mark.parametrize("log", [BY_ZOOKEEPER, BY_KRAFT], ids=["zookeeper", "kraft"])
 def test_the_usual_start_is_no_trouble(log: str) -> None:
-    assert not list(log_report(log.splitlines(), MESSAGES).tables[0].rows)
+    assert not list(log_report(log.splitlines(), LOG_RULES).tables[0].rows)
     assert checks_of(down(log))["KAFKA_SERVER_LOG"].severity is Severity.OK
 
 
@@ -263,7 +282,8 @@ def test_what_was_wrong_before_it_served_is_over() -> None:
 
 RUNNING = [
     # https://github.com/bitnami/charts/issues/25456
-    (["WARN [RaftManager id=0] Error connecting to node kafka-controller-1.kafka:9093 (id: 1 rack: null) (NetworkClient)",
+    (["WARN [RaftManager id=0] Error connecting to node kafka-controller-1.kafka:9093 (id: 1 rack: null) "
+"(NetworkClient)",
       "java.net.UnknownHostException: kafka-controller-1.kafka"] * 3, "publishNotReadyAddresses"),
     # https://github.com/strimzi/strimzi-kafka-operator/issues/3815
     (["INFO [SocketServer brokerId=0] Failed authentication with /10.244.0.25 (SSL handshake failed) (Selector)"] * 3,
@@ -273,24 +293,27 @@ RUNNING = [
       "request of type METADATA during SASL handshake.) (org.apache.kafka.common.network.Selector)"] * 3,
      "security.protocol"),
     # https://github.com/confluentinc/kafka-streams-examples/issues/272
-    (["ERROR [KafkaApi-1] Number of alive brokers '1' does not meet the required replication factor '3' for the offsets "
+    (["ERROR [KafkaApi-1] Number of alive brokers '1' does not meet the required replication factor '3' for "
+"the offsets "
       "topic (configured via 'offsets.topic.replication.factor')."], "offsets.topic.replication.factor"),
     # https://github.com/apache/kafka/pull/11294
     (["ERROR [ReplicaFetcher replicaId=1, leaderId=2, fetcherId=0] Unexpected error occurred while processing data for "
       "partition __consumer_offsets-1 at offset 31727 (kafka.server.ReplicaFetcherThread)"], "restart this broker"),
-    (["org.apache.kafka.common.errors.NotEnoughReplicasException: The size of the current ISR Set(1) is insufficient to "
+    (["org.apache.kafka.common.errors.NotEnoughReplicasException: The size of the current ISR Set(1) is "
+"insufficient to "
       "satisfy the min.isr requirement of 2 for partition orders-3"], "bring those back"),
     (["WARN Stopping serving logs in dir /data2 (kafka.log.LogManager)"], "log-dirs --offline"),
     # https://github.com/confluentinc/cp-docker-images/issues/869
     (["WARN [SocketServer brokerId=0] Unexpected error from /172.20.0.220; closing connection (Selector)",
-      "org.apache.kafka.common.network.InvalidReceiveException: Invalid receive (size = 369295616 larger than 104857600)"],
+      "org.apache.kafka.common.network.InvalidReceiveException: Invalid receive (size = 369295616 larger "
+"than 104857600)"],
      "No harm"),
 ]  # fmt: skip
 
 
 @pytest.mark.parametrize(("lines", "advice"), RUNNING, ids=[advice for _, advice in RUNNING])
 def test_the_log_of_a_server_that_runs_tells_what_it_suffers(lines: list[str], advice: str) -> None:
-    (row,) = log_report([*BY_KRAFT.splitlines(), *lines], MESSAGES).tables[0].rows
+    (row,) = log_report([*BY_KRAFT.splitlines(), *lines], LOG_RULES).tables[0].rows
     assert advice in row["advice"]
 
 
@@ -300,4 +323,4 @@ def test_a_rolling_restart_is_no_trouble() -> None:
         "INFO [ReplicaFetcher replicaId=1, leaderId=2] Partition t-8 has an older epoch (3) than the current leader.",
         "WARN [ReplicaFetcher replicaId=1, leaderId=2, fetcherId=5] Partition t-0 marked as failed",
     ]
-    assert not list(log_report([*BY_KRAFT.splitlines(), *lines], MESSAGES).tables[0].rows)
+    assert not list(log_report([*BY_KRAFT.splitlines(), *lines], LOG_RULES).tables[0].rows)

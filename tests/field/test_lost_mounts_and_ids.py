@@ -24,8 +24,8 @@ from bdops.components.es.state import (
 )
 from bdops.components.hdfs.state import DataNodeProbe
 from bdops.components.kafka.state import Group, GroupSample
-from bdops.core.gate import Permission, judge
-from bdops.core.log_messages import ServerLog, explain, telling
+from bdops.core.gate import Permission, evaluate
+from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
 from bdops.registry import component
 from tests.answers import check_of
 from tests.field import test_reports_hdfs_datanodes as hdfs
@@ -64,7 +64,7 @@ def test_a_node_that_is_being_emptied_does_not_stop() -> None:
     """
     shards = es.copies("a", 0, ["node2"], state="RELOCATING", relocating_to="node3")
     state = es.cluster(shards=shards, shutdowns=(Shutdown(node="node2", id="id-node2", type="REMOVE"),))
-    assert judge(gate_facts(state), [es.instance("node2")]).verdict is Permission.REFUSE
+    assert evaluate(gate_facts(state), [es.instance("node2")]).verdict is Permission.REFUSE
     assert "stop no node before it is empty" in (check_of(state, "ES_ALLOCATION_EXCLUDES").hint or "")
 
 
@@ -149,7 +149,7 @@ def test_a_datanode_whose_own_name_does_not_resolve() -> None:
     state = replace(
         hdfs.cluster(3),
         datanode_probes=(DataNodeProbe(instance=name, error="nothing listens", error_kind="not_running"),),
-        logs=(ServerLog(name=name, lines=tuple(telling(lines, known))),),
+        logs=(ServerLog(name=name, lines=tuple(relevant_log_lines(lines, known))),),
     )
     assert "hostname -f" in (check_of(state, "HDFS_SERVER_LOG").hint or "")
 

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from bdops.components.es import parse
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.rebalance.uneven import why_uneven
 from bdops.components.es.state import EsState, Index, Recovery
 from bdops.components.hdfs.state import Leaving
@@ -36,7 +36,7 @@ def of_version(state: EsState, version: str) -> EsState:
 
 
 def advice(*lines: str) -> str:
-    return " ".join(f"{trouble.means}: {trouble.advice}" for trouble, _, _ in explain(lines, MESSAGES))
+    return " ".join(f"{trouble.means}: {trouble.advice}" for trouble, _, _ in explain(lines, LOG_RULES))
 
 
 def products(**first: Any) -> EsState:

@@ -15,8 +15,8 @@ from bdops.components.hdfs.gates import gate_facts
 from bdops.components.hdfs.progress import baseline
 from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import BlockState, HdfsState, Leaving, NameNodeState, Pending
-from bdops.core.gate import judge
-from bdops.hosts.acts import ActState
+from bdops.core.gate import evaluate
+from bdops.hosts.acts import DetachedState
 from tests.answers import check_of
 from tests.field.test_moving_by_hand import kept_off
 from tests.field.test_moving_data import TEN, holding, used
@@ -47,7 +47,7 @@ def test_the_balancer_has_one_nameservice_twice_and_finds_its_own_lock(tmp_path:
     said = of_log(tmp_path, begins(twice), "INFO balancer.Balancer: parameters = none", LOCKED)
     assert "its own lock" in said
     assert "within the hour" not in said
-    ended = ActState(state="ended", started=True, exit_status=252, output=f"{begins(twice)}\n{LOCKED}")
+    ended = DetachedState(state="ended", started=True, exit_status=252, output=f"{begins(twice)}\n{LOCKED}")
     assert "fs.defaultFS" in (failure(used([80], [20]), TEN, ended).hint or "")
 
 
@@ -109,7 +109,7 @@ def test_hdfs_lets_more_datanodes_into_maintenance_than_a_group_can_spare() -> N
     state = replace(state, survey=replace(state.survey, lowest_parity=3))
     for n in range(1, 5):
         state = with_datanode(state, n, admin_state="in_maintenance")
-    answer = judge(
+    answer = evaluate(
         gate_facts(state, baseline(HdfsView(state))), {f"batch/hdfs/dn-{n}/datanode" for n in range(1, 5)}, ()
     )
     assert "HDFS_EC_PARITY" in {r.rule for r in answer.reasons}

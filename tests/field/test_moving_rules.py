@@ -17,7 +17,7 @@ from bdops.components.es.rebalance.uneven import why_uneven
 from bdops.components.es.state import EsState, Index, Recovery, Shutdown
 from bdops.components.hdfs.balancing.report import plan_report
 from bdops.components.hdfs.state import BlockState, HdfsState, Leaving, SingleCopies, WantedCopies
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.readings.state_file import save_state
 from tests.answers import check_of
 from tests.contract.cli import bdops
@@ -163,8 +163,8 @@ def test_a_node_that_is_emptied_may_not_stop_with_closed_indices_on_it(tmp_path:
     state = with_closed_index()
     code, said = asked(tmp_path, state, "can-stop", "n3")
     assert (code, "ES_DRAIN_LOST" in said) == (2, True)
-    assert not judge(gate_facts(state), [instance("n3")], ["ES_DRAIN_LOST"]).reasons
-    assert not judge(gate_facts(having(state, {})), [instance("n3")]).reasons
+    assert not evaluate(gate_facts(state), [instance("n3")], ["ES_DRAIN_LOST"]).reasons
+    assert not evaluate(gate_facts(having(state, {})), [instance("n3")]).reasons
 
 
 def test_a_drain_is_proved_from_a_file(tmp_path: Path) -> None:

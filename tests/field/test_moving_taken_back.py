@@ -8,7 +8,7 @@ from pathlib import Path
 
 from bdops.components.es.drain.exclusion import DRAIN, taken_back, target
 from bdops.components.es.drain.proof import obstacles as against_drain
-from bdops.components.es.leftovers import leftovers
+from bdops.components.es.leftovers import stale_settings
 from bdops.components.es.rebalance.uneven import why_uneven
 from bdops.components.es.state import Disk, EsState, Index, Unassigned
 from bdops.components.hdfs.state import HdfsState
@@ -82,7 +82,7 @@ def test_an_operator_of_kubernetes_overwrites_the_exclusion() -> None:
     found = check_of(state, "ES_ALLOCATION_EXCLUDES")
     assert found.severity is Severity.OK
     assert "ECK" in found.summary
-    assert not leftovers(state)
+    assert not stale_settings(state)
     assert "managed=false" in target(state, ["node3"], DRAIN).note
     assert "managed=false" in (taken_back(state, ["node3"]) or "")
 

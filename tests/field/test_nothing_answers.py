@@ -12,7 +12,7 @@ from bdops.components.hdfs import state as hdfs
 from bdops.components.kafka import state as kafka
 from bdops.core.checks import CheckResult, Severity
 from bdops.core.conclusion import Survey
-from bdops.readings.survey import judge_states
+from bdops.readings.survey import check_states
 from bdops.registry import component
 from bdops.render.checks import show_survey
 from tests.unit.zk.kit import state_of
@@ -35,7 +35,7 @@ def states(*, kafka_code: str = "UNREACHABLE", zk_code: str = "ZK_REFUSED") -> l
 
 
 def judged(found: list[Any]) -> Survey:
-    return judge_states([(component(state.component), state) for state in found])
+    return check_states([(component(state.component), state) for state in found])
 
 
 def shown(survey: Survey, output: str = "table", verbose: int = 0) -> str:

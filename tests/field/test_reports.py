@@ -24,7 +24,7 @@ from bdops.components.zk.component import COMPONENT as ZK
 from bdops.components.zk.gates import gate_facts as zk_gate
 from bdops.components.zk.state import ZkState
 from bdops.core.checks import CheckResult, Severity, run_checks
-from bdops.core.gate import Answer, Permission, judge
+from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.readings.state_file import load_state
 
 DATA = Path(__file__).parent / "data"
@@ -47,11 +47,11 @@ def check(name: str, code: str) -> CheckResult:
     return found
 
 
-def can_stop(name: str, *instances: str, accept: tuple[str, ...] = ()) -> Answer:
+def can_stop(name: str, *instances: str, accept: tuple[str, ...] = ()) -> GateResult:
     """`instances` without cluster and component."""
     kind = name.partition("-")[0]
     state = load(name)
-    return judge(KINDS[kind][2](state), [f"{state.cluster}/{kind}/{i}" for i in instances], accept)
+    return evaluate(KINDS[kind][2](state), [f"{state.cluster}/{kind}/{i}" for i in instances], accept)
 
 
 # Kafka

@@ -16,9 +16,9 @@ from bdops.components.es.snapshots import parse as snapshots
 from bdops.components.es.snapshots.indices import mounts_in
 from bdops.components.es.snapshots.vault import with_mounts
 from bdops.core.checks import Severity
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.errors import OperationFailed
-from bdops.snapshots.arguments import Deletion
+from bdops.snapshots.arguments import DeleteArgs
 from bdops.snapshots.targets import require_unneeded
 from tests.answers import check_of
 from tests.field.test_reports import KINDS, can_stop, check, load
@@ -82,7 +82,7 @@ def test_a_search_replica_is_no_second_copy() -> None:
     facts = KINDS["es"][2](replace(state, shards=read.shards, indices=read.indices))
 
     def rules(*nodes: str) -> list[str]:
-        return [r.rule for r in judge(facts, [f"events/es/{n}" for n in nodes]).reasons]
+        return [r.rule for r in evaluate(facts, [f"events/es/{n}" for n in nodes]).reasons]
 
     assert rules("data-1") == ["ES_NO_REPLICA"]
     assert rules("search-1") == []
@@ -117,7 +117,7 @@ def test_a_snapshot_that_an_index_is_mounted_from_is_not_pruned(settings: dict[s
     mounted = mounts_in({"metadata": {"indices": {"partial-logs-1": {"settings": {"index": settings}}}}})
     older, newer = records = with_mounts(snapshots.records("archive", {"snapshots": ARCHIVE}), mounted)
     assert (older.needed, newer.needed) == ("mounted as partial-logs-1", None)
-    planned = Deletion(id="ilm-1", destination="archive", taken_at=older.taken_at.isoformat())
+    planned = DeleteArgs(id="ilm-1", destination="archive", taken_at=older.taken_at.isoformat())
     with pytest.raises(OperationFailed, match="mounted as partial-logs-1"):
         require_unneeded(older, records, planned)
 

@@ -11,7 +11,7 @@ from datetime import timedelta
 import pytest
 
 from bdops.components.es.lifecycle import lifecycle
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import ClusterSettings, EsState, Repository
 from bdops.core.log_messages import explain
 from tests.answers import check_of
@@ -100,7 +100,7 @@ def test_nothing_in_tmp_may_be_run() -> None:
         "[WARN ][o.e.b.Natives] [n1] unable to load JNA native support library, native methods will be disabled.",
         "java.lang.UnsatisfiedLinkError: /tmp/es/jna1.tmp: failed to map segment from shared object",
     ]
-    told = [trouble.advice for trouble, _, _ in explain(lines, MESSAGES)]
+    told = [trouble.advice for trouble, _, _ in explain(lines, LOG_RULES)]
     assert told
     assert all("ES_TMPDIR" in text and "It runs" not in text for text in told)
 

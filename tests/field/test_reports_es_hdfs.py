@@ -9,17 +9,17 @@ from dataclasses import replace
 
 from bdops.core.checks import Severity, run_checks
 from bdops.core.gate import Permission
-from bdops.core.why import Causes, Explained, problems_of
+from bdops.core.why import CauseGraph, Explanation, find_problems
 from bdops.registry import causation
 from tests.answers import check_of
 from tests.field.test_reports import KINDS, can_stop, check, load
 
 
-def why(name: str, code: str) -> Explained:
+def why(name: str, code: str) -> Explanation:
     """What `bdops why` says first of a check's findings."""
     kind = name.partition("-")[0]
-    problems = problems_of(run_checks(KINDS[kind][1].checks, load(name), component=kind))
-    return Causes(problems, causation()).explain(p for p in problems if p.code == code)[0]
+    problems = find_problems(run_checks(KINDS[kind][1].checks, load(name), component=kind))
+    return CauseGraph(problems, causation()).explain(p for p in problems if p.code == code)[0]
 
 
 # Elasticsearch and OpenSearch

@@ -11,7 +11,7 @@ from importlib import import_module
 import pytest
 
 from bdops.components.es.state import Breaker, Repository
-from bdops.core.log_messages import explain, why_ended
+from bdops.core.log_messages import explain, find_exit_cause
 from tests.answers import check_of
 from tests.field.test_reports_es_shards import explained, hint, without_node
 from tests.field.test_reports_es_slow import GIB, advice
@@ -111,7 +111,7 @@ def test_the_hosts_limit_of_files_is_told_from_that_of_the_process(system: str) 
     for line, of_host in ((HOST_FILES, True), (HOST_FILES.removesuffix(" in system"), False)):
         ((trouble, _, _),) = explain([line], known)
         assert ("fs.file-max" in trouble.advice) is of_host
-        assert (why_ended([line], known) or (trouble,))[0] is trouble
+        assert (find_exit_cause([line], known) or (trouble,))[0] is trouble
 
 
 def test_one_node_has_too_many_shards_for_its_heap() -> None:

@@ -9,9 +9,9 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, Repository, SnapshotPolicy
-from bdops.core.log_messages import ServerLog, why_ended
+from bdops.core.log_messages import ServerLog, find_exit_cause
 from tests.answers import check_of
 from tests.field.test_reports_es_shards import HELD, explained, hint, without_node
 from tests.field.test_reports_es_slow import advice
@@ -98,7 +98,7 @@ def test_a_template_of_a_plugin_ends_each_start(logger: str) -> None:
 
 
 def test_a_template_that_a_client_sends_ends_no_server() -> None:
-    assert why_ended([CLASH], MESSAGES) is None
+    assert find_exit_cause([CLASH], LOG_RULES) is None
 
 
 def test_s3_refuses_the_nodes() -> None:

@@ -12,20 +12,20 @@ from typing import Any
 
 from bdops.components.es import parse
 from bdops.components.es.gates import gate_facts
-from bdops.components.es.leftovers import leftovers
+from bdops.components.es.leftovers import stale_settings
 from bdops.components.es.read import with_own
 from bdops.components.es.standing import zen_voters
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Explanation, Health, Index, Shard
 from bdops.core.checks import Severity
-from bdops.core.gate import Answer, judge
+from bdops.core.gate import GateResult, evaluate
 from tests.answers import check_of
 from tests.unit.es.states import GONE, UP, WATERMARKS, cluster, copies, instance
 
 HELD = "a copy of this shard is already allocated to this node"
 
 
-def stop(state: EsState, *nodes: str) -> Answer:
-    return judge(gate_facts(state), [instance(n) for n in nodes])
+def stop(state: EsState, *nodes: str) -> GateResult:
+    return evaluate(gate_facts(state), [instance(n) for n in nodes])
 
 
 def hint(state: EsState, code: str = "ES_UNASSIGNED_SHARDS") -> str:
@@ -122,7 +122,7 @@ def test_a_mark_for_a_restart_that_is_over_is_told() -> None:
     since = replace(marked, servers=tuple(replace(s, started_at=state.taken_at) for s in state.servers or ()))
     found = check_of(since, "ES_ALLOCATION_EXCLUDES")
     assert (found.severity, found.objects[0].object) == (Severity.WARNING, "node2")
-    assert "_nodes/id-node2/shutdown" in [left.key for left in leftovers(since)]
+    assert "_nodes/id-node2/shutdown" in [left.key for left in stale_settings(since)]
     before = replace(marked, servers=tuple(replace(s, started_at=state.taken_at - timedelta(9)) for s in state.servers))
     assert check_of(before, "ES_ALLOCATION_EXCLUDES").severity is Severity.OK
 

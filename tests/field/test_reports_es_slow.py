@@ -10,7 +10,7 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Disk, EsState, Lifecycle, Repository, Shutdown, Snapshot, StuckIndex
 from bdops.core.checks import Severity
 from bdops.core.log_messages import explain
@@ -23,7 +23,7 @@ GIB = 2**30
 
 
 def advice(*lines: str) -> str:
-    ((trouble, _, _),) = explain(lines, MESSAGES)
+    ((trouble, _, _),) = explain(lines, LOG_RULES)
     return trouble.advice
 
 

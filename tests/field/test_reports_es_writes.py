@@ -12,10 +12,10 @@ import pytest
 
 from bdops.components.es.lifecycle import lifecycle
 from bdops.components.es.lists import why
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, Repository
 from bdops.core.checks import Severity
-from bdops.core.log_messages import explain, why_ended
+from bdops.core.log_messages import explain, find_exit_cause
 from tests.answers import check_of
 from tests.field.test_reports_es_shards import LOCKED, explained, hint, without_node
 from tests.unit.es.states import WATERMARKS, cluster, copies
@@ -55,7 +55,7 @@ def test_masters_that_find_each_other_need_not_be_cut_off() -> None:
         "master not discovered or elected yet, an election requires at least 2 nodes with ids from [a, b, c], have "
         "discovered possible quorum [{n0}{a}, {n1}{b}, {n2}{c}]; discovery will continue using [10.92.144.22:9300]"
     )
-    ((trouble, _, _),) = explain([line], MESSAGES)
+    ((trouble, _, _),) = explain([line], LOG_RULES)
     assert "hot_threads" in trouble.advice
     assert "does not reach" not in trouble.advice
 
@@ -97,7 +97,7 @@ def test_a_new_primary_that_found_its_shard_locked_is_tried_again() -> None:
 )
 def test_a_node_that_does_not_start_gets_the_advice_for_its_cause(thrown: str, advice: str) -> None:
     lines = ["uncaught exception in thread [main]", f"org.opensearch.bootstrap.StartupException: {thrown}"]
-    found = why_ended(lines, MESSAGES)
+    found = find_exit_cause(lines, LOG_RULES)
     assert found is not None
     assert advice in found[0].advice
 

@@ -7,10 +7,10 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.flink.gates import gate_facts
-from bdops.components.flink.log_lines import MESSAGES
+from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.state import Checkpoint, ExpectedServer, Failure, FlinkState, Job
 from bdops.core.checks import CheckResult
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from tests.unit.flink.kit import BUSY, IDLE, LEADER, ORDERS, OTHER_IDLE, STANDBY, cluster, job, results, wrong
 from tests.unit.flink.test_checks import chain
 
@@ -74,7 +74,7 @@ def test_a_checkpoint_that_fails_without_a_reason_leads_to_the_log() -> None:
 def test_an_error_is_named_and_its_line_in_the_log_is_known(error: str, advice: str) -> None:
     assert error in repr(result(cluster(failed(error)), "JOB_FAILED"))
     assert any(
-        advice in one.advice for one in (*MESSAGES.ends, *MESSAGES.others) if any(mark in error for mark in one.marks)
+        advice in one.advice for one in (*LOG_RULES.ends, *LOG_RULES.others) if any(mark in error for mark in one.marks)
     )
 
 
@@ -115,5 +115,5 @@ def test_no_server_stops_while_checkpoints_may_be_on_its_own_disk(
     # https://www.volcengine.com/article/272003
     facts = gate_facts(cluster(writing_to(f"{folder}/{ORDERS.id}"), shared_dirs=shared))
     for server in (BUSY, LEADER):
-        assert [reason.rule for reason in judge(facts, [server]).reasons] == ([] if may else ["FLINK_LOCAL_STATE"])
-    assert not judge(facts, [IDLE]).reasons
+        assert [reason.rule for reason in evaluate(facts, [server]).reasons] == ([] if may else ["FLINK_LOCAL_STATE"])
+    assert not evaluate(facts, [IDLE]).reasons

@@ -29,9 +29,9 @@ from bdops.components.hdfs.state import (
     VolumeState,
 )
 from bdops.core.checks import Severity
-from bdops.core.gate import Answer, Permission, judge
+from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.core.model import Deployment, Host, Instance
-from bdops.snapshots.standing import SnapshotStanding
+from bdops.snapshots.standing import SnapshotStatus
 from tests.answers import check_of
 from tests.field.test_reports import load
 
@@ -66,7 +66,7 @@ def cluster(count: int, racks: int = 1, **fields: Any) -> HdfsState:
         replicated_blocks=WHOLE,
         ec_groups=WHOLE,
         backups=(),
-        images=SnapshotStanding(),
+        images=SnapshotStatus(),
         pending=Pending(reconstruction=0, total_blocks=30000 * count),
         degraded_blocks=DegradedBlocks(blocks=(), scanned_files=0, complete=True),
         survey=BlockSurvey(scanned_files=900, complete=True, lowest_copies=3, on_one_rack=0),
@@ -92,8 +92,8 @@ def at(*numbers: int) -> tuple[str, ...]:
     return tuple(f"10.0.3.{n}:9866" for n in numbers)
 
 
-def can_stop(state: HdfsState, *datanodes: str, before: dict[str, Any] | None = None) -> Answer:
-    return judge(gate_facts(state, before), [f"batch/hdfs/{d}/datanode" for d in datanodes])
+def can_stop(state: HdfsState, *datanodes: str, before: dict[str, Any] | None = None) -> GateResult:
+    return evaluate(gate_facts(state, before), [f"batch/hdfs/{d}/datanode" for d in datanodes])
 
 
 def test_a_corrupt_copy_stays_where_every_datanode_has_one() -> None:

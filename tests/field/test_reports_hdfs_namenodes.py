@@ -15,12 +15,12 @@ import pytest
 
 from bdops.components.hdfs import beans
 from bdops.components.hdfs.gates import gate_facts
-from bdops.components.hdfs.progress import back
+from bdops.components.hdfs.progress import verify_started
 from bdops.components.hdfs.read import starting_state
 from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import HdfsState, NameNodeState
 from bdops.core.checks import CheckResult, Severity
-from bdops.core.gate import Answer, Permission, judge
+from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.hadoop.http import HttpServer
 from tests.answers import checks_of
 from tests.servers import answers, serving
@@ -63,12 +63,12 @@ def check(state: HdfsState, code: str) -> CheckResult:
     return checks_of(state)[code]
 
 
-def can_stop(state: HdfsState, *instances: str) -> Answer:
+def can_stop(state: HdfsState, *instances: str) -> GateResult:
     """`instances` without cluster and component."""
-    return judge(gate_facts(state), [f"prod/hdfs/{i}" for i in instances])
+    return evaluate(gate_facts(state), [f"prod/hdfs/{i}" for i in instances])
 
 
-def rules(answer: Answer) -> set[str]:
+def rules(answer: GateResult) -> set[str]:
     return {r.rule for r in answer.reasons}
 
 
@@ -221,7 +221,7 @@ def test_an_observer_is_no_standby(tmp_path: Path) -> None:
 def test_the_restart_of_an_observer_ends(tmp_path: Path) -> None:
     """It is back when it serves reads: that it could take over was waited for."""
     view = HdfsView(state_of(with_third(state="observer"), tmp_path))
-    assert back(view, "prod/hdfs/node3/namenode", {}).done
+    assert verify_started(view, "prod/hdfs/node3/namenode", {}).done
 
 
 def test_safe_mode_after_datanodes_were_taken_away_for_good(tmp_path: Path) -> None:

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka.checks.partitions import left_alone
 from bdops.components.kafka.planner.files import read_layout
 from bdops.components.kafka.planner.plan_file import write_reassignment
@@ -77,7 +77,7 @@ def test_a_move_is_not_cancelled_where_only_the_new_copies_have_the_data(monkeyp
     reassigner = Reassigner(nobody, nobody, nobody)
     monkeypatch.setattr(Reassigner, "read", lambda self: load(name))
     with pytest.raises(OperationFailed, match="not cancelled: orders-0"):
-        reassigner.cancel(arguments_of(step, Batch))
+        reassigner.cancel(step_arguments(step, Batch))
 
 
 def test_a_leader_that_all_its_followers_have_left_is_the_one_to_look_at() -> None:

@@ -36,7 +36,7 @@ from bdops.components.kafka.state import (
     Server,
 )
 from bdops.core.checks import CheckResult, Severity, run_checks
-from bdops.core.gate import Answer, Permission, judge
+from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.core.model import Deployment, Host, Instance
 from tests.servers import Handler, serving
 from tests.unit.kafka.kit import cluster, name, partition, running, topic
@@ -47,8 +47,8 @@ def check(state: KafkaState, code: str) -> CheckResult:
     return found
 
 
-def can_stop(state: KafkaState, *numbers: int, accept: tuple[str, ...] = ()) -> Answer:
-    return judge(gate_facts(state), [name(n) for n in numbers], accept)
+def can_stop(state: KafkaState, *numbers: int, accept: tuple[str, ...] = ()) -> GateResult:
+    return evaluate(gate_facts(state), [name(n) for n in numbers], accept)
 
 
 def by_zookeeper(state: KafkaState, controller: int | None = 1, **fields: Any) -> KafkaState:

@@ -22,7 +22,7 @@ from bdops.components.kafka.snapshots.offsets import Logs, times_wanted
 from bdops.components.kafka.snapshots.wish import Wish
 from bdops.components.kafka.state import KafkaState, LogDir, Reassignment, ReassignmentSample
 from bdops.core.checks import Severity
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.core.moves import batches
 from bdops.core.result import Report
 from bdops.placement.figures import plan_figures
@@ -215,7 +215,7 @@ def test_brokers_that_are_not_empty_may_not_all_be_taken_away() -> None:
     https://github.com/banzaicloud/koperator/issues/272
     """
     state = cluster(9, topic("o", [1, 2, 3], [4, 5, 6], ([7, 8, 1], [1]), [4, 7, 2]))
-    answer = judge(gate_facts(state), [f"prod/kafka/node{n}" for n in range(4, 10)], ())
+    answer = evaluate(gate_facts(state), [f"prod/kafka/node{n}" for n in range(4, 10)], ())
     assert answer.verdict is Permission.REFUSE
     _, rows = planned(layout_of(state), Asked(drain=("4-9",)))
     assert all({*row} <= {1, 2, 3} for row in rows)

@@ -19,7 +19,7 @@ from bdops.components.zk.snapshots.vault import in_order
 from bdops.components.zk.standing import znodes_missing
 from bdops.components.zk.state import ZkState
 from bdops.core.checks import Severity, run_checks
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.core.model import Deployment, Host, Instance
 from tests.field.test_reports import can_stop, check, load
 from tests.servers import http, serving
@@ -182,8 +182,8 @@ def test_a_leader_that_serves_no_clients_is_not_down(with_admin_server: bool) ->
     quorum = ("ZK_QUORUM", "ZK_LEADER", "ZK_SYNCED_FOLLOWERS", "ZK_SERVER_DOWN", "ZK_INTERFACES", "ZK_CONFIG")
     assert {found[code] for code in quorum} == {Severity.OK}
     accept = () if with_admin_server else ("ZK_LEADER_UNTOLD",)
-    assert judge(zk_gate(state), ["meta/zk/node1"], accept).verdict is Permission.OK
-    assert judge(zk_gate(state), ["meta/zk/node1", "meta/zk/node2"], accept).verdict is Permission.REFUSE
+    assert evaluate(zk_gate(state), ["meta/zk/node1"], accept).verdict is Permission.OK
+    assert evaluate(zk_gate(state), ["meta/zk/node1", "meta/zk/node2"], accept).verdict is Permission.REFUSE
 
 
 def test_a_server_that_looks_for_a_leader_is_not_taken_for_one() -> None:

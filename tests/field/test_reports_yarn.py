@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.yarn.failures import failure_of
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.state import App
 from bdops.core.log_messages import explain
 from tests.unit.yarn.kit import HEALTHY, changed, results
@@ -33,7 +33,7 @@ LOGS = [
 
 @pytest.mark.parametrize(("text", "advice"), LOGS)
 def test_a_log_leads_to_the_cause(text: str, advice: str) -> None:
-    [(trouble, _, _)] = explain(text.splitlines(), MESSAGES)
+    [(trouble, _, _)] = explain(text.splitlines(), LOG_RULES)
     assert advice in trouble.advice
 
 

@@ -15,8 +15,8 @@ from bdops.components.hdfs.state import DataNodeProbe
 from bdops.components.kafka.state import LargeLog, LogDir
 from bdops.components.zk.state import ServerFiles
 from bdops.core.checks import Severity
-from bdops.core.gate import Permission, judge
-from bdops.core.log_messages import ServerLog, explain, why_ended
+from bdops.core.gate import Permission, evaluate
+from bdops.core.log_messages import ServerLog, explain, find_exit_cause
 from bdops.registry import component
 from tests.answers import check_of
 from tests.field import test_reports_hdfs_datanodes as hdfs
@@ -47,7 +47,7 @@ def test_writes_wait_for_copies_after_a_restart() -> None:
 def test_a_node_with_the_only_copy_stays() -> None:
     """https://github.com/elastic/cloud-on-k8s/issues/6555"""
     state = es.cluster(shards=es.copies("bulk", 0, ["node2"]))
-    assert judge(gate_facts(state), ["prod/es/node2"]).verdict is Permission.REFUSE
+    assert evaluate(gate_facts(state), ["prod/es/node2"]).verdict is Permission.REFUSE
 
 
 def test_a_repository_that_was_filled_after_it_was_registered_lists_nothing() -> None:
@@ -82,7 +82,7 @@ def test_a_broker_that_was_killed_in_its_stop_starts_slowly(line: str) -> None:
 def test_indexes_that_were_made_anew_are_not_why_it_is_down_later() -> None:
     known = component("kafka").messages
     assert known
-    assert why_ended([REBUILDS, "INFO Starting log cleanup with a period of 300000 ms."], known) is None
+    assert find_exit_cause([REBUILDS, "INFO Starting log cleanup with a period of 300000 ms."], known) is None
 
 
 def test_a_coordinator_loads_for_half_an_hour() -> None:

@@ -156,7 +156,7 @@ def test_the_version_that_counts_is_the_namenodes() -> None:
     unversioned: Any = SimpleNamespace(on_active=lambda call: [""])
     with serving(http({f"jmx?{urlencode({'qry': NAMENODE_INFO})}": told})) as port:
         web = WebFiles((partial(HttpServer, "127.0.0.1", port, user="hdfs", timeout_s=5),), "hdfs")
-        assert HdfsVault("/data", unversioned, web, "/.bdops").why_oldest_alone() is None
+        assert HdfsVault("/data", unversioned, web, "/.bdops").deletion_order_constraint() is None
 
 
 @pytest.mark.parametrize(("why", "going"), [(None, [2, 3, 5, 6]), ("may delete live files", [5, 6])])
@@ -177,7 +177,7 @@ def test_there_only_those_go_that_are_older_than_all_that_stay(why: str | None, 
     vault: Any = SimpleNamespace(
         records=lambda: known,
         gone=lambda records: {},
-        why_oldest_alone=lambda: why,
+        deletion_order_constraint=lambda: why,
         census=lambda records: {},
         confirm=lambda record: None,
         restore_tests=lambda reliances, at: (),

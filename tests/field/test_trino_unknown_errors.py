@@ -9,9 +9,9 @@ import pytest
 
 from bdops.components.trino import parse
 from bdops.components.trino.failures import next_step
-from bdops.components.trino.log_lines import MESSAGES
+from bdops.components.trino.log_lines import LOG_RULES
 from bdops.components.trino.state import Ended, Failure, Query
-from bdops.core.log_evidence import LogEnd, brought
+from bdops.core.log_evidence import LogTail, new_log_lines
 from bdops.render.logs import log_report
 from tests.field.test_yarn_unknown_errors import WELL, why
 from tests.unit.trino.kit import state_of
@@ -26,12 +26,14 @@ def logged(thrown: str, calls: str) -> list[str]:
 
 
 def by_log(lines: list[str]) -> str:
-    report = log_report(lines, MESSAGES, "trino")
+    report = log_report(lines, LOG_RULES, "trino")
     return " ".join(str(row["advice"]) for row in report.tables[0].rows) or str(report.facts["_advice"])
 
 
 def by_why(lines: list[str]) -> str:
-    return " ".join(one.hint for one in brought(LogEnd(server="a", system="trino", lines=tuple(lines)), MESSAGES))
+    return " ".join(
+        one.hint for one in new_log_lines(LogTail(server="a", system="trino", lines=tuple(lines)), LOG_RULES)
+    )
 
 
 def by_query(thrown: str, calls: str, name: str = "GENERIC_INTERNAL_ERROR", kind: str = "INTERNAL_ERROR") -> str:

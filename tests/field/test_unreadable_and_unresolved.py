@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from bdops.components.es.state import ClusterSettings, Repository, RunningSnapshot, SnapshotDeletion
-from bdops.core.log_messages import ServerLog, telling, why_ended
+from bdops.core.log_messages import ServerLog, find_exit_cause, relevant_log_lines
 from bdops.readings.state_file import save_state
 from bdops.registry import component
 from tests.answers import check_of
@@ -34,7 +34,7 @@ ZK_ENDS = "ERROR [main:QuorumPeerMain@89] - Unexpected exception, exiting abnorm
 def ended(system: str, log: str) -> str:
     known = component(system).messages
     assert known is not None
-    found = why_ended(telling(log.splitlines(), known), known)
+    found = find_exit_cause(relevant_log_lines(log.splitlines(), known), known)
     assert found is not None
     return f"{found[0].means}: {found[0].advice_in_both_cases}"
 

@@ -20,7 +20,7 @@ from kafka.protocol.api_key import ApiKey
 from paramiko import AuthenticationException, SSHException
 
 from bdops.components.es.refusals import BY_KEY, JsonResponse, not_let_in, reason_of
-from bdops.components.host.actor import HostActor
+from bdops.components.host.actor import HostDriver
 from bdops.components.zk.snapshots.data_folders import DataFolders, tidy
 from bdops.core.checks import Severity
 from bdops.core.model import Cluster, Instance
@@ -31,7 +31,7 @@ from bdops.hosts.ssh_auth import why_no_password
 from bdops.hosts.ssh_command import command_line
 from bdops.jobs import lease
 from bdops.jobs.launch import Site
-from bdops.jobs.remains import read_remains
+from bdops.jobs.remains import find_stale_state
 from bdops.jobs.store import JobStore
 from bdops.lab.hosts import user
 from bdops.net import listening
@@ -255,12 +255,12 @@ def test_a_shell_that_talks(tmp_path: Path, eventually: Callable[..., object]) -
     with running_sshd(tmp_path, own_address(4), eventually, f"ForceCommand {shell}") as host, SshPool() as pool:
         host = replace(host, work_dir=str(tmp_path / "work"))
         assert lease.call(pool, host, "prod", "take", token="a") == "taken"
-        acts.start_act(pool, host, "one", ["true"], timeout_s=10)
-        assert acts.wait_act(pool, host, "one", timeout_s=10).exit_status == 0
+        acts.start_detached(pool, host, "one", ["true"], timeout_s=10)
+        assert acts.wait_detached(pool, host, "one", timeout_s=10).exit_status == 0
         cluster = Cluster(name="prod", hosts=(host,), deployments=())
-        boots = [HostActor(cluster, pool).command(host.name, ["true"]).args for _ in range(2)]
+        boots = [HostDriver(cluster, pool).command(host.name, ["true"]).args for _ in range(2)]
         assert boots[0] == boots[1], "it has not restarted"
-        (act,) = read_remains(Site(cluster=cluster, pool=pool, actors={}), JobStore(tmp_path / "jobs")).acts
+        (act,) = find_stale_state(Site(cluster=cluster, pool=pool, drivers={}), JobStore(tmp_path / "jobs")).acts
         assert act.id == "one"
         server = Instance(cluster="prod", component="zk", host=host, roles=frozenset(), settings=None)
         tidy(pool, server, DataFolders(data=str(tmp_path), log=str(tmp_path)), "today")

@@ -16,10 +16,10 @@ import pytest
 from bdops.components.yarn import draining, gates, lists, parse, restart, standing
 from bdops.components.yarn.exclude import with_excluded
 from bdops.components.yarn.failures import advice_for, failure_of
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.read import read_state
 from bdops.components.yarn.state import App, Ended, IncludeFile, LabelShare, Want, YarnState
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.core.log_messages import explain
 from bdops.core.plan import Step
 from bdops.errors import OperationFailed
@@ -59,14 +59,14 @@ def test_a_drain_throws_out_no_node_that_the_include_file_lacks(names: tuple[str
 
 def test_an_include_file_that_cannot_be_read_is_not_an_empty_one() -> None:
     for state in (including(error="no login"), replace(including(), included=None)):
-        assert judge(gates.stop_facts(state), [rm(2)]).verdict is Permission.UNKNOWN
+        assert evaluate(gates.stop_facts(state), [rm(2)]).verdict is Permission.UNKNOWN
         assert gates.drain_reasons(state, [nm(4)])
         assert draining.why_not_forced(state, [nm(4)])
 
 
 def test_the_include_file_of_the_standby_holds_a_failover_and_no_drain() -> None:
     state = including(*ALL[1:], manager=1)
-    assert [r.rule for r in judge(gates.stop_facts(state), [rm(2)]).reasons] == [gates.EXCLUDE_DIFFERS]
+    assert [r.rule for r in evaluate(gates.stop_facts(state), [rm(2)]).reasons] == [gates.EXCLUDE_DIFFERS]
     assert not gates.drain_reasons(state, [nm(4)])
 
 
@@ -85,7 +85,7 @@ def test_the_include_file_of_the_standby_holds_a_failover_and_no_drain() -> None
 def test_an_act_stops_before_it_changes_a_file(state: YarnState, acts: tuple[str, ...], said: str) -> None:
     step = Step(id="1", component="yarn", name="node4", acts=acts, args={"nodes": [nm(4)]})
     no_pool: Any = None
-    context: Any = SimpleNamespace(accepts=lambda rule: False, has_set=lambda object, key: False, attempt=1)
+    context: Any = SimpleNamespace(accepts=lambda rule: False, has_override=lambda object, key: False, attempt=1)
     with pytest.raises(OperationFailed, match=said):
         getattr(draining.Drainer(no_pool, DEPLOYMENT, lambda: state), acts[0])(step, context)
 
@@ -374,7 +374,7 @@ def test_the_cure_of_a_resourcemanager_follows_its_state(
     ],
 )
 def test_a_log_leads_to_the_next_step(log: str, advice: str) -> None:
-    [(trouble, _, _)] = explain(log.splitlines(), MESSAGES)
+    [(trouble, _, _)] = explain(log.splitlines(), LOG_RULES)
     assert advice in trouble.advice
 
 
@@ -389,7 +389,7 @@ def test_a_log_leads_to_the_next_step(log: str, advice: str) -> None:
     ],
 )
 def test_lines_of_a_healthy_server_tell_nothing(line: str) -> None:
-    assert not list(explain([line] * 30, MESSAGES))
+    assert not list(explain([line] * 30, LOG_RULES))
 
 
 def test_a_password_in_diagnostics_is_not_kept() -> None:

@@ -15,11 +15,11 @@ from bdops.components.flink.state import FlinkState
 from bdops.components.yarn import parse, standing
 from bdops.components.yarn.component import COMPONENT
 from bdops.components.yarn.failures import advice_for, failure_of
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.read import read_state
 from bdops.components.yarn.state import App, Ended, IncludeFile
-from bdops.core.checks import State, needed_readings
-from bdops.core.log_evidence import LogEnd, brought
+from bdops.core.checks import State, required_fields
+from bdops.core.log_evidence import LogTail, new_log_lines
 from bdops.readings.state_file import load_state, save_state
 from bdops.render.logs import log_report
 from tests import servers
@@ -58,9 +58,9 @@ def failed(diagnostics: str) -> App:
 def said_of(log: str) -> tuple[str, str]:
     """By `yarn log`, and by `why --log`."""
     lines = log.split("\n")
-    report = log_report(lines, MESSAGES, "yarn")
+    report = log_report(lines, LOG_RULES, "yarn")
     told = report.facts["_advice"] or " ".join(str(row["advice"]) for row in report.tables[0].rows)
-    found = brought(LogEnd(server="a", system="yarn", lines=tuple(lines)), MESSAGES)
+    found = new_log_lines(LogTail(server="a", system="yarn", lines=tuple(lines)), LOG_RULES)
     return str(told), " ".join(one.hint for one in found)
 
 
@@ -178,7 +178,7 @@ def test_checks_read_the_include_file(tmp_path: Path, eventually: Callable[..., 
     with servers.serving(servers.http(pages)) as port, running_sshd(folder, "127.0.0.1", eventually) as host:
         deployment = deployment_of("yarn", {"roles": {"resourcemanager": {"hosts": ["node1"], "http_port": port}}})
         deployment = replace(deployment, instances=(replace(deployment.instances[0], host=host),))
-        state = read_state(deployment, timeout_s=60, readings=needed_readings(COMPONENT.checks, {}))
+        state = read_state(deployment, timeout_s=60, readings=required_fields(COMPONENT.checks, {}))
     assert [one.names for one in state.included or ()] == [("node1",)]
 
 

@@ -11,7 +11,7 @@ from bdops.components.zk import ensemble, host_files, lists
 from bdops.components.zk.gates import gate_facts
 from bdops.components.zk.state import DataFolder, Member, ServerFiles, ZkState
 from bdops.core.checks import Severity
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.readings.state_file import load_state
 from tests.answers import checks_of
 from tests.unit.zk.kit import change, name_of, state_of
@@ -33,10 +33,10 @@ def test_weights_that_are_not_told_are_no_spare_and_the_risk_can_be_accepted() -
     state = load_state(DATA / "zk-weight-zero.json", {"zk": ZkState})
     assert lists.status(state).facts["may_stop"] is None
     assert checks_of(state)["ZK_QUORUM"].severity is Severity.UNKNOWN
-    answer = judge(gate_facts(state), ["prod/zk/node1"])
+    answer = evaluate(gate_facts(state), ["prod/zk/node1"])
     assert answer.verdict is Permission.UNKNOWN
     assert {r.override for r in answer.reasons} == {"--accept-risk ZK_WEIGHTED"}
-    assert judge(gate_facts(state), ["prod/zk/node1"], ["ZK_WEIGHTED"]).verdict is Permission.OK
+    assert evaluate(gate_facts(state), ["prod/zk/node1"], ["ZK_WEIGHTED"]).verdict is Permission.OK
 
 
 def test_weights_that_are_not_told_are_unknown_to_status_too_and_no_shut_way_in() -> None:
@@ -88,12 +88,12 @@ def test_an_ensemble_as_kafka_ships_it_is_ok_and_can_be_restarted() -> None:
     """Six checks were UNKNOWN for ever, and no server could be restarted, whatever was accepted."""
     state = with_srvr_alone()
     assert {c: s for c, s in bad(state).items() if "_BACKUP_" not in c} == {}
-    assert judge(gate_facts(state), [name_of(1)]).verdict is Permission.OK
-    assert judge(gate_facts(state), [name_of(1), name_of(3)]).verdict is Permission.REFUSE
+    assert evaluate(gate_facts(state), [name_of(1)]).verdict is Permission.OK
+    assert evaluate(gate_facts(state), [name_of(1), name_of(3)]).verdict is Permission.REFUSE
 
 
 def test_without_a_session_the_leaders_missing_counts_are_no_proof() -> None:
-    answer = judge(gate_facts(with_srvr_alone(session=False)), [name_of(1)])
+    answer = evaluate(gate_facts(with_srvr_alone(session=False)), [name_of(1)])
     assert answer.verdict is Permission.UNKNOWN
     assert {r.override for r in answer.reasons} == {"--accept-risk ZK_LEADER_UNTOLD"}
 
@@ -114,7 +114,7 @@ def test_a_server_may_spell_itself_in_another_way_than_the_others_do(own: str) -
     """The Docker image has `server.N=0.0.0.0` for itself: that were "other voters", and no restart was allowed."""
     state = spelled_by_each(1, own)
     assert checks_of(state)["ZK_CONFIG"].objects == ()
-    assert judge(gate_facts(state), [name_of(2)]).verdict is Permission.OK
+    assert evaluate(gate_facts(state), [name_of(2)]).verdict is Permission.OK
     assert ensemble.spelled(state) == ensemble.spelled(spelled_by_each(3, own))
 
 

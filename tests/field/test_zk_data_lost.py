@@ -13,7 +13,7 @@ from bdops.components.zk.state import ZkState
 from bdops.core.checks import Severity
 from bdops.readings.state_file import load_state
 from bdops.snapshots.record import SnapshotRecord
-from bdops.snapshots.resuming import saved_for
+from bdops.snapshots.resuming import pre_restore_reason
 from tests.answers import check_of, checks_of
 from tests.unit.zk.kit import change, state_of
 
@@ -80,7 +80,7 @@ def test_a_snapshot_of_the_wiped_tree_does_not_end_the_alert() -> None:
 
 
 def test_a_restore_of_a_smaller_tree_is_no_loss() -> None:
-    before = record("before", "0x300000500", 90_000, hour=2, reason=saved_for("small"))
+    before = record("before", "0x300000500", 90_000, hour=2, reason=pre_restore_reason("small"))
     state = ensemble("0x400000000", 100, record("small", "0x200000001", 100), before)
     assert check_of(state, "ZK_DATA_LOST").severity is Severity.OK
 

@@ -26,7 +26,7 @@ from bdops.components.zk.settings import Settings
 from bdops.components.zk.snapshots import vault
 from bdops.components.zk.state import ServerFiles, ZkState
 from bdops.core.checks import CheckResult, Severity, run_checks
-from bdops.core.gate import Answer, Permission, judge
+from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.core.model import Deployment, Host, Instance
 from bdops.errors import OperationFailed
 from tests.servers import Handler, serving
@@ -134,8 +134,8 @@ def checks(state: ZkState) -> dict[str, CheckResult]:
     return {r.code: r for r in found if r.severity is not Severity.OK and "_BACKUP_" not in r.code}
 
 
-def can_stop(state: ZkState, *numbers: int, accept: tuple[str, ...] = ()) -> Answer:
-    return judge(gate_facts(state), [f"meta/zk/node{n}" for n in numbers], accept)
+def can_stop(state: ZkState, *numbers: int, accept: tuple[str, ...] = ()) -> GateResult:
+    return evaluate(gate_facts(state), [f"meta/zk/node{n}" for n in numbers], accept)
 
 
 # Servers that should be an ensemble

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.zk.log_lines import MESSAGES
+from bdops.components.zk.log_lines import LOG_RULES
 from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
 from bdops.core.gate import Permission
 from bdops.core.log_messages import explain
@@ -112,7 +112,7 @@ def test_the_error_of_a_file_is_shown_itself() -> None:
         "ERROR Invalid config, exiting abnormally\nConfigException: Error processing /conf/zoo.cfg\n\tat a.B(C:1)\n"
         "Caused by: java.lang.IllegalArgumentException: standaloneEnabled = false then number of participants"
     )
-    ((_, _, line),) = explain(text.splitlines(), MESSAGES)
+    ((_, _, line),) = explain(text.splitlines(), LOG_RULES)
     assert "number of participants" in line
 
 
@@ -147,7 +147,7 @@ def test_a_log_without_an_error_is_that_of_a_server_that_was_killed() -> None:
 
     https://github.com/IBM/event-streams/issues/7
     """
-    (table,) = log_report(["Using config: /conf/zoo.cfg", "[WARN tini (1)] Reaped zombie process"], MESSAGES).tables
+    (table,) = log_report(["Using config: /conf/zoo.cfg", "[WARN tini (1)] Reaped zombie process"], LOG_RULES).tables
     assert "137 is most often the memory limit" in table.empty
 
 

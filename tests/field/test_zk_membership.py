@@ -16,7 +16,7 @@ import pytest
 from bdops.components.zk import host_files, lists
 from bdops.components.zk.advice import KEEP_TREES
 from bdops.components.zk.checks.elections import OWN_HOST, THESE_FIRST, TOO_MANY
-from bdops.components.zk.log_lines import MESSAGES
+from bdops.components.zk.log_lines import LOG_RULES
 from bdops.components.zk.state import ServerFiles, ZkState
 from bdops.core.checks import Severity
 from bdops.core.gate import Permission
@@ -367,7 +367,7 @@ LOGS = [
 
 @pytest.mark.parametrize(("log", "advice"), LOGS, ids=[advice for _, advice in LOGS])
 def test_a_log_without_a_known_message_is_of_no_help(log: str, advice: str) -> None:
-    (first, *_) = explain(log.split("\n"), MESSAGES)
+    (first, *_) = explain(log.split("\n"), LOG_RULES)
     assert advice in first[0].advice_in_both_cases
 
 

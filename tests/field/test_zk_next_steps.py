@@ -9,7 +9,7 @@ import pytest
 from bdops.components.zk.gates import gate_facts
 from bdops.components.zk.state import ServerFiles
 from bdops.core.checks import Severity
-from bdops.core.why import Causes, problems_of
+from bdops.core.why import CauseGraph, find_problems
 from bdops.registry import causation
 from tests.answers import checks_of
 from tests.field.test_common_zk import HEALTHY, ensemble, with_log
@@ -38,8 +38,8 @@ TLS = "java.io.IOException: Len error. A message from /10.0.0.9:50708 with adver
 )
 def test_the_log_of_a_dead_server_is_the_only_last_cause(lines: str, advice: str) -> None:
     states = logged(ensemble(None, HEALTHY[2], LEADS_ONE), lines), managed("failed", serving=False)
-    problems = [p for p in problems_of(r for s in states for r in checks_of(s).values()) if FIRST in p.blames]
-    causes = Causes(problems, causation())
+    problems = [p for p in find_problems(r for s in states for r in checks_of(s).values()) if FIRST in p.blames]
+    causes = CauseGraph(problems, causation())
     (last,) = (p for p in problems if not causes.of(p))
     assert last.code == "ZK_SERVER_LOG"
     assert advice in (last.hint or "")

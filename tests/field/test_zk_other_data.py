@@ -27,7 +27,7 @@ def hints(state: ZkState) -> Mapping[str, str]:
 
 def told(text: str) -> list[str]:
     """What `bdops zk log` says that these lines mean."""
-    return [trouble.means for trouble, *_ in explain(text.splitlines(), log_lines.MESSAGES)]
+    return [trouble.means for trouble, *_ in explain(text.splitlines(), log_lines.LOG_RULES)]
 
 
 # Who is right where servers have other data

@@ -8,7 +8,7 @@ import pytest
 
 from bdops.components.zk.state import ServerFiles
 from bdops.core.checks import Severity
-from bdops.core.log_messages import explain, telling, why_ended
+from bdops.core.log_messages import explain, find_exit_cause, relevant_log_lines
 from bdops.registry import component
 from tests.answers import check_of
 from tests.field.test_common_zk import HEALTHY, ensemble, with_log
@@ -94,8 +94,8 @@ def test_exit_code_143_is_a_stop_until_the_next_start(system: str) -> None:
     known = component(system).messages
     assert known
     lines = [known.start, known.stopped, STOP, "systemd[1]: x.service: Failed with result 'exit-code'."]
-    ended = why_ended(telling(lines, known), known)
+    ended = find_exit_cause(relevant_log_lines(lines, known), known)
     assert ended
     assert "did not crash" in ended[0].means
     assert [trouble for trouble, *_ in explain(lines, known) if trouble in known.ends] == [ended[0]]
-    assert why_ended(telling([known.start, STOP, known.start], known), known) is None
+    assert find_exit_cause(relevant_log_lines([known.start, STOP, known.start], known), known) is None

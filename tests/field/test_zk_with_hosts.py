@@ -8,7 +8,7 @@ import pytest
 
 from bdops.components.host.state import HostService
 from bdops.components.zk.state import ServerFiles, ZkState
-from bdops.core.why import Causes, Explained, problems_of
+from bdops.core.why import CauseGraph, Explanation, find_problems
 from bdops.registry import causation
 from tests.answers import check_of, checks_of
 from tests.field.test_common_zk import HEALTHY, ensemble, with_log
@@ -25,9 +25,9 @@ def managed(said: str, *, serving: bool) -> object:
     return replace(hosts.state(replace(hosts.host("node1"), services=(service,))), serving={FIRST: serving})
 
 
-def why(code: str, *states: object) -> Explained:
-    problems = problems_of(result for state in states for result in checks_of(state).values())
-    return Causes(problems, causation()).explain(p for p in problems if p.code == code)[0]
+def why(code: str, *states: object) -> Explanation:
+    problems = find_problems(result for state in states for result in checks_of(state).values())
+    return CauseGraph(problems, causation()).explain(p for p in problems if p.code == code)[0]
 
 
 def logged(state: ZkState, lines: str) -> ZkState:

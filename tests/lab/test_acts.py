@@ -17,7 +17,7 @@ import pytest
 
 from bdops.core.model import Host, Service
 from bdops.errors import OperationFailed, StateUnknown, Unreachable
-from bdops.hosts.acts import ActState, forget_act, read_act, start_act, wait_act
+from bdops.hosts.acts import DetachedState, forget_detached, read_detached, start_detached, wait_detached
 from bdops.hosts.processes import read_processes, read_stale
 from bdops.hosts.services import restart_argv, start_argv, stop_argv
 from bdops.hosts.ssh import SshPool
@@ -43,13 +43,13 @@ def act(pool: SshPool, host: Host, request: pytest.FixtureRequest, tmp_path: Pat
     name = f"test-{os.getpid()}-{request.node.name[:40]}".replace("[", "-").replace("]", "")
     yield name
     (tmp_path / "go").touch()
-    wait_act(pool, host, name, timeout_s=TIMEOUT_S)
-    forget_act(pool, host, name, timeout_s=TIMEOUT_S)
+    wait_detached(pool, host, name, timeout_s=TIMEOUT_S)
+    forget_detached(pool, host, name, timeout_s=TIMEOUT_S)
     assert not Path(host.work_dir).exists()
 
 
-def wait(pool: SshPool, host: Host, act: str, **more: Any) -> ActState:
-    return wait_act(pool, host, act, timeout_s=TIMEOUT_S, **more)
+def wait(pool: SshPool, host: Host, act: str, **more: Any) -> DetachedState:
+    return wait_detached(pool, host, act, timeout_s=TIMEOUT_S, **more)
 
 
 def cut(pool: SshPool, host: Host) -> None:
@@ -63,13 +63,13 @@ class TestActs:
         assert Path(host.work_dir) == lab.folder / host.name / "bdops"
 
     def test_an_act_runs_to_its_end(self, pool: SshPool, host: Host, act: str) -> None:
-        start_act(pool, host, act, ["sh", "-c", "echo hello; exit 3"], timeout_s=TIMEOUT_S)
-        assert wait(pool, host, act) == ActState(state="ended", started=True, exit_status=3, output="hello\n")
+        start_detached(pool, host, act, ["sh", "-c", "echo hello; exit 3"], timeout_s=TIMEOUT_S)
+        assert wait(pool, host, act) == DetachedState(state="ended", started=True, exit_status=3, output="hello\n")
 
     def test_its_output_is_told_as_it_comes(self, pool: SshPool, host: Host, act: str, tmp_path: Path) -> None:
         go = tmp_path / "go"
         script = f"printf 'first \\303'; while [ ! -e {go} ]; do sleep 0.05; done; printf '\\274 last'"
-        start_act(pool, host, act, ["sh", "-c", script], timeout_s=TIMEOUT_S)
+        start_detached(pool, host, act, ["sh", "-c", script], timeout_s=TIMEOUT_S)
         said: list[str] = []
 
         def hear(text: str) -> None:
@@ -84,18 +84,18 @@ class TestActs:
         self, pool: SshPool, host: Host, act: str, tmp_path: Path
     ) -> None:
         script = f"echo ran >>{tmp_path}/log; while [ ! -e {tmp_path}/go ]; do sleep 0.05; done; echo done"
-        start_act(pool, host, act, ["sh", "-c", script], timeout_s=TIMEOUT_S)
+        start_detached(pool, host, act, ["sh", "-c", script], timeout_s=TIMEOUT_S)
         cut(pool, host)
-        assert read_act(pool, host, act, timeout_s=TIMEOUT_S).state == "running"
-        start_act(pool, host, act, ["sh", "-c", script], timeout_s=TIMEOUT_S)
+        assert read_detached(pool, host, act, timeout_s=TIMEOUT_S).state == "running"
+        start_detached(pool, host, act, ["sh", "-c", script], timeout_s=TIMEOUT_S)
         (tmp_path / "go").touch()
-        assert wait(pool, host, act) == ActState(state="ended", started=True, exit_status=0, output="done\n")
+        assert wait(pool, host, act) == DetachedState(state="ended", started=True, exit_status=0, output="done\n")
         assert (tmp_path / "log").read_text() == "ran\n"
 
     def test_waiting_goes_on_over_a_new_connection(self, pool: SshPool, host: Host, act: str, tmp_path: Path) -> None:
         script = f"while [ ! -e {tmp_path}/go ]; do sleep 0.05; done"
-        start_act(pool, host, act, ["sh", "-c", f"echo $PPID; {script}"], timeout_s=TIMEOUT_S)
-        found: list[ActState] = []
+        start_detached(pool, host, act, ["sh", "-c", f"echo $PPID; {script}"], timeout_s=TIMEOUT_S)
+        found: list[DetachedState] = []
         waiting = threading.Thread(target=lambda: found.append(wait(pool, host, act, poll_s=0.02)))
         waiting.start()
         for _ in range(5):
@@ -108,11 +108,13 @@ class TestActs:
         self, pool: SshPool, host: Host, act: str, tmp_path: Path
     ) -> None:
         sshd = int(pool.run(host, ["sh", "-c", "echo $PPID"], timeout_s=TIMEOUT_S).stdout)
-        start_act(pool, host, act, ["sh", "-c", f"while [ ! -e {tmp_path}/go ]; do sleep 0.05; done"], timeout_s=20)
+        start_detached(
+            pool, host, act, ["sh", "-c", f"while [ ! -e {tmp_path}/go ]; do sleep 0.05; done"], timeout_s=20
+        )
         os.kill(sshd, signal.SIGSTOP)
         try:
             (tmp_path / "go").touch()
-            assert wait_act(pool, host, act, timeout_s=60).state == "ended"
+            assert wait_detached(pool, host, act, timeout_s=60).state == "ended"
         finally:
             os.kill(sshd, signal.SIGKILL)
 
@@ -136,13 +138,13 @@ with SshPool([host]) as pool:
         child.send_signal(signal.SIGKILL)
         child.wait(TIMEOUT_S)
         child.stdout.close()
-        start_act(pool, host, act, ["sh", "-c", script], timeout_s=TIMEOUT_S)
+        start_detached(pool, host, act, ["sh", "-c", script], timeout_s=TIMEOUT_S)
         (tmp_path / "go").touch()
         assert wait(pool, host, act).exit_status == 4
         assert (tmp_path / "log").read_text() == "ran\n"
 
     def test_its_output_is_bounded(self, pool: SshPool, host: Host, act: str) -> None:
-        start_act(pool, host, act, ["sh", "-c", "head -c 5000000 /dev/zero; echo end"], timeout_s=TIMEOUT_S)
+        start_detached(pool, host, act, ["sh", "-c", "head -c 5000000 /dev/zero; echo end"], timeout_s=TIMEOUT_S)
         heard = 0
 
         def hear(text: str) -> None:
@@ -157,30 +159,32 @@ with SshPool([host]) as pool:
     def test_one_that_still_runs_at_the_deadline_is_told_as_running(
         self, pool: SshPool, host: Host, act: str, tmp_path: Path
     ) -> None:
-        start_act(pool, host, act, ["sh", "-c", f"while [ ! -e {tmp_path}/go ]; do sleep 0.05; done"], timeout_s=20)
+        start_detached(
+            pool, host, act, ["sh", "-c", f"while [ ! -e {tmp_path}/go ]; do sleep 0.05; done"], timeout_s=20
+        )
         started = time.monotonic()
-        assert wait_act(pool, host, act, timeout_s=0.5).state == "running"
+        assert wait_detached(pool, host, act, timeout_s=0.5).state == "running"
         assert time.monotonic() - started < 5
         with pytest.raises(OperationFailed) as caught:
-            forget_act(pool, host, act, timeout_s=TIMEOUT_S)
+            forget_detached(pool, host, act, timeout_s=TIMEOUT_S)
         assert caught.value.code == "ACT_RUNNING"
         (tmp_path / "go").touch()
 
     def test_a_host_that_is_gone_at_the_deadline_is_an_error(self, host: Host) -> None:
         nowhere = replace(host, ssh=replace(host.ssh, port=1))
         with SshPool([nowhere]) as pool, pytest.raises(Unreachable) as caught:
-            wait_act(pool, nowhere, "a", timeout_s=0.5)
+            wait_detached(pool, nowhere, "a", timeout_s=0.5)
         assert caught.value.code == "SSH_REFUSED"
 
     def test_sudo_is_put_before_the_act_and_never_asks(self, pool: SshPool, host: Host, act: str) -> None:
-        start_act(pool, host, act, ["id", "-u"], timeout_s=TIMEOUT_S, sudo=True)
+        start_detached(pool, host, act, ["id", "-u"], timeout_s=TIMEOUT_S, sudo=True)
         state = wait(pool, host, act)
         # Where there is a sudo it lets root in; where there is none, its name is what cannot be run.
         assert (state.exit_status, state.output) == (0, "0\n") or (state.exit_status == 127 and "sudo" in state.output)
 
     def test_a_work_folder_that_is_not_ours_is_refused_with_what_to_change(self, pool: SshPool, host: Host) -> None:
         theirs = replace(host, work_dir="/proc/self")
-        for call in (read_act, forget_act):
+        for call in (read_detached, forget_detached):
             with pytest.raises(OperationFailed) as caught:
                 call(pool, theirs, "a", timeout_s=TIMEOUT_S)
             assert caught.value.code == "ACT_FOREIGN"
@@ -188,13 +192,13 @@ with SshPool([host]) as pool:
 
     def test_a_folder_that_cannot_be_made_is_told(self, pool: SshPool, host: Host) -> None:
         with pytest.raises(OperationFailed, match="Not a directory") as caught:
-            start_act(pool, replace(host, work_dir="/etc/passwd/x"), "a", ["true"], timeout_s=TIMEOUT_S)
+            start_detached(pool, replace(host, work_dir="/etc/passwd/x"), "a", ["true"], timeout_s=TIMEOUT_S)
         assert caught.value.code == "ACT_NOT_STARTED"
 
     @pytest.mark.parametrize("name", ["", ".", "..", "a/b", "a b", "x" * 201, "$HOME"])
     def test_what_is_no_id_is_refused(self, pool: SshPool, host: Host, name: str) -> None:
         with pytest.raises(ValueError, match="not an act's id"):
-            start_act(pool, host, name, ["true"], timeout_s=TIMEOUT_S)
+            start_detached(pool, host, name, ["true"], timeout_s=TIMEOUT_S)
 
 
 @pytest.fixture

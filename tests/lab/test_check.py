@@ -9,7 +9,7 @@ from pathlib import Path
 import jsonschema
 import pytest
 
-from bdops.lab.recipes import usual
+from bdops.lab.recipes import default_components
 
 ROOT = Path(__file__).parents[2]
 
@@ -32,7 +32,7 @@ def test_a_healthy_lab_is_ok_in_every_check_and_hosts_are_checked_too(bdops, eve
     answer = bdops("check", "-o", "json").json
     assert answer["status"] == "ok"
     subjects = {r["subject"].split("/")[1] for r in answer["data"]["checks"]}
-    assert subjects == {*usual(), "host"}
+    assert subjects == {*default_components(), "host"}
     assert answer["data"]["common_cause"] is None
 
 
@@ -78,10 +78,10 @@ def test_the_textfile_has_every_check_and_the_time_of_the_last_success(bdops, tm
     codes = {r["code"] for r in bdops("check", "-o", "json", "--textfile", str(path)).json["data"]["checks"]}
     text = path.read_text()
     assert all(f'code="{code}"' in text for code in codes)
-    assert text.count("bdops_check_last_success_timestamp_seconds{") == len(usual()) + 1
+    assert text.count("bdops_check_last_success_timestamp_seconds{") == len(default_components()) + 1
 
 
-@pytest.mark.parametrize("component", usual())
+@pytest.mark.parametrize("component", default_components())
 def test_a_saved_state_answers_as_the_cluster_did_and_fits_its_schema(component: str, bdops, tmp_path: Path) -> None:
     path = tmp_path / "state.json"
     saved = bdops(component, "state", "save", str(path))

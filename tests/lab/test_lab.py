@@ -57,7 +57,12 @@ class Own:
         """Processes, mounts and runtime folders of the lab that are there."""
         mounted = [m for m in volumes.mounts() if m.startswith(str(self.folder))]
         runtime = runtime_dir(self.folder)
-        return [*processes.marked(self.folder), *self.sshds(), *mounted, *([runtime] if runtime.exists() else [])]
+        return [
+            *processes.lab_processes(self.folder),
+            *self.sshds(),
+            *mounted,
+            *([runtime] if runtime.exists() else []),
+        ]
 
     def sshds(self) -> list[str]:
         """sshd writes its title over its environment: found by its configuration file in its command line."""
@@ -132,7 +137,7 @@ def test_a_lab_outlives_the_shell_and_keeps_none_of_its_streams(own: Own, eventu
     )
     output, _ = shell.communicate(timeout=120)  # ends only when nobody has the pipe open any more
     assert shell.returncode == 0, output
-    left = processes.marked(own.folder)
+    left = processes.lab_processes(own.folder)
     assert left
     assert all(os.getsid(one.pid) != shell.pid for one in left)
     assert set(own.states().values()) == {"running"}
@@ -222,7 +227,7 @@ def test_two_ups_at_once_make_one_lab(own: Own) -> None:
     for one in both:
         _, said = one.communicate(timeout=120)
         assert one.returncode == 0, said
-    java = [p for p in processes.marked(own.folder) if "java" in processes.describe(p.pid)]
+    java = [p for p in processes.lab_processes(own.folder) if "java" in processes.describe(p.pid)]
     assert len(java) == 3
 
 

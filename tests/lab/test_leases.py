@@ -15,7 +15,7 @@ from bdops.components.es.actor import EsActor
 from bdops.components.kafka.actor import KafkaActor
 from bdops.components.kafka.board import GroupBoard
 from bdops.components.kafka.lab import client as kafka_client
-from bdops.core.board import Board, Owner
+from bdops.core.board import JobMarker, LeaseOwner
 from bdops.hosts.ssh import SshPool
 from bdops.inventory.load import load_inventory
 from bdops.jobs.lease import Lease, LeaseHeld
@@ -24,8 +24,8 @@ from bdops.registry import COMPONENTS, settings
 from tests.conftest import Bdops
 
 pytestmark = pytest.mark.lab("kafka", "es", "zk")
-ANN = Owner(job="ann-1", command="kafka rebalance", by="ann@laptop (pid 1)")
-BOB = Owner(job="bob-1", command="kafka drain", by="bob@laptop (pid 2)")
+ANN = LeaseOwner(job="ann-1", command="kafka rebalance", by="ann@laptop (pid 1)")
+BOB = LeaseOwner(job="bob-1", command="kafka drain", by="bob@laptop (pid 2)")
 
 
 @pytest.fixture
@@ -40,11 +40,11 @@ def no_ssh(lab: Lab, tmp_path: Path) -> Path:
 
 
 @pytest.fixture(params=["kafka", "es"])
-def board(request: pytest.FixtureRequest, lab: Lab) -> Iterator[Callable[[], Board]]:
+def board(request: pytest.FixtureRequest, lab: Lab) -> Iterator[Callable[[], JobMarker]]:
     """Makes one operator's view of the cluster's board."""
     made = []
 
-    def new() -> Board:
+    def new() -> JobMarker:
         kind = KafkaActor if request.param == "kafka" else EsActor
         made.append(kind(lab.deployment(request.param)))
         return made[-1].board()
@@ -54,7 +54,7 @@ def board(request: pytest.FixtureRequest, lab: Lab) -> Iterator[Callable[[], Boa
         actor.close()
 
 
-def test_two_operators_without_ssh_do_not_work_at_the_same_time(board: Callable[[], Board], no_ssh: Path) -> None:
+def test_two_operators_without_ssh_do_not_work_at_the_same_time(board: Callable[[], JobMarker], no_ssh: Path) -> None:
     (cluster,) = load_inventory(no_ssh, {name: settings(name) for name in COMPONENTS}).clusters
     with SshPool(cluster.hosts) as pool:
         first, second = (Lease(pool, cluster.name, cluster.hosts, owner, [board()], systems=1) for owner in (ANN, BOB))
@@ -72,7 +72,7 @@ def test_two_operators_without_ssh_do_not_work_at_the_same_time(board: Callable[
 
 @pytest.mark.thorough
 def test_who_was_killed_has_the_board_for_a_minute_at_most(
-    board: Callable[[], Board], eventually: Callable[..., Any]
+    board: Callable[[], JobMarker], eventually: Callable[..., Any]
 ) -> None:
     assert board().post(ANN, must=True) is None
     other = board()

@@ -9,17 +9,17 @@ from pathlib import Path
 import pytest
 import yaml
 
-from bdops.core.board import Owner
+from bdops.core.board import LeaseOwner
 from bdops.inventory.load import load_inventory
 from bdops.lab.lab import Lab
-from bdops.lab.recipes import usual
+from bdops.lab.recipes import default_components
 from bdops.registry import COMPONENTS, component, settings
 from tests.conftest import Bdops
 from tests.contract.cli import Ran
 from tests.faults import jobs
 
 pytestmark = [pytest.mark.lab("zk", "kafka", "hdfs", "es"), pytest.mark.timeout(600)]
-ANN, BOB = (Owner(job=job, command="snapshot", by=job) for job in ("ann", "bob"))
+ANN, BOB = (LeaseOwner(job=job, command="snapshot", by=job) for job in ("ann", "bob"))
 
 
 @pytest.fixture
@@ -39,11 +39,11 @@ def managed(bdops: Bdops, inventory: Path) -> Callable[..., Ran]:
 def test_no_check_misses_a_host(managed: Callable[..., Ran], eventually: Callable[..., object]) -> None:
     eventually(lambda: managed("check").returncode == 0, 120)
     checks = managed("check", "-o", "json").json["data"]["checks"]
-    assert {c["subject"].split("/")[1] for c in checks} == set(usual())
+    assert {c["subject"].split("/")[1] for c in checks} == set(default_components())
     assert managed("doctor").returncode == 0
 
 
-@pytest.mark.parametrize("name", usual())
+@pytest.mark.parametrize("name", default_components())
 def test_a_restart_is_somebody_elses_and_its_gate_is_here(name: str, managed: Callable[..., Ran]) -> None:
     refused = managed(name, "restart", "node3", "--yes")
     assert refused.returncode == 3, refused.stderr
@@ -52,14 +52,14 @@ def test_a_restart_is_somebody_elses_and_its_gate_is_here(name: str, managed: Ca
     assert managed(name, "can-stop", "node3").returncode == 0
 
 
-@pytest.mark.parametrize("name", usual())
+@pytest.mark.parametrize("name", default_components())
 def test_each_system_keeps_the_lease_itself(name: str, inventory: Path) -> None:
     (cluster,) = load_inventory(inventory, {name: settings(name) for name in COMPONENTS}).clusters
     (deployment,) = (d for d in cluster.deployments if d.component == name)
-    make = component(name).actor
+    make = component(name).driver
     assert make is not None
     actors = [make(deployment, None) for _ in range(2)]  # type: ignore[arg-type]
-    one, other = (actor.board() for actor in actors)
+    one, other = (actor.job_marker() for actor in actors)
     assert one is not None
     assert other is not None
     try:

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from bdops.core.model import Host, Instance, Service
-from bdops.hosts.acts import forget_act, start_act, wait_act
+from bdops.hosts.acts import forget_detached, start_detached, wait_detached
 from bdops.hosts.processes import ServiceProcess, read_processes, read_stale
 from bdops.hosts.services import restart_argv, start_argv, stop_argv
 from bdops.hosts.ssh import SshPool
@@ -169,10 +169,10 @@ def test_a_restart_as_a_detached_act_leaves_nothing_behind(
     run(restart_argv(service("tiny")))
     before = read("tiny").process
     act = f"restart-{os.getpid()}"
-    start_act(pool, host, act, restart_argv(service("tiny")), timeout_s=TIMEOUT_S)
-    assert wait_act(pool, host, act, timeout_s=TIMEOUT_S).exit_status == 0
+    start_detached(pool, host, act, restart_argv(service("tiny")), timeout_s=TIMEOUT_S)
+    assert wait_detached(pool, host, act, timeout_s=TIMEOUT_S).exit_status == 0
     assert read("tiny").process not in (None, before)
-    forget_act(pool, host, act, timeout_s=TIMEOUT_S)
+    forget_detached(pool, host, act, timeout_s=TIMEOUT_S)
     assert run(["ls", host.work_dir]).exit_status != 0
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.es.snapshots.repository import CleanUp, Registration
 from bdops.components.es.snapshots.restore import Beside, GlobalState, Over, wanted_of
 from bdops.components.es.snapshots.vault import NewSnapshot
@@ -29,7 +29,7 @@ from bdops.components.zk.snapshots.vault import Import
 from bdops.core.model import Deployment
 from bdops.core.plan import load_plan
 from bdops.errors import ConfigError
-from bdops.snapshots.arguments import Deletion, Marking, ServerDrill
+from bdops.snapshots.arguments import DeleteArgs, MarkArgs, TempServerArgs
 from bdops.snapshots.record import RESTORE
 
 STEPS = {s.name: s for s in load_plan((Path(__file__).parent / "plan-0.1.json").read_text()).steps}
@@ -50,21 +50,21 @@ KINDS: dict[str, type] = {
     "indices beside for a proof": Beside,
     "a repository": Registration,
     "a repository's clean-up": CleanUp,
-    "a hold": Marking,
-    "the end of a hold": Marking,
-    "a snapshot that goes": Deletion,
+    "a hold": MarkArgs,
+    "the end of a hold": MarkArgs,
+    "a snapshot that goes": DeleteArgs,
     "a tree that is kept": Before,
     "a tree that is replaced": Restored,
     "a tree that is compared": Restored,
     "an export that comes back": Import,
-    "a ZooKeeper of its own": ServerDrill,
+    "a ZooKeeper of its own": TempServerArgs,
     "an ensemble that is made again": Rebuilding,
     "an ensemble that is tidied up": Rebuilding,
     "files that are copied": Copy,
     "files for a proof": FileDrill,
     "a directory that may have snapshots": OfDirectory,
     "a new name": Renaming,
-    "a need": Marking,
+    "a need": MarkArgs,
     "a command on a host": Command,
 }
 
@@ -73,13 +73,13 @@ KINDS: dict[str, type] = {
 def test_the_plan_of_a_job_that_was_begun_before_is_read(name: str) -> None:
     step, kind = STEPS[name], KINDS[name]
     # What proves a backup is noted by an act of its own.
-    known = {key: value for key, value in step.args.items() if key != "mark" or kind is Marking}
+    known = {key: value for key, value in step.args.items() if key != "mark" or kind is MarkArgs}
     # What was added since is empty in an old plan.
     if kind is Restoring:
         known["topic_ids"] = {}
     if kind is Copy:
         known["items"] = [{**item, "replaces": None} for item in known["items"]]
-    again = as_json(arguments_of(step, kind))
+    again = as_json(step_arguments(step, kind))
     assert {key: value for key, value in again.items() if key in known or value is not None} == known
 
 
@@ -103,11 +103,11 @@ def test_an_act_is_found_by_its_former_name() -> None:
 def test_what_later_versions_have_added_may_be_absent() -> None:
     step = STEPS["moves of partitions"]
     older = {name: value for name, value in step.args.items() if name != "taken_down"}
-    assert arguments_of(replace(step, args=older), Batch).taken_down == ()
+    assert step_arguments(replace(step, args=older), Batch).taken_down == ()
 
 
 def test_a_plan_of_another_version_is_told_by_what_it_lacks() -> None:
     step = replace(STEPS["moves of partitions"], args={"slots": "many"})
     with pytest.raises(ConfigError, match=r"another version of bdops: throttle: .*; slots: ") as caught:
-        arguments_of(step, Batch)
+        step_arguments(step, Batch)
     assert (caught.value.code, caught.value.where) == ("PLAN_VERSION", step.name)

@@ -7,13 +7,13 @@ import time
 import pytest
 
 from bdops.errors import StateUnknown
-from bdops.sight import Sight
+from bdops.sight import ProgressTimeout
 
 
 def test_only_an_unbroken_row_of_failed_readings_ends_a_wait(monkeypatch: pytest.MonkeyPatch) -> None:
     clock = [0.0]
     monkeypatch.setattr(time, "monotonic", lambda: clock[0])
-    sight = Sight("the moves", blind_s=60)
+    sight = ProgressTimeout("the moves", limit_s=60)
     for at, unread in ((100, "down"), (150, None), (300, "down"), (360, "down")):
         clock[0] = at
         sight.require(unread)

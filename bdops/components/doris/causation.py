@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.core.why import Causation, Tier, Used
+from bdops.core.why import Causation, ExternalDependency, Tier
 
 _UNSEEN = """not looked at in Doris:
 - Errors of clients and of catalogs: give them to `bdops doris log`.
@@ -46,10 +46,10 @@ CAUSATION = Causation(
     },
     used={
         "DORIS_LOADS_FAILING": (
-            Used(("DORIS_COMPACTION",), sign="-235|version count"),
-            Used(("DORIS_DISK",), sign="capacity limit|limit usage|No space left"),
-            Used(("DORIS_OPEN_FILES",), sign="Too many open files"),
-            Used(("DORIS_BE_MEMORY",), sign="MEM_LIMIT_EXCEEDED|MEM_ALLOC_FAILED|process memory"),
+            ExternalDependency(("DORIS_COMPACTION",), sign="-235|version count"),
+            ExternalDependency(("DORIS_DISK",), sign="capacity limit|limit usage|No space left"),
+            ExternalDependency(("DORIS_OPEN_FILES",), sign="Too many open files"),
+            ExternalDependency(("DORIS_BE_MEMORY",), sign="MEM_LIMIT_EXCEEDED|MEM_ALLOC_FAILED|process memory"),
         ),
     },
     alone=frozenset(

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from bdops.components.doris import standing
 from bdops.components.doris.state import Colocation, DorisState
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 
 def dropped_backends(state: DorisState, group: Colocation) -> list[int]:
@@ -25,7 +25,9 @@ def gaps(state: DorisState) -> Iterator[str]:
         gone = [be.name for be in standing.dead_holders(state) if be.id in (group.backends or ())]
         gone += (f"the dropped BE {number}" for number in dropped_backends(state, group))
         if gone:
-            yield f"the colocation group {group.name} has buckets on {listed(gone, 3)}: Doris may call them healthy"
+            yield (
+                f"the colocation group {group.name} has buckets on {format_list(gone, 3)}: Doris may call them healthy"
+            )
 
 
 def may_be_lost(state: DorisState) -> bool:
@@ -50,5 +52,5 @@ def untold(state: DorisState) -> str | None:
     """What to say where the buckets of a group were not read."""
     if "colocations" in state.unread:
         return f"colocation groups not read: {state.unread['colocations']}"
-    names = listed((group.name for group in state.colocations or () if group.backends is None), 3)
+    names = format_list((group.name for group in state.colocations or () if group.backends is None), 3)
     return f"colocation groups not read: {names} (refused, or there was no time)" if names else None

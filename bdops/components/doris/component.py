@@ -6,7 +6,7 @@ from bdops.components.doris.causation import CAUSATION
 from bdops.components.doris.checks import CHECKS
 from bdops.components.doris.checks.faults import with_faults
 from bdops.components.doris.gates import READINGS, RULES, gate_facts
-from bdops.components.doris.log_lines import MESSAGES
+from bdops.components.doris.log_lines import LOG_RULES
 from bdops.components.doris.ports import DOORS
 from bdops.components.doris.read import read_state
 from bdops.components.doris.standing import serving
@@ -27,9 +27,9 @@ COMPONENT = Component(
     gate=gate_facts,
     gate_rules=RULES,
     gate_readings=READINGS,
-    messages=MESSAGES,
-    doors=DOORS,
+    messages=LOG_RULES,
+    endpoints=DOORS,
     lists=LISTS,
-    traces=TRACES,
+    changes=TRACES,
     work=named_work,
 )

@@ -11,7 +11,7 @@ from bdops.components.doris.state import Backend, DorisState, Frontend, Spread, 
 from bdops.components.doris.stop_notes import stop_notes
 from bdops.core.gate import Budget, GateFacts, Obstacle, Permission, with_objects
 from bdops.core.quorum import Quorum, majority
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 RULES = {
     "DORIS_UNREAD": "The master has told who belongs to the cluster, and for a BE how tablets and replicas stand.",
@@ -217,7 +217,7 @@ def _tablets(state: DorisState) -> Iterator[Obstacle]:
             harm = f"{plural(view.unhealthy, 'tablet')} not healthy: see `{statement}`"
             yield Obstacle("DORIS_TABLETS_SHORT", view.table, harm, Permission.WAIT, alive, acceptable=True)
     if untold := [one for one in state.spreads or () if one.replicas is None]:
-        tables, harm = listed(one.table for one in untold), untold[0].error or "not told"
+        tables, harm = format_list(one.table for one in untold), untold[0].error or "not told"
         yield Obstacle("DORIS_REPLICAS_UNKNOWN", tables, harm, Permission.UNKNOWN, alive, acceptable=True)
 
 
@@ -225,7 +225,7 @@ def _colocated(state: DorisState) -> Iterator[Obstacle]:
     """A replica on a dropped BE is in none of Doris's counts."""
     alive = {be.id: be.instance for be in _holders(state) if be.alive and be.instance}
     for group in state.colocations or ():
-        if gone := listed(map(str, colocation.dropped_backends(state, group)), 3):
+        if gone := format_list(map(str, colocation.dropped_backends(state, group)), 3):
             harm = f"this colocation group lacks the replicas of a dropped BE ({gone}): see `bdops doris check`"
             its = frozenset(name for number, name in alive.items() if number in (group.backends or ()))
             yield Obstacle("DORIS_TABLETS_SHORT", group.name, harm, Permission.WAIT, its, acceptable=True)
@@ -291,7 +291,7 @@ def _groups(state: DorisState) -> Iterator[Budget]:
 def _budgets(replicas: int, holders: list[Backend], gone: set[int], loads_need: int = 0) -> Iterator[Budget]:
     """For queries first, then for loads. A table that asks for less than a majority still keeps one."""
     down = [be.name for be in holders if be.id in gone]
-    have = plural(replicas, "replica") + (f", and down already: {listed(down, 3)}" if down else "")
+    have = plural(replicas, "replica") + (f", and down already: {format_list(down, 3)}" if down else "")
     up = [be for be in holders if be.id not in gone]
     rules = [("DORIS_LAST_REPLICA", 1, "queries would fail", "disable_query", [be for be in up if be.queries_off])]
     if replicas > 1:
@@ -302,6 +302,6 @@ def _budgets(replicas: int, holders: list[Backend], gone: set[int], loads_need: 
         spare = replicas - needed - len(down) - len(off)
         # One that is only silent or switched off may well serve: without a spare its stop counts as that of any other.
         members = [be for be in holders if be.alive] if spare < 0 else [be for be in up if be not in off]
-        switched = f", and {switch} on {listed((be.name for be in off), 3)}" if off else ""
+        switched = f", and {switch} on {format_list((be.name for be in off), 3)}" if off else ""
         names = frozenset(be.instance for be in members if be.instance)
         yield Budget(rule, names, spare, f"{have}{switched}: {harm}", acceptable=True)

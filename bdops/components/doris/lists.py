@@ -12,7 +12,7 @@ from bdops.components.doris.names import backend
 from bdops.components.doris.state import Backend, DorisState, Frontend, Member, short
 from bdops.core.result import Column, Report, Status, Table
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import StateUnknown
 
 Values = dict[str, Any]
@@ -53,10 +53,10 @@ def status(state: DorisState) -> Report:
     if state.backends is not None:
         parts.append(f"{sum(be.alive for be in state.backends)} of {plural(len(state.backends), 'BE')} alive")
     if camps := standing.rival_masters(state):
-        verdict, parts = "critical", [f"the FEs name different masters ({listed(camps)})", *parts[1:]]
+        verdict, parts = "critical", [f"the FEs name different masters ({format_list(camps)})", *parts[1:]]
     elif wrong := standing.misled(state):
         verdict = "warning" if standing.quorum_of(state).has_majority else "critical"
-        parts.append(f"{listed(map(short, wrong))} names another master")
+        parts.append(f"{format_list(map(short, wrong))} names another master")
     elif master and not standing.voters(state):
         verdict = "unknown"
         parts.append(standing.NO_VOTER)
@@ -187,7 +187,7 @@ def tablets(state: DorisState, *, only_problems: bool = False) -> Report:
         tables.append(Table(name="views", title=title, columns=tuple(map(Column, of_views[0])), rows=of_views))
     untold = list(filter(None, (*islice(colocation.gaps(state), 2), colocation.untold(state))))
     if sourceless := colocation.without_a_source(state):
-        untold.append(f"Doris finds no good replica of the colocated {listed(map(str, sourceless), 3)}")
+        untold.append(f"Doris finds no good replica of the colocated {format_list(map(str, sourceless), 3)}")
     elif colocation.may_be_lost(state):
         untold.append("this release counts no colocated tablet as unrecoverable")
     wrong = total["unhealthy"] or total["inconsistent"] or views or any(colocation.gaps(state))

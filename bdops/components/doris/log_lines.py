@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from functools import partial
 
-from bdops.core.log_messages import LogMessages
-from bdops.readings.log_texts import build_matcher, read_parts, read_troubles
+from bdops.core.log_messages import LogRules
+from bdops.readings.log_texts import build_matcher, load_rules, load_subsystems
 
-MESSAGES = LogMessages(
-    troubles=partial(read_troubles, "doris"),
+LOG_RULES = LogRules(
+    troubles=partial(load_rules, "doris"),
     build_matcher=build_matcher,
     start="FE starting...",
     launched="tart time: ",  # Newer releases write a capital.
-    parts=partial(read_parts, "doris"),
+    parts=partial(load_subsystems, "doris"),
     preface="detailMessage ?= ?",
     neighbours=("hive", "hdfs"),
 )

@@ -10,7 +10,7 @@ from bdops.components.doris import parse
 from bdops.components.doris.servers import CONFIG, ask_health, page
 from bdops.components.doris.settings import Settings
 from bdops.components.doris.sql import session
-from bdops.core.door import Door, Doors, Sign
+from bdops.core.door import Endpoint, Endpoints, Signature
 from bdops.core.model import Instance
 from bdops.errors import Unreachable
 
@@ -22,33 +22,33 @@ QUERY_PORT, FE_HTTP, BE_HTTP = (
 _HEALTH = b"GET /api/health HTTP/1.0\r\nHost: bdops\r\n\r\n"
 SIGNS = (
     # The server speaks first: a packet with the number 0, protocol 10, and its version.
-    Sign(system=QUERY_PORT, ask=b"", answer=rb"^.\x00\x00\x00\x0a\d+\.\d+"),
-    Sign(system=FE_HTTP, ask=_HEALTH, answer=rb"online_backend_num"),
-    Sign(system=BE_HTTP, ask=_HEALTH, answer=rb'\{"status": ?"OK", ?"msg"'),
+    Signature(system=QUERY_PORT, ask=b"", answer=rb"^.\x00\x00\x00\x0a\d+\.\d+"),
+    Signature(system=FE_HTTP, ask=_HEALTH, answer=rb"online_backend_num"),
+    Signature(system=BE_HTTP, ask=_HEALTH, answer=rb'\{"status": ?"OK", ?"msg"'),
 )
 
 
-def ports(instance: Instance) -> Sequence[Door]:
+def ports(instance: Instance) -> Sequence[Endpoint]:
     """The query port and the HTTP port of an FE; the HTTP port of a BE."""
     s: Settings = instance.settings
     is_frontend = "fe" in instance.roles
-    web = Door(
+    web = Endpoint(
         name="HTTP",
-        enter=partial(_metrics if is_frontend else _health, instance),
+        probe=partial(_metrics if is_frontend else _health, instance),
         address=instance.host.address,
         port=s.http_port,
         port_key="http_port",
         usual_ports=(8030, 8050) if is_frontend else (8040,),
         system=FE_HTTP if is_frontend else BE_HTTP,
-        is_web=True,
+        is_http=True,
         tls=s.http_tls,
         with_tls="http_tls: {}",
         without_tls="http_tls: null",
     )
     # No `tls`: this protocol turns to TLS after its greeting, so a look at the port finds plain text in any case.
-    queries = Door(
+    queries = Endpoint(
         name="queries",
-        enter=partial(_queries, instance),
+        probe=partial(_queries, instance),
         address=instance.host.address,
         port=s.query_port,
         port_key="query_port",
@@ -79,4 +79,4 @@ def _health(instance: Instance, timeout_s: float) -> str:
     return "says that it is well"
 
 
-DOORS = Doors(of=ports, signs=SIGNS)
+DOORS = Endpoints(of=ports, signatures=SIGNS)

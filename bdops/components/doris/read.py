@@ -16,7 +16,7 @@ from bdops.components.doris.servers import Heard, hear_backend, hear_frontend, p
 from bdops.components.doris.sql import Full, Sql, session
 from bdops.components.doris.state import DorisState, Expected, Server, short
 from bdops.core.model import Deployment, Instance, is_ip
-from bdops.readings.reading import Readings, addresses_of, read_all, why_unread
+from bdops.readings.reading import Collected, addresses_of, describe_error, read_all
 
 SERVERS_SHARE = 0.4
 """Of the time, what the servers' own answers may take: one that hangs must leave time to ask the master."""
@@ -90,7 +90,7 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
 
 def _ask_each(
     instances: Sequence[Instance], wanted: Collection[str], timeout_s: float
-) -> tuple[dict[str, Heard], Readings, dict[str, Any]]:
+) -> tuple[dict[str, Heard], Collected, dict[str, Any]]:
     """Each server's word, the page of metrics of each FE, and the readings of IN_USE."""
     until = time.monotonic() + timeout_s
     tasks: dict[str, Callable[[], Any]] = {}
@@ -118,7 +118,7 @@ def _ask_each(
         reading: tuple(told for i in instances if (told := found.values.get(f"{reading}/{i.name}"))) or None
         for reading in IN_USE
     }
-    return heard, Readings(pages(found.values), pages(found.unread)), busy
+    return heard, Collected(pages(found.values), pages(found.unread)), busy
 
 
 def _with_hung(heard: Mapping[str, Heard]) -> dict[str, Heard]:
@@ -143,13 +143,13 @@ def _way_to_master(frontends: Sequence[Instance], heard: Mapping[str, Heard]) ->
     return max(followers, key=lambda i: heard[i.name].is_master)
 
 
-def _ask_master(way: Way, questions: Mapping[str, Question], until: float) -> Readings:
+def _ask_master(way: Way, questions: Mapping[str, Question], until: float) -> Collected:
     """Each question in a session of its own, so that a slow one costs no other.
 
     A user may have fewer connections (`max_user_connections`). What is turned away is then asked one after the other.
     """
     if isinstance(way, str):
-        return Readings({}, dict.fromkeys(questions, way))
+        return Collected({}, dict.fromkeys(questions, way))
 
     turned_away = []
 
@@ -161,16 +161,16 @@ def _ask_master(way: Way, questions: Mapping[str, Question], until: float) -> Re
             turned_away.append(name)
             raise
 
-    def answers(names: Iterable[str], at_once: int | None) -> Readings:
+    def answers(names: Iterable[str], at_once: int | None) -> Collected:
         tasks = {name: partial(ask, name) for name in names}
         return read_all(tasks, timeout_s=max(0.0, until - time.monotonic()), at_once=at_once)
 
     first = answers(questions, None)
     values = {**first.values, **answers(turned_away.copy(), 1).values}
-    return Readings(values, {name: why for name, why in first.unread.items() if name not in values})
+    return Collected(values, {name: why for name, why in first.unread.items() if name not in values})
 
 
-def _lists(way: Way, heard: Mapping[str, Heard], until: float) -> tuple[Way, Readings]:
+def _lists(way: Way, heard: Mapping[str, Heard], until: float) -> tuple[Way, Collected]:
     """The rows of `frontends` and `backends`, the `zone`, and the way to the master as it has turned out."""
     questions: dict[str, Question] = {
         "backends": lambda sql: sql.rows("SHOW BACKENDS"),
@@ -178,17 +178,17 @@ def _lists(way: Way, heard: Mapping[str, Heard], until: float) -> tuple[Way, Rea
     }
     if not isinstance(way, str) and heard[way.name].is_master:
         found = _ask_master(way, questions, until)
-        return way, Readings({**found.values, "frontends": heard[way.name].frontends}, found.unread)
+        return way, Collected({**found.values, "frontends": heard[way.name].frontends}, found.unread)
     found = _ask_master(way, {**questions, "frontends": lambda sql: sql.rows("SHOW FRONTENDS")}, until)
     remembered = next((one.frontends for one in heard.values() if one.frontends), None)
     if found.values.keys() - {"zone"} or not remembered:
         return way, found
     why = way if isinstance(way, str) else f"{DorisState.NO_LEADER}: {found.unread['frontends']}"
-    return why, Readings({"frontends": [{**row, "IsMaster": "false"} for row in remembered]}, {"backends": why})
+    return why, Collected({"frontends": [{**row, "IsMaster": "false"} for row in remembered]}, {"backends": why})
 
 
 def _with_members(
-    state: DorisState, instances: Sequence[Instance], lists: Readings, until: float, *, is_fresh: bool
+    state: DorisState, instances: Sequence[Instance], lists: Collected, until: float, *, is_fresh: bool
 ) -> tuple[DorisState, tzinfo | None]:
     """With the zone of the cluster's times, which only fresh heartbeats tell."""
     zone, unread = None, {**state.unread, **lists.unread}
@@ -202,7 +202,7 @@ def _with_members(
             zone = zone or (parse.zone_of(rows, state.taken_at, lists.values.get("zone")) if is_fresh else None)
             members[reading] = tuple(member(row, find, zone) for row in rows)
         except (KeyError, ValueError) as e:
-            unread[reading] = why_unread(e)
+            unread[reading] = describe_error(e)
     return replace(state, **members, unread=unread), zone
 
 
@@ -242,7 +242,7 @@ def _with_details(state: DorisState, way: Way, questions: Mapping[str, Question 
     return replace(state, **empty, **found.values, unread={**state.unread, **lacking, **found.unread})
 
 
-def _with_figures(state: DorisState, pages: Readings, find: parse.Finder) -> DorisState:
+def _with_figures(state: DorisState, pages: Collected, find: parse.Finder) -> DorisState:
     found, failed = [], dict(pages.unread)
     for name, body in sorted(pages.values.items()):
         try:

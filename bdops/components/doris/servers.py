@@ -15,9 +15,9 @@ from bdops.components.doris.standing import WATCHED_SETTINGS
 from bdops.components.doris.state import Server
 from bdops.core.model import Instance
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
-from bdops.net.failures import NO_POD, TLS_NOT_AGREED, LoginRefused, TlsFailed, start_of
+from bdops.net.failures import NO_POD, TLS_NOT_AGREED, LoginRefused, TlsFailed, body_excerpt
 from bdops.net.http import Http, Login, basic
-from bdops.readings.reading import why_unread
+from bdops.readings.reading import describe_error
 
 CONFIG = ("ADMIN SHOW FRONTEND CONFIG", "SHOW FRONTEND CONFIG")
 
@@ -56,14 +56,14 @@ def hear_frontend(instance: Instance, until: float) -> Heard:
                 masters = (parse.address_of(row, "EditLogPort") for row in rows if row["IsMaster"] == "true")
                 server = replace(server, follows=next(masters, None))
             except Late as e:
-                return Heard(server, no_settings=why_unread(e), if_hung=_silent(instance, e))
+                return Heard(server, no_settings=describe_error(e), if_hung=_silent(instance, e))
             except (BdopsError, KeyError):
                 rows = None  # The master is asked the same, and that tells why.
             try:
                 config = {row["Key"]: row["Value"] for row in sql.rows(*CONFIG)}
                 server = replace(server, settings={key: config[key] for key in WATCHED_SETTINGS if key in config})
             except (BdopsError, KeyError) as e:
-                no_settings = why_unread(e)
+                no_settings = describe_error(e)
     except BdopsError as e:
         return Heard(_silent(instance, e))
     return Heard(server, rows, no_settings)
@@ -82,7 +82,7 @@ def ask_health(instance: Instance, until: float) -> None:
     """Raises BdopsError unless a BE says that it is well."""
     body = page(instance, "/api/health", until)
     if _json(body).get("status") != "OK":
-        raise Unreachable(f"/api/health is not that of a BE that serves: {start_of(body)}")
+        raise Unreachable(f"/api/health is not that of a BE that serves: {body_excerpt(body)}")
 
 
 def page(instance: Instance, path: str, until: float) -> bytes:
@@ -122,4 +122,4 @@ def _silent(instance: Instance, error: BdopsError) -> Server:
     answers: bool | None = isinstance(error, NotAuthorised | Rejected)
     if no_name or isinstance(error, ConfigError | TlsFailed) or error.code == TLS_NOT_AGREED:
         answers = None
-    return Server(name=instance.name, answers=answers, error=why_unread(error), is_full=isinstance(error, Full))
+    return Server(name=instance.name, answers=answers, error=describe_error(error), is_full=isinstance(error, Full))

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from bdops.components.doris.state import Backend, Database, Disk, DorisState, Figures, Frontend, Member, Server
 from bdops.core.indexes import group_by, per_state
 from bdops.core.quorum import Quorum
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 SAFE_REPLICAS = 3
 """With fewer, the loss of one BE stops loads: they must reach a majority of a tablet's replicas."""
@@ -202,9 +202,9 @@ def of_views(state: DorisState) -> str:
     untold = [one for one in state.views or () if one.error]
     said = ""
     if wrong := [one.name for one in state.views or () if one.unhealthy]:
-        said = f"; materialized views with a bad replica: {listed(wrong, 3)}"
+        said = f"; materialized views with a bad replica: {format_list(wrong, 3)}"
     if untold:
-        said += f"; materialized views not read: {listed((one.name for one in untold), 3)} ({untold[0].error})"
+        said += f"; materialized views not read: {format_list((one.name for one in untold), 3)} ({untold[0].error})"
     return f"; materialized views not read: {state.unread['views']}" if "views" in state.unread else said
 
 

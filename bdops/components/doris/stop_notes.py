@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from bdops.components.doris import standing
 from bdops.components.doris.checks.advice import SEND_AGAIN
 from bdops.components.doris.state import Backend, DorisState, Frontend, Member
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 Note = tuple[Iterable[Member], str]
 """The servers, and what is said of the stop of each."""
@@ -55,7 +55,7 @@ def _holders(state: DorisState) -> list[Backend]:
 def _under_way(state: DorisState) -> Iterator[Note]:
     at_work = [job for job in state.jobs or () if job.state not in (None, "CANCELLED", "PENDING")]
     at_work = [job for job in at_work if job.kind not in ("table state", "dynamic partition")]
-    jobs = listed((f"the {job.kind} of {job.database}.{job.name}" for job in at_work), 3)
+    jobs = format_list((f"the {job.kind} of {job.database}.{job.name}" for job in at_work), 3)
     untold = {job.database for job in state.jobs or () if job.state is None}
     said = [f"under way: {jobs}"] if at_work else []
     said += [f"not told: the schema changes and backups of {plural(len(untold), 'database')}"] if untold else []
@@ -72,7 +72,7 @@ def _side_effects(state: DorisState) -> Iterator[Note]:
         if be.draining:
             yield [be], f"its decommission has {plural(be.tablets, 'tablet')} left, which then lack a replica"
         if others := [one.name for one in full if one != be and one.group == be.group]:
-            yield [be], f"a disk of {listed(others, 3)} is nearly full: if it refuses loads, they find no majority"
+            yield [be], f"a disk of {format_list(others, 3)} is nearly full: if it refuses loads, they find no majority"
 
 
 def _doubtful_starts(state: DorisState) -> Iterator[Note]:
@@ -82,7 +82,7 @@ def _doubtful_starts(state: DorisState) -> Iterator[Note]:
     for fe in frontends:
         if others := [one.name for one in late if one.joined and one != fe]:
             said = (
-                f"{listed(others, 3)} is down or far behind. Read that fe.log first: if it fails to replay the "
+                f"{format_list(others, 3)} is down or far behind. Read that fe.log first: if it fails to replay the "
                 "journal, this FE may not start again either"
             )
             yield [fe], said
@@ -91,7 +91,8 @@ def _doubtful_starts(state: DorisState) -> Iterator[Note]:
     for be in state.backends or ():
         if offline := [disk.path for disk in standing.disks_of(state, be) if not disk.online]:
             said = (
-                f"its disk {listed(offline, 3)} is offline, and it may not start again with it. `ignore_broken_disk = "
+                f"its disk {format_list(offline, 3)} is offline, and it may not start again with it. "
+                f"`ignore_broken_disk = "
                 "true` in be.conf starts it without that disk"
             )
             yield [be], said
@@ -109,9 +110,12 @@ def _upgrade(state: DorisState) -> Iterator[Note]:
     if master and standing.release(master) == newest:
         yield old, f"the master runs {name}. Start this FE again only with {name}: it may not read the newer journal"
     elif behind := [be.name for be in backends if standing.release(be) < newest]:
-        yield old, f"is this its upgrade to {name}? Then upgrade {listed(behind, 3)} first: all BEs go before any FE"
+        yield (
+            old,
+            f"is this its upgrade to {name}? Then upgrade {format_list(behind, 3)} first: all BEs go before any FE",
+        )
     elif master and (others := [fe.name for fe in old if fe != master and fe.alive]):
-        yield [master], f"upgrade {listed(others, 3)} first: under a master of {name} an older FE may end"
+        yield [master], f"upgrade {format_list(others, 3)} first: under a master of {name} an older FE may end"
 
 
 def _lost_settings(state: DorisState) -> Iterator[Note]:
@@ -141,13 +145,16 @@ def _thin_majority(state: DorisState) -> Iterator[Note]:
     full = {f.name for f in state.figures or () if f.old_heap_max and (f.old_heap or 0) >= FULL_HEAP * f.old_heap_max}
     for fe in voters if standing.quorum_of(state).spare == 1 else ():
         if others := [one.name for one in voters if one != fe and one.instance in full]:
-            yield [fe], f"the heap of {listed(others, 3)} is nearly full, and the majority then needs it: DORIS_FE_HEAP"
+            yield (
+                [fe],
+                f"the heap of {format_list(others, 3)} is nearly full, and the majority then needs it: DORIS_FE_HEAP",
+            )
 
 
 def _slow_starts(state: DorisState) -> Iterator[Note]:
     if gone := [fe.name for fe in state.frontends or () if standing.is_long_gone(state, fe)]:
         said = (
-            f"the journal has grown for a day or more, as {listed(gone, 3)} is down. So this FE may be slow to "
+            f"the journal has grown for a day or more, as {format_list(gone, 3)} is down. So this FE may be slow to "
             "start again, or fail: see the room in its `meta_dir` first"
         )
         yield state.frontends or (), said
@@ -185,7 +192,10 @@ def _weak_others(state: DorisState) -> Iterator[Note]:
     late = [be for be in state.backends or () if be.alive and scores.get(be.instance or be.address, 0) >= NEAR_VERSIONS]
     for be in state.backends or ():
         if be.tablets and (others := [one.name for one in late if one != be and one.group == be.group]):
-            yield [be], f"{listed(others, 3)} is far behind in compaction: if it refuses loads, they find no majority"
+            yield (
+                [be],
+                f"{format_list(others, 3)} is far behind in compaction: if it refuses loads, they find no majority",
+            )
 
 
 def _compute_groups(state: DorisState) -> Iterator[Note]:
@@ -209,7 +219,8 @@ def _work(state: DorisState) -> Iterator[Note]:
     changes = [job for job in state.jobs or () if job.kind in ("schema change", "rollup")]
     if tables := [f"{job.database}.{job.name}" for job in changes if job.state not in (None, "CANCELLED")]:
         said = (
-            f"a schema change or rollup of {listed(tables, 3)} is open. Let it end first if you can: in older releases "
+            f"a schema change or rollup of {format_list(tables, 3)} is open. Let it end first if you can: "
+            f"in older releases "
             "it may stand still under a new master"
         )
         yield master, said
@@ -217,7 +228,7 @@ def _work(state: DorisState) -> Iterator[Note]:
         return
     loads = [one for one in state.routine_loads or () if not one.cancelled_at]
     if paused := [one.name for one in loads if one.paused and one.reason]:
-        yield master, f"note why {listed(paused, 3)} is paused: a new master may lose that, and not resume it"
+        yield master, f"note why {format_list(paused, 3)} is paused: a new master may lose that, and not resume it"
     if any(not one.paused for one in loads):
         yield _holders(state), "in this release a routine load may stay paused afterwards: then `RESUME ROUTINE LOAD`"
 
@@ -260,6 +271,6 @@ def _loads_at_risk(state: DorisState) -> Iterator[str]:
     if late := [
         one.database for one in state.commits or () if standing.age_s(state, one.committed_at) >= LATE_COMMIT_S
     ]:
-        yield f"loads of {listed(late, 3)} are committed and not visible: they may wait until this BE is back"
+        yield f"loads of {format_list(late, 3)} are committed and not visible: they may wait until this BE is back"
     if "loads" in (*state.unread, *state.kept_back):
         yield "not told: the loads that are open"

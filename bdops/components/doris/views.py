@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bdops.components.doris import lists, standing
 from bdops.components.doris.state import DorisState, Member, short
 from bdops.core.listing import Listing, Values
-from bdops.core.traces import PROCESS, SETTING, Dated, Traces, Traits
+from bdops.core.traces import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
 
 
 def _server(state: DorisState, row: Values) -> list[str]:
@@ -20,20 +20,20 @@ LISTS: tuple[Listing[DorisState], ...] = (
 )
 
 
-def _traits(state: DorisState) -> Iterator[Traits]:
+def _traits(state: DorisState) -> Iterator[Attributes]:
     if master := standing.master_of(state):
-        yield Traits("failover", "", {"master": master.name})
-        yield Traits("frontend", "", {fe.address: "" for fe in state.frontends or ()})
+        yield Attributes("failover", "", {"master": master.name})
+        yield Attributes("frontend", "", {fe.address: "" for fe in state.frontends or ()})
     if state.backends is not None:
-        yield Traits("backend", "", {be.address: "" for be in state.backends})
-    yield from (Traits(SETTING, short(s.name), s.settings) for s in state.servers or () if s.settings is not None)
+        yield Attributes("backend", "", {be.address: "" for be in state.backends})
+    yield from (Attributes(SETTING, short(s.name), s.settings) for s in state.servers or () if s.settings is not None)
 
 
-def _dated(state: DorisState) -> Iterator[Dated]:
+def _dated(state: DorisState) -> Iterator[StartTime]:
     members: tuple[Member, ...] = (*(state.frontends or ()), *(state.backends or ()))
-    return (Dated(PROCESS, one.instance, one.started_at) for one in members if one.instance and one.started_at)
+    return (StartTime(PROCESS, one.instance, one.started_at) for one in members if one.instance and one.started_at)
 
 
-TRACES: Traces[DorisState] = Traces(
+TRACES: ChangeTracking[DorisState] = ChangeTracking(
     traits=_traits, dated=_dated, blind="bdops does not compare tables, and only a few settings of the FEs"
 )

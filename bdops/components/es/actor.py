@@ -9,7 +9,7 @@ from contextlib import nullcontext
 from functools import partial
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es import filter_changes, losses, restart
 from bdops.components.es.ageing import steps as ageing
 from bdops.components.es.board import Templates
@@ -18,7 +18,7 @@ from bdops.components.es.cluster_state import StateCache
 from bdops.components.es.drain import exclusion, proof, stop
 from bdops.components.es.gates import NEEDED, gate_facts
 from bdops.components.es.leftovers import ARCHIVED, CLUSTER, ENABLE, FILTERS, VOTING_EXCLUSIONS
-from bdops.components.es.leftovers import leftovers as find_leftovers
+from bdops.components.es.leftovers import stale_settings as find_leftovers
 from bdops.components.es.names import name_batches
 from bdops.components.es.parse import Own
 from bdops.components.es.read import read_own, read_through, with_own
@@ -34,16 +34,16 @@ from bdops.components.es.snapshots.vault import EsVault, NewSnapshot
 from bdops.components.es.state import EsState
 from bdops.core.actor import (
     DONE,
-    Act,
-    ActContext,
-    ActTable,
-    BaseActor,
-    Borrowed,
+    Action,
+    ActionContext,
+    ActionTable,
+    BaseDriver,
     GateTable,
-    Leftover,
+    Override,
     Progress,
     RestartRules,
-    gate_of,
+    StaleSetting,
+    find_gate,
     pending,
 )
 from bdops.core.gate import GateFacts, Reason
@@ -54,9 +54,9 @@ from bdops.core.shell import command
 from bdops.core.timeouts import collection_timeout, request_timeout
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable
 from bdops.net.failover import Failover
-from bdops.net.notices import NoticeBoard
-from bdops.snapshots.arguments import OfSnapshot
-from bdops.snapshots.record import CREATE, RESTORE, SNAPSHOT_ACTS
+from bdops.net.notices import NoteJobMarker
+from bdops.snapshots.arguments import SnapshotArgs
+from bdops.snapshots.record import CREATE, RESTORE, SNAPSHOT_ACTIONS
 
 READINGS = frozenset((*NEEDED, "cluster_blocks", "shutdowns")) - {"expected", "servers"}
 DISKS_MAX_AGE_S = 15.0
@@ -79,7 +79,7 @@ WAY_BACK: Mapping[str, str] = {
 }
 
 
-class EsActor(BaseActor):
+class EsActor(BaseDriver):
     """core.actor.Actor of one deployment. Secrets are resolved once, when it is made (raises ConfigError)."""
 
     component = "es"
@@ -123,8 +123,8 @@ class EsActor(BaseActor):
 
     # -- judging: pure ---------------------------------------------------------------------------------------
 
-    def board(self) -> NoticeBoard:
-        return NoticeBoard(lambda: nullcontext(Templates(self.entry())))
+    def job_marker(self) -> NoteJobMarker:
+        return NoteJobMarker(lambda: nullcontext(Templates(self.entry())))
 
     def identity(self, state: EsState) -> str | None:
         return None if state.cluster_uuid in (None, "", "_na_") else state.cluster_uuid
@@ -150,10 +150,10 @@ class EsActor(BaseActor):
     def consequences(self, state: EsState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return restart.consequences(state, instances, verb)
 
-    def leftovers(self, state: EsState) -> tuple[Leftover, ...]:
+    def stale_settings(self, state: EsState) -> tuple[StaleSetting, ...]:
         return find_leftovers(state)
 
-    def back(self, state: EsState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: EsState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
         back = restart.in_cluster(state, step.instance, baseline.get("starts") if act == "restart" else None)
         if not back.done or restart.ALLOCATION_BACK in step.acts:
@@ -162,19 +162,19 @@ class EsActor(BaseActor):
 
     # -- acting ----------------------------------------------------------------------------------------------
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         return {
             # That a setting is as we want it does not yet mean that this step holds it.
-            restart.ALLOCATION_PRIMARIES: lambda: Act(self._restrict_allocation, _is_restricted, each_run=True),
-            restart.FLUSH: lambda: Act(self._flush),
-            stop.LEAVE: lambda: Act(lambda step, context: None, stop.has_left),
-            restart.ALLOCATION_BACK: lambda: Act(self._give_allocation_back, _shards_back, each_run=True),
+            restart.ALLOCATION_PRIMARIES: lambda: Action(self._restrict_allocation, _is_restricted, once_per_run=True),
+            restart.FLUSH: lambda: Action(self._flush),
+            stop.LEAVE: lambda: Action(lambda step, context: None, stop.has_left),
+            restart.ALLOCATION_BACK: lambda: Action(self._give_allocation_back, _shards_back, once_per_run=True),
             **_each((exclusion.DRAIN, exclusion.UNDRAIN, EMPTY), lambda name: self._drainer().act(name)),
             **_each((moves.MOVE, moves.SET_THRESHOLD), lambda name: self._mover().act(name)),
             **_each(orders.ACTS, lambda name: self._rerouter().act(name)),
             **_each(ageing.ACTS, lambda name: self._keeper().act(name)),
             **_each(repository.ACTS, partial(repository.act, self.entry)),
-            **_each(SNAPSHOT_ACTS, lambda name: self._vault_of(step).act(step, name)),
+            **_each(SNAPSHOT_ACTIONS, lambda name: self._vault_of(step).act(step, name)),
         }
 
     def effects(self) -> Mapping[str, Effect]:
@@ -184,29 +184,31 @@ class EsActor(BaseActor):
         return restore_losses(self._vault_of(query.step), query)
 
     def _vault_of(self, step: Step) -> EsVault:
-        return self.vault(arguments_of(step, OfSnapshot).destination)
+        return self.vault(step_arguments(step, SnapshotArgs).destination)
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         gates: GateTable = {
-            exclusion.DRAIN: lambda: proof.obstacles(self._with_sizes(), arguments_of(step, exclusion.Excluded).nodes),
+            exclusion.DRAIN: lambda: proof.obstacles(
+                self._with_sizes(), step_arguments(step, exclusion.Excluded).nodes
+            ),
             moves.MOVE: lambda: self._against_moves(step, job),
-            RESTORE: lambda: self._against_restore(arguments_of(step, restore.Over), job),
+            RESTORE: lambda: self._against_restore(step_arguments(step, restore.Over), job),
             **dict.fromkeys(orders.ACTS, lambda: self._rerouter().obstacles(step)),
             **dict.fromkeys(ageing.ACTS, lambda: self._keeper().obstacles(step, job)),
         }
-        gate = gate_of(step, gates)
+        gate = find_gate(step, gates)
         return gate() if gate else ()
 
     def _against_moves(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
-        every = {move for s in job if moves.MOVE in s.acts for move in arguments_of(s, moves.Batch).moves}
-        state, batch = self._fresh(), arguments_of(step, moves.Batch)
+        every = {move for s in job if moves.MOVE in s.acts for move in step_arguments(s, moves.Batch).moves}
+        state, batch = self._fresh(), step_arguments(step, moves.Batch)
         return moves.obstacles(state, batch.moves, every, stays_from=batch.stays_from)
 
     def _against_restore(self, wanted: restore.Over, job: Sequence[Step]) -> tuple[Reason, ...]:
         state, node = self._fresh(), self.entry()
         left, (serving, red) = restore.not_begun(node, wanted), restore.to_be_saved(node, wanted)
         on_disk = set(serving).difference(red, wanted.deleted_first)
-        saving = (arguments_of(step, NewSnapshot) for step in job if CREATE in step.acts)
+        saving = (step_arguments(step, NewSnapshot) for step in job if CREATE in step.acts)
         return (
             *placement.no_node(state, (name for name in left if name not in on_disk)),
             *placement.over_limit(state, left, wanted.new_shards or {}),
@@ -259,12 +261,12 @@ class EsActor(BaseActor):
     def _cancel_moves(self, wanted: Sequence[moves.ShardMove]) -> None:
         requests.cancel(self.entry(), wanted, timeout_s=CALL_S)
 
-    def _restrict_allocation(self, step: Step, context: ActContext) -> None:
+    def _restrict_allocation(self, step: Step, context: ActionContext) -> None:
         """Replicas of the node wait for it instead of being built anew elsewhere. A transient value, where there is
         one, goes before the persistent one, so then it is that which is borrowed."""
         instance = step.instance
-        key = next((k for k in _keys() if context.borrowed(CLUSTER, k)), None)
-        loan = context.borrowed(CLUSTER, key) if key else None
+        key = next((k for k in _keys() if context.override(CLUSTER, k)), None)
+        loan = context.override(CLUSTER, key) if key else None
         # Whether somebody holds it is asked before the value: a value read before could be another step's own.
         settings = self._settings(context.timeout_s, but=instance)
         if key is None or loan is None:
@@ -278,10 +280,10 @@ class EsActor(BaseActor):
         if loan is None and current is not None and current.lower() in _STRICTER:
             context.say(f"{ENABLE} is {current} already ({level}): left as it is")
             return
-        context.borrow(CLUSTER, key, previous=previous, value=PRIMARIES)
+        context.record_override(CLUSTER, key, previous=previous, value=PRIMARIES)
         self._set(level, ENABLE, PRIMARIES, context.timeout_s, but=instance)
 
-    def _flush(self, step: Step, context: ActContext) -> None:
+    def _flush(self, step: Step, context: ActionContext) -> None:
         """What is on disk need not be replayed after the start. It helps and is not needed: a failure is only said."""
         assert step.instance is not None
         name = self._nodes[step.instance].name
@@ -310,16 +312,16 @@ class EsActor(BaseActor):
         except BdopsError as e:
             context.say(f"not flushed, which only makes the start of {name} longer: {e.message}")
 
-    def _give_allocation_back(self, step: Step, context: ActContext) -> None:
+    def _give_allocation_back(self, step: Step, context: ActionContext) -> None:
         for key in _keys():
-            loan = context.borrowed(CLUSTER, key)
+            loan = context.override(CLUSTER, key)
             if loan is None:
                 continue
             level = key.partition("/")[0]
             current = self._settings(context.timeout_s)[level].get(ENABLE)
             if current not in (loan.value, loan.previous):
                 context.say(f"{key} is {current or 'not set'} now, set by someone else meanwhile: left as it is")
-            context.give_back(CLUSTER, key)
+            context.release_override(CLUSTER, key)
 
     def vault(self, destination: str | None) -> EsVault:
         """The snapshots in a repository: the one that is named, else the inventory's first, else the only one."""
@@ -335,19 +337,19 @@ class EsActor(BaseActor):
             named = registered[0]
         return EsVault(named, self.entry)
 
-    def restore(self, borrowed: Borrowed) -> str | None:
+    def restore(self, override: Override) -> str | None:
         """Back to the previous value, unless somebody else has set another one since: theirs stays."""
-        if borrowed.key == restore.CLOSED:
-            return restore.reopen(self.entry(), (borrowed.value or "").split(","))
-        level, _, name = borrowed.key.partition("/")
+        if override.key == restore.CLOSED:
+            return restore.reopen(self.entry(), (override.value or "").split(","))
+        level, _, name = override.key.partition("/")
         current = self._settings(CALL_S)[level].get(name)
         if name == exclusion.EXCLUDE:
-            self._set(level, name, exclusion.restored(current, borrowed), CALL_S)
-        elif current != borrowed.previous and current == borrowed.value:
-            self._set(level, name, borrowed.previous, CALL_S)
+            self._set(level, name, exclusion.restored(current, override), CALL_S)
+        elif current != override.previous and current == override.value:
+            self._set(level, name, override.previous, CALL_S)
         return None
 
-    def clear(self, leftover: Leftover) -> None:
+    def clear(self, leftover: StaleSetting) -> None:
         if leftover.key == VOTING_EXCLUSIONS:
             self.entry().calls(timeout_s=CALL_S).cluster.delete_voting_config_exclusions(wait_for_removal=False)
         elif leftover.object != CLUSTER:
@@ -416,7 +418,7 @@ class EsActor(BaseActor):
         )
 
 
-def _each(names: Collection[str], make: Callable[[str], Act]) -> ActTable:
+def _each(names: Collection[str], make: Callable[[str], Action]) -> ActionTable:
     return {name: partial(make, name) for name in names}
 
 

@@ -18,7 +18,7 @@ from bdops.components.es.filters import all_of, any_of, means
 from bdops.components.es.standing import fraction, holds_data, only_frozen, roles, without_known_cache
 from bdops.components.es.state import ClusterSettings, EsState, Index, Member, Shard
 from bdops.components.es.watermarks import heeded
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 INDEX = "index.routing.allocation."
 CLUSTER = "cluster.routing.allocation."
@@ -246,10 +246,10 @@ class Allocation:
         for aware in self._awareness:
             bare = [n for n, m in self._members.items() if aware.attribute not in m.attributes]
             if bare:
-                yield f"set `node.attr.{aware.attribute}` on {listed(bare)}, for awareness asks for it"
+                yield f"set `node.attr.{aware.attribute}` on {format_list(bare)}, for awareness asks for it"
             if empty := aware.values - {m.attributes.get(aware.attribute) for m in self._members.values()}:
                 name = f"{_AWARENESS}force.{aware.attribute}.values"
-                zones = f"{aware.attribute} {listed(sorted(empty))}"
+                zones = f"{aware.attribute} {format_list(sorted(empty))}"
                 yield f"no data node is of {zones}: start one, or take it out of `{name}`"
 
     @property
@@ -378,7 +378,7 @@ class Allocation:
         if its is not None and tier is not None:
             return None if _is_of(its, tier) else No("data_tier", f"it belongs on nodes of {tier}")
         sure = all(self._roles[n] is not None for n in self._members)
-        return No("data_tier", f"it prefers {listed(wanted)}, and no node is of that tier", sure)
+        return No("data_tier", f"it prefers {format_list(wanted)}, and no node is of that tier", sure)
 
     # -- rules that count copies -------------------------------------------------------------------------------
 
@@ -440,7 +440,7 @@ class Allocation:
             if there >= most:
                 why = f"awareness allows {most} of {1 + index.replicas} copies in {aware.attribute} {value}"
                 if shut := self._shut(aware):
-                    why += f" ({listed(shut)} counts too until its nodes have left, though it is excluded)"
+                    why += f" ({format_list(shut)} counts too until its nodes have left, though it is excluded)"
                 return No("awareness", why)
         return None
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bdops.components.es.state import EsState, Server
-from bdops.core.conclusion import Silence
+from bdops.core.conclusion import Outage
 from bdops.core.why import Causation, Tier
 
 CAUSATION = Causation(
@@ -68,10 +68,10 @@ CAUSATION = Causation(
 )
 
 
-def silence(state: EsState) -> Silence | None:
+def silence(state: EsState) -> Outage | None:
     """That no server is reached, which explains all else; None when one is."""
     errors = {s.instance: s.error if _not_reached(s) else None for s in state.servers or ()}
-    return Silence.of(errors, "ES_NODES")
+    return Outage.of(errors, "ES_NODES")
 
 
 def _not_reached(server: Server) -> bool:

@@ -29,7 +29,7 @@ from bdops.components.es.settings import Settings
 from bdops.core.model import Instance
 from bdops.core.units import format_size
 from bdops.errors import OperationFailed, StateUnknown
-from bdops.net.failures import start_of
+from bdops.net.failures import body_excerpt
 from bdops.net.http import CHUNK_BYTES, basic
 from bdops.net.tls import tls_context
 from bdops.net.transport import exchange, pool_of
@@ -140,7 +140,7 @@ class Node:
             start = bytes(raw[:CHUNK_BYTES])
             if status in (401, 403):
                 nothing = JsonResponse(status=status, body=None)
-                raise not_let_in(nothing, self._who, self.where, start_of(start)) from None
+                raise not_let_in(nothing, self._who, self.where, body_excerpt(start)) from None
             raise no_json(status, start, self.where) from None
         answer = JsonResponse(status=status, body=decoded)
         if status in (401, 403):

@@ -7,7 +7,7 @@ from bdops.components.es.causation import CAUSATION, silence
 from bdops.components.es.checks import CHECKS
 from bdops.components.es.drain.proof import RULES as DRAIN_RULES
 from bdops.components.es.gates import NEEDED, RULES, can_stop_facts
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.ports import DOORS
 from bdops.components.es.rebalance.moves import RULES as MOVE_RULES
 from bdops.components.es.reroute.orders import RULES as REROUTE_RULES
@@ -16,9 +16,9 @@ from bdops.components.es.snapshots.placement import RULES as RESTORE_RULES
 from bdops.components.es.standing import serving
 from bdops.components.es.state import EsState
 from bdops.components.es.views import LISTS, TRACES
-from bdops.core.actor import Actor
+from bdops.core.actor import Driver
 from bdops.core.component import Component
-from bdops.core.discovery import Discovery, Entrance
+from bdops.core.discovery import Discoverer, Discovery
 from bdops.core.model import Deployment, Instance
 from bdops.readings.check_texts import with_texts
 from bdops.snapshots.resuming import NOT_SAVED_RULE
@@ -31,7 +31,7 @@ def _read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset
     return read_state(deployment, timeout_s=timeout_s, readings=readings)
 
 
-def _actor(deployment: Deployment, pool: object) -> Actor[EsState]:
+def _actor(deployment: Deployment, pool: object) -> Driver[EsState]:
     from bdops.components.es.actor import EsActor
 
     return EsActor(deployment)
@@ -64,11 +64,11 @@ COMPONENT: Component[EsState] = Component(
         **NOT_SAVED_RULE,
     },
     gate_readings=frozenset((*NEEDED, "cluster_blocks", "shutdowns")) - {"expected"},
-    actor=_actor,
-    messages=MESSAGES,
-    entrance=Entrance(ask=discover, port="port"),
-    doors=DOORS,
+    driver=_actor,
+    messages=LOG_RULES,
+    discoverer=Discoverer(ask=discover, port="port"),
+    endpoints=DOORS,
     lists=LISTS,
-    traces=TRACES,
-    missing_right=missing_right,
+    changes=TRACES,
+    missing_permission=missing_right,
 )

@@ -8,7 +8,7 @@ from typing import Any
 from bdops.components.es.client import Node
 from bdops.components.es.refusals import ONE_ADDRESS
 from bdops.components.es.settings import SETTINGS
-from bdops.core.discovery import Discovery, FoundServer, place_of
+from bdops.core.discovery import DiscoveredServer, Discovery, reachable_address
 from bdops.core.model import Instance
 from bdops.errors import StateUnknown
 
@@ -39,7 +39,7 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
     return Discovery(servers=[found(one, instance.host.address) for one in nodes])
 
 
-def found(node: Mapping[str, Any], asked: str) -> FoundServer:
+def found(node: Mapping[str, Any], asked: str) -> DiscoveredServer:
     """One entry of `GET _nodes`, of the node that was `asked` or another one. Pure."""
     known = {role.name for role in SETTINGS.roles}
     roles = [OTHER_NAMES.get(r, r) for r in node.get("roles", ())]
@@ -55,8 +55,8 @@ def found(node: Mapping[str, Any], asked: str) -> FoundServer:
         "log_dir": paths.get("logs"),
     }
     attributes = node.get("attributes", {})
-    return FoundServer(
-        address=place_of((address.strip("[]"), node.get("ip", "")), asked),
+    return DiscoveredServer(
+        address=reachable_address((address.strip("[]"), node.get("ip", "")), asked),
         roles=[r for r in roles if r in known] or ["coordinating"],
         settings={key: value for key, value in settings.items() if value},
         rack=next((attributes[name] for name in RACKS if name in attributes), None),

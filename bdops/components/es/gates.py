@@ -33,7 +33,7 @@ from bdops.components.es.staying import OPEN_THEM, LostShards, only_there
 from bdops.components.es.watermarks import watermarks
 from bdops.core.gate import Budget, GateFacts, Obstacle, Permission
 from bdops.core.quorum import Quorum
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 NEEDED = (
     *("cluster_uuid", "master", "members", "shards", "indices", "coordination", "running_snapshots"),
@@ -157,7 +157,10 @@ def _down_with_data(state: EsState, nodes: Nodes) -> Iterator[tuple[str, str]]:
         if state.shards is None:
             yield instance, "it is down, and its data must be kept: whether others have its shards is not known"
         elif left:
-            why = f"it may have the only copy of {listed(left, 3)}. Start it with its disks, and delete nothing there"
+            why = (
+                f"it may have the only copy of {format_list(left, 3)}. Start it with its disks, and delete "
+                f"nothing there"
+            )
             yield instance, f"it is down, and its data must be kept: {why}"
 
 

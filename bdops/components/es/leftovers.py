@@ -15,9 +15,9 @@ from bdops.components.es.lookups import shards_by_index
 from bdops.components.es.shutdowns import heeded_shutdowns
 from bdops.components.es.standing import holds_data, roles
 from bdops.components.es.state import EsState, Member, Shutdown
-from bdops.core.actor import Leftover
+from bdops.core.actor import StaleSetting
 from bdops.core.indexes import per_state
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 ENABLE = "cluster.routing.allocation.enable"
 REBALANCE = "cluster.routing.rebalance.enable"
@@ -65,8 +65,8 @@ class Left:
     @property
     def whom(self) -> str:
         """The nodes that it means, or may mean, in words."""
-        sure = listed(self.nodes)
-        may = f"perhaps {listed(self.unsure)}" if self.unsure else ""
+        sure = format_list(self.nodes)
+        may = f"perhaps {format_list(self.unsure)}" if self.unsure else ""
         return ", ".join(part for part in (sure, may) if part) or "no node of the cluster or the inventory"
 
 
@@ -89,7 +89,7 @@ def archived(state: EsState) -> Iterator[Left]:
     for level in _LEVELS[:2]:
         names = [n for n in (getattr(state.settings, level) if state.settings else ()) if n.startswith(ARCHIVED[:-1])]
         if names:
-            yield Left(object=CLUSTER, level=level, name=ARCHIVED, value=listed(sorted(names)))
+            yield Left(object=CLUSTER, level=level, name=ARCHIVED, value=format_list(sorted(names)))
 
 
 SET_ANEW = "set all such filters to `null`, then set them again in one request"
@@ -176,12 +176,14 @@ def shutdown_harm(state: EsState, record: Shutdown) -> str:
     """What a record does while it is there (`NodeShutdownAllocationDecider`)."""
     if record.type == "RESTART":
         if short := short_of_replicas(state):
-            return f"{listed(short, 3)} {'has' if len(short) == 1 else 'have'} fewer replicas while the mark is there"
+            return (
+                f"{format_list(short, 3)} {'has' if len(short) == 1 else 'have'} fewer replicas while the mark is there"
+            )
         return "its restart is over; indices that expand by themselves may keep fewer replicas"
     return "it gets no shards, and those that it has move away"
 
 
-def leftovers(state: EsState) -> tuple[Leftover, ...]:
+def stale_settings(state: EsState) -> tuple[StaleSetting, ...]:
     """All of them for `bdops doctor`. What moves data or votes when it is removed may be at work: it is not fixable."""
     found = [_off(state, left) for left in switched_off(state)]
     found += [
@@ -192,7 +194,7 @@ def leftovers(state: EsState) -> tuple[Leftover, ...]:
     ]
     found += [_of_filter(state, left) for left in (*cluster_filters(state), *index_excludes(state))]
     found += [
-        Leftover(
+        StaleSetting(
             component="es",
             object=record.node,
             key=f"_nodes/{record.id}/shutdown",
@@ -207,7 +209,7 @@ def leftovers(state: EsState) -> tuple[Leftover, ...]:
     return (*found, *_threshold(state))
 
 
-def _threshold(state: EsState) -> Iterator[Leftover]:
+def _threshold(state: EsState) -> Iterator[StaleSetting]:
     """What `es rebalance --keep` sets."""
     for level in _LEVELS[:2]:
         if state.settings and (value := getattr(state.settings, level).get(THRESHOLD)):
@@ -216,7 +218,7 @@ def _threshold(state: EsState) -> Iterator[Leftover]:
             yield replace(_leftover(left, harm, fixable=False), tuning=True)
 
 
-def _off(state: EsState, left: Left) -> Leftover:
+def _off(state: EsState, left: Left) -> StaleSetting:
     if left.name not in (ENABLE, INDEX_ENABLE):
         return _leftover(left, "shards are not evened out over the nodes; without it they begin to move", fixable=False)
     harm = "shards of the next node that goes, or of the next index, stay unassigned"
@@ -237,7 +239,7 @@ def _why_in_use(state: EsState) -> str | None:
     members = {member.name for member in state.members}
     silent = {server.name for server in state.servers or () if server.error}
     if away := [node.name for node in state.expected if node.name not in members or node.name in silent]:
-        return f"{listed(away)} is away"
+        return f"{format_list(away)} is away"
     ids = {member.id for member in state.members}
     left = (shard.unassigned for shard in state.shards if shard.unassigned and shard.unassigned.reason in _NODE_LEFT)
     if any(why.last_node and why.last_node not in members | ids for why in left):
@@ -245,7 +247,7 @@ def _why_in_use(state: EsState) -> str | None:
     return None
 
 
-def _of_filter(state: EsState, left: Left) -> Leftover:
+def _of_filter(state: EsState, left: Left) -> StaleSetting:
     if not left.excludes:
         harm = f"keeps shards on {left.whom}; without it shards move"
         return _leftover(left, harm, fixable=False)
@@ -257,15 +259,15 @@ def _of_filter(state: EsState, left: Left) -> Leftover:
     return _leftover(left, f"means {left.whom}", fixable=left.level != "defaults")
 
 
-def _exclusions(state: EsState, names: tuple[str, ...]) -> Leftover:
+def _exclusions(state: EsState, names: tuple[str, ...]) -> StaleSetting:
     """They are there while masters are taken away: one that is still in the cluster would vote again."""
     there = sorted({m.name for m in state.members or ()} & set(names))
     harm = "these nodes have no vote: fewer masters may be lost than it seems"
     if there:
-        harm += f"; {listed(there)} would vote again, which whoever takes it away does not expect"
+        harm += f"; {format_list(there)} would vote again, which whoever takes it away does not expect"
     elif in_use := _why_in_use(state):
         harm += f"; they may still be needed: {in_use}"
-    return Leftover(
+    return StaleSetting(
         component="es",
         object=CLUSTER,
         key=VOTING_EXCLUSIONS,
@@ -275,9 +277,9 @@ def _exclusions(state: EsState, names: tuple[str, ...]) -> Leftover:
     )
 
 
-def _leftover(left: Left, harm: str, *, fixable: bool) -> Leftover:
+def _leftover(left: Left, harm: str, *, fixable: bool) -> StaleSetting:
     where = " (elasticsearch.yml)" if left.level == "defaults" else ""
-    return Leftover(
+    return StaleSetting(
         component="es", object=left.object, key=left.key, value=left.value, harm=harm + where, fixable=fixable
     )
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from functools import partial
 
-from bdops.core.log_messages import LogMessages
-from bdops.readings.log_texts import build_matcher, read_troubles
+from bdops.core.log_messages import LogRules
+from bdops.readings.log_texts import build_matcher, load_rules
 
-MESSAGES = LogMessages(
-    troubles=partial(read_troubles, "es"),
+LOG_RULES = LogRules(
+    troubles=partial(load_rules, "es"),
     build_matcher=build_matcher,
     start="], pid[",
     joined="node changed {previous [], current [",

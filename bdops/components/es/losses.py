@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es import restart
 from bdops.components.es.ageing import steps as ageing
 from bdops.components.es.client import Node
@@ -55,7 +55,7 @@ def effects(entry: Entry, restore_losses: Callable[[LossQuery], Iterator[Loss]])
 
 
 def _deleted_index(entry: Entry, query: LossQuery) -> Iterator[Loss]:
-    planned, node = arguments_of(query.step, ageing.OfIndex), entry()
+    planned, node = step_arguments(query.step, ageing.OfIndex), entry()
     name = planned.index
     live = live_indices(node, [name]).get(name)
     if live is None or live.uuid != planned.uuid:
@@ -73,7 +73,7 @@ def _deleted_index(entry: Entry, query: LossQuery) -> Iterator[Loss]:
 
 
 def _abandoned_shard(entry: Entry, action: str, query: LossQuery) -> Iterator[Loss]:
-    order = arguments_of(query.step, orders.Order)
+    order = step_arguments(query.step, orders.Order)
     primaries = read_primaries(entry(), [order.index]).get(order.index)
     if primaries and order.shard in primaries.unavailable:
         part = "shard" if action == orders.EMPTY else "the latest writes to shard"
@@ -81,7 +81,7 @@ def _abandoned_shard(entry: Entry, action: str, query: LossQuery) -> Iterator[Lo
 
 
 def _replaced_registration(query: LossQuery) -> Iterator[Loss]:
-    planned = arguments_of(query.step, repository.Registration)
+    planned = step_arguments(query.step, repository.Registration)
     if planned.before not in (None, planned.wanted):
         yield Loss(
             object=f"the registration of repository {planned.destination}",
@@ -93,7 +93,7 @@ def _replaced_registration(query: LossQuery) -> Iterator[Loss]:
 
 
 def _unreferenced_files(query: LossQuery) -> Iterator[Loss]:
-    name = arguments_of(query.step, repository.CleanUp).destination
+    name = step_arguments(query.step, repository.CleanUp).destination
     yield Loss(
         object=f"the files in repository {name} that no snapshot references",
         kind="deleted",

@@ -21,7 +21,7 @@ from bdops.components.es.standing import ages
 from bdops.components.es.state import ClusterSettings, EsState, Shard
 from bdops.components.es.staying import AFTER_SNAPSHOT, snapshotted
 from bdops.components.es.watermarks import parse_bytes
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 ALLOW_REBALANCE = f"{CLUSTER}allow_rebalance"
 AT_ONCE = f"{CLUSTER}cluster_concurrent_rebalance"
@@ -214,7 +214,7 @@ def kept(
         return None
     # That a node has a copy already is usual, and no rule that somebody can change.
     decider = max(held, key=lambda name: (first[name] is not EVERYWHERE, held[name]))
-    names = listed([name for name, _ in Counter(indices[decider]).most_common()], 2)
+    names = format_list([name for name, _ in Counter(indices[decider]).most_common()], 2)
     no = first[decider]
     why = "the nodes that have less have a copy of each already: add a node" if no is EVERYWHERE else with_cure(no)
     return No(decider, f"{plural(len(indices[decider]), 'copy', 'copies')} of {names} cannot move, as {why}")
@@ -246,7 +246,8 @@ def balancer_stands(state: EsState) -> str | None:
     waiting = {s.name for s in state.shards or () if not s.is_active and (s.primary or allowed == "indices_all_active")}
     if waiting:
         return (
-            f"evens nothing out until {listed(sorted(waiting), 3)} {'has' if len(waiting) == 1 else 'have'} started "
+            f"evens nothing out until {format_list(sorted(waiting), 3)} "
+            f"{'has' if len(waiting) == 1 else 'have'} started "
             f"({ALLOW_REBALANCE} is {allowed}): {CURES['cluster_rebalance']}"
         )
     return None
@@ -262,7 +263,7 @@ def slowed(state: EsState) -> Iterator[str]:
     """A sentence on each thing that holds up the moves that may run."""
     moving = {(s.index, s.shard, s.relocating_to) for s in state.shards or () if s.relocating_to}
     if still := [r for r in state.recoveries or () if r.still_s is not None and (r.index, r.shard, r.node) in moving]:
-        names = listed((f"{r.index}[{r.shard}] to {r.node}" for r in still), 2)
+        names = format_list((f"{r.index}[{r.shard}] to {r.node}" for r in still), 2)
         yield f"moves that do not get on keep others waiting ({names}): see ES_RECOVERY_STALLED"
     if moving and (rate := bytes_per_s(state)) and rate <= _CRAWLS:
         yield f"`{PACE}` lets a node copy only {format_size(rate)}/s: raise it, or set it to `null`"

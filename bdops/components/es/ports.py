@@ -6,32 +6,32 @@ from collections.abc import Sequence
 from functools import partial
 
 from bdops.components.es.settings import Settings
-from bdops.core.door import WEB_QUESTION, Door, Doors, Sign
+from bdops.core.door import HTTP_PROBE, Endpoint, Endpoints, Signature
 from bdops.core.model import Instance
 
 HTTP_PORT, TRANSPORT_PORT = "Elasticsearch's HTTP port", "Elasticsearch's transport port (`port` is that of HTTP)"
 SIGNS = (
-    Sign(system=TRANSPORT_PORT, ask=WEB_QUESTION, answer=rb"This is not an? HTTP port"),
-    Sign(
+    Signature(system=TRANSPORT_PORT, ask=HTTP_PROBE, answer=rb"This is not an? HTTP port"),
+    Signature(
         system=HTTP_PORT,
-        ask=WEB_QUESTION,
+        ask=HTTP_PROBE,
         answer=rb'(?i)"tagline"|x-elastic-product|realm="(security|opensearch)|opensearch',
     ),
 )
 
 
-def ports(instance: Instance) -> Sequence[Door]:
+def ports(instance: Instance) -> Sequence[Endpoint]:
     """The HTTP layer."""
     s: Settings = instance.settings
     return [
-        Door(
+        Endpoint(
             name="HTTP",
-            enter=partial(_enter, instance),
+            probe=partial(_enter, instance),
             address=instance.host.address,
             port=s.port,
             usual_ports=(9200,),
             system=HTTP_PORT,
-            is_web=True,
+            is_http=True,
             login="an API key" if s.api_key else s.user,
             tls=s.web_tls,
             without_tls="tls: null" if s.tls else "scheme: http",
@@ -50,4 +50,4 @@ def _enter(instance: Instance, timeout_s: float) -> str:
     return ", ".join(f"version {one['version']}" for one in told.get("nodes", {}).values()) or "answers"
 
 
-DOORS = Doors(of=ports, signs=SIGNS)
+DOORS = Endpoints(of=ports, signatures=SIGNS)

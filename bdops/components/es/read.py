@@ -27,7 +27,7 @@ from bdops.components.es.cluster_state import (
     StateVersion,
     state_version,
 )
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.refusals import CONNECTION_REFUSED, PROXY
 from bdops.components.es.repositories import RepositoryReader
 from bdops.components.es.settings import Settings
@@ -50,10 +50,10 @@ from bdops.components.es.state import (
 )
 from bdops.core.model import Deployment, Instance
 from bdops.core.patterns import matcher
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import BdopsError, NotAuthorised, StateUnknown, Unreachable
 from bdops.net.failures import NO_NAME, TLS_NOT_AGREED
-from bdops.readings.reading import read_all, why_unread
+from bdops.readings.reading import describe_error, read_all
 
 MAX_EXPLANATIONS = 24
 """Explain calls a run: each costs the master a simulation, and shards of one cause have one explanation."""
@@ -120,7 +120,7 @@ def with_logs(deployment: Deployment, state: EsState, deadline: float) -> EsStat
     from bdops.readings.server_logs import SERVERS, read_logs  # A healthy cluster needs no SSH.
 
     wanted = [*down, *out[: max(0, SERVERS - len(down))]]
-    return replace(state, logs=read_logs(deployment, wanted, MESSAGES, timeout_s=left_s))
+    return replace(state, logs=read_logs(deployment, wanted, LOG_RULES, timeout_s=left_s))
 
 
 def read_through(
@@ -229,7 +229,7 @@ def with_own(state: EsState, told: Mapping[str, parse.Own]) -> EsState:
     )
     hosts = {n.instance: n.host for n in state.expected or ()}
     sizeless = {
-        f"disks/{hosts.get(i, i)}": f"{SIZELESS} {listed(own.sizeless)}" for i, own in told.items() if own.sizeless
+        f"disks/{hosts.get(i, i)}": f"{SIZELESS} {format_list(own.sizeless)}" for i, own in told.items() if own.sizeless
     }
     state = replace(
         state,
@@ -334,7 +334,7 @@ class _Reader:
             yield
         except BdopsError as e:
             with self._changed:
-                self._failures[node.instance] = why_unread(e)
+                self._failures[node.instance] = describe_error(e)
                 self.kinds[node.instance] = _kind(e)
                 if e.code == CONNECTION_REFUSED:
                     self.refused.add(node.instance)
@@ -439,7 +439,7 @@ class _Reader:
             self._require_spare_capacity()
             return task()
         except TooManyRequestsError as e:
-            self.skipped[name] = why_unread(e)
+            self.skipped[name] = describe_error(e)
             raise
 
     def _require_spare_capacity(self) -> None:
@@ -576,7 +576,9 @@ class _Reader:
         """Of some unassigned copies: primaries, then one of each index and reason, then others, up to a limit."""
         self._state_done.wait(self.left_s())
         if self._state is None:
-            raise StateUnknown(f"needs the shards: {why_unread(self._state_error or TimeoutError('not read in time'))}")
+            raise StateUnknown(
+                f"needs the shards: {describe_error(self._state_error or TimeoutError('not read in time'))}"
+            )
         if asked := worth_explaining(self._state.shards, MAX_EXPLANATIONS):
             self._require_spare_capacity()
         return self.explain(self._renderer(), asked)
@@ -594,8 +596,8 @@ class _Reader:
                 explanations.append(self._explain(node, shard))
         except BdopsError as e:
             if not explanations:
-                raise StateUnknown(f"no explanation was to be had: {why_unread(e)}") from e
-            self.unexplained = f"stopped after {len(explanations)} of {len(asked)} requests: {why_unread(e)}"
+                raise StateUnknown(f"no explanation was to be had: {describe_error(e)}") from e
+            self.unexplained = f"stopped after {len(explanations)} of {len(asked)} requests: {describe_error(e)}"
         return tuple(filter(None, explanations))
 
     def _explain(self, node: Node, shard: Shard) -> Explanation | None:
@@ -648,7 +650,7 @@ def _expected(instance: Instance) -> ExpectedNode:
 
 
 def _silent(instance: Instance, error: BdopsError | str, kind: Any, refused: bool = False) -> Server:
-    text = error if isinstance(error, str) else why_unread(error)
+    text = error if isinstance(error, str) else describe_error(error)
     return Server(instance=instance.name, name=node_name(instance), error=text, error_kind=kind, refused=refused)
 
 

@@ -11,9 +11,9 @@ from bdops.components.es import parse
 from bdops.components.es.client import Node
 from bdops.components.es.names import name_lists
 from bdops.components.es.state import EsState, Recovery, Shard
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import BdopsError
-from bdops.sight import Sight
+from bdops.sight import ProgressTimeout
 
 ASK_S = 3.0
 """All nodes with such a copy are asked, and one of them may hang."""
@@ -69,7 +69,7 @@ class Recoveries:
         found = parse.explanation(told)
         # That a node with a copy takes no second one is no news. Nor is it that a restore has failed.
         telling = sorted(found.decisions, key=lambda d: d.decider in ("same_shard", "restore_in_progress"))
-        rules = listed((f"{d.node}: {d.decider}: {d.explanation}" for d in telling), 2)
+        rules = format_list((f"{d.node}: {d.decider}: {d.explanation}" for d in telling), 2)
         words = rules or told.get("move_explanation") or found.summary or "Elasticsearch names no rule"
         return f"{shard.name}: {words}"
 
@@ -143,7 +143,7 @@ class Meter:
 
 def watching(read: Callable[[], EsState]) -> Callable[[], EsState]:
     """`read` for one wait. It raises StateUnknown when the routing table stays unread, as without a master."""
-    sight = Sight("the routing table")
+    sight = ProgressTimeout("the routing table")
 
     def watched() -> EsState:
         state = read()

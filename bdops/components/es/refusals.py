@@ -17,9 +17,9 @@ from bdops.net.failures import (
     NO_POD,
     PLAIN_TEXT,
     TLS_NOT_AGREED,
+    body_excerpt,
     disagreement_hint,
     pod_is_gone,
-    start_of,
     untrusted_code,
     untrusted_hint,
     wants_certificate,
@@ -159,7 +159,7 @@ def no_json(status: int, raw: bytes, where: str) -> BdopsError:
     if raw.lstrip()[:1] != b"<":
         excerpt = repr(raw[:60].decode("utf-8", "replace")) if raw else "an empty body"
         return not_elasticsearch(where, f"HTTP {status} with {excerpt}")
-    page = start_of(raw) or f"HTTP {status}"
+    page = body_excerpt(raw) or f"HTTP {status}"
     if status in (502, 503, 504):
         return Unreachable(f"a proxy answers, and does not reach the node: {page}", where=where)
     return Unreachable(

@@ -14,9 +14,9 @@ from bdops.components.es.snapshots.parse import FAILED_MARKS, PROVED_MARKS, dril
 from bdops.components.es.snapshots.repository import asked_again
 from bdops.components.es.state import Index, Repository, Snapshot
 from bdops.errors import BdopsError, StateUnknown
-from bdops.readings.reading import read_all, why_unread
+from bdops.readings.reading import describe_error, read_all
 from bdops.snapshots.record import SnapshotRecord
-from bdops.snapshots.restore_tests import open_failure
+from bdops.snapshots.restore_tests import unresolved_failure
 
 SNAPSHOT_PAGE = 25
 SNAPSHOT_PAGES = 8
@@ -67,7 +67,9 @@ class RepositoryReader:
             if found.error:
                 return found
             proved_at = max((record.proved_at for record in drills if record.proved_at), default=None)
-            return replace(found, proved_at=proved_at, failed_drill=open_failure(drills), lacks=self._lacks(found.name))
+            return replace(
+                found, proved_at=proved_at, failed_drill=unresolved_failure(drills), lacks=self._lacks(found.name)
+            )
 
         return read
 
@@ -91,7 +93,7 @@ class RepositoryReader:
                 params = {**params, "after": body["next"]}
         except BdopsError as e:
             # That older ones do not come in time, when there is a good one, is no fault of the repository.
-            error = None if read_enough(found, ()) else why_unread(e)
+            error = None if read_enough(found, ()) else describe_error(e)
         newest_first = tuple(sorted(found, key=lambda s: s.started_at, reverse=True))
         return replace(repository, error=error, damaged=damaged, snapshots=newest_first, complete=complete)
 

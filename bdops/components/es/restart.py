@@ -12,7 +12,7 @@ from bdops.components.es.standing import MASTER, MOUNTING, Roles, holds_data, ma
 from bdops.components.es.state import EsState, ExpectedNode, Shard
 from bdops.core.actor import DONE, Progress, pending
 from bdops.core.plan import Target
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 ALLOCATION_PRIMARIES = "allocation-primaries"
 FLUSH = "flush"
@@ -100,7 +100,7 @@ def consequences(state: EsState, instances: Collection[str], verb: str) -> tuple
         found.append(f"{plural(primaries, 'primary', 'primaries')} of {plural(len(shards), 'shard')} move to replicas")
     away = sorted({s.index for s in shards if started[s.index, s.shard] < 2})
     if away:
-        found.append(f"no other copy is started, away while their node is: {listed(away)}")
+        found.append(f"no other copy is started, away while their node is: {format_list(away)}")
     if state.master in nodes:
         found.append(f"one election: {state.master} is the elected master")
     if verb == "restart" and shards:
@@ -218,4 +218,4 @@ def _lost_by(shard: Shard) -> str | None:
 
 
 def _some(shards: list[Shard]) -> str:
-    return listed((s.name for s in shards), 3)
+    return format_list((s.name for s in shards), 3)

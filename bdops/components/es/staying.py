@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from bdops.components.es.state import EsState
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 _WITHOUT_DATA = ("INDEX_CREATED", "NEW_INDEX_RESTORED")
 """Why a primary has no node that never had one."""
@@ -50,7 +50,7 @@ class LostShards:
     def describe(self, nodes: Collection[str]) -> str | None:
         """Return a sentence on those shards, or None if there are none."""
         left = self.on(nodes)
-        return f"the last copy of {listed(left, 3)} may be on disk there, and does not move" if left else None
+        return f"the last copy of {format_list(left, 3)} may be on disk there, and does not move" if left else None
 
 
 def only_there(state: EsState, down: Collection[str], live: Collection[str]) -> dict[str, list[str]]:
@@ -93,6 +93,6 @@ def held_by_snapshot(state: EsState, nodes: Collection[str]) -> str | None:
     holders = {node for _, node in held}
     names = (f"{r.repository}/{r.name}" for r in state.running_snapshots or () if holders & r.writing.keys())
     return (
-        f"{plural(len(held), 'shard')} of {listed(sorted(holders), 3)} may not move until written to the snapshot "
-        f"{listed(names, 2)}"
+        f"{plural(len(held), 'shard')} of {format_list(sorted(holders), 3)} may not move until written to the snapshot "
+        f"{format_list(names, 2)}"
     )

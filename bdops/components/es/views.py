@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bdops.components.es import lists
 from bdops.components.es.state import EsState
 from bdops.core.listing import Listing, Values
-from bdops.core.traces import PROCESS, SETTING, Dated, Traces, Traits
+from bdops.core.traces import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
 from bdops.core.units import plural
 
 
@@ -22,25 +22,25 @@ LISTS: tuple[Listing[EsState], ...] = (
 )
 
 
-def _traits(state: EsState) -> Iterator[Traits]:
+def _traits(state: EsState) -> Iterator[Attributes]:
     if state.indices is not None:
-        yield Traits(
+        yield Attributes(
             "index", "", {i.name: plural(i.shards, "shard") + ("" if i.open else ", closed") for i in state.indices}
         )
     for index in state.indices or ():
         own = {"replicas": str(index.replicas), "blocks": ", ".join(index.blocks), **index.allocation}
-        yield Traits(SETTING, f"index {index.name}", {key: value for key, value in own.items() if value})
+        yield Attributes(SETTING, f"index {index.name}", {key: value for key, value in own.items() if value})
     if state.settings:
-        yield Traits(SETTING, "cluster (persistent)", state.settings.persistent)
-        yield Traits(SETTING, "cluster (transient)", state.settings.transient)
+        yield Attributes(SETTING, "cluster (persistent)", state.settings.persistent)
+        yield Attributes(SETTING, "cluster (transient)", state.settings.transient)
 
 
-def _dated(state: EsState) -> Iterator[Dated]:
-    yield from (Dated(PROCESS, s.instance, s.started_at) for s in state.servers or () if s.started_at)
-    yield from (Dated("index", i.name, i.created_at) for i in state.indices or () if i.created_at)
+def _dated(state: EsState) -> Iterator[StartTime]:
+    yield from (StartTime(PROCESS, s.instance, s.started_at) for s in state.servers or () if s.started_at)
+    yield from (StartTime("index", i.name, i.created_at) for i in state.indices or () if i.created_at)
 
 
-TRACES: Traces[EsState] = Traces(
+TRACES: ChangeTracking[EsState] = ChangeTracking(
     traits=_traits,
     dated=_dated,
     blind="of an index, bdops compares only replicas, blocks and allocation. It does not see mappings or templates",

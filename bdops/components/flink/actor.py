@@ -11,7 +11,7 @@ from functools import partial
 from types import MappingProxyType
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.flink import gates, losses, restart, standing
 from bdops.components.flink.read import read_state
 from bdops.components.flink.savepoints import planning, running
@@ -21,16 +21,16 @@ from bdops.components.flink.savepoints.writing import failure_of
 from bdops.components.flink.settings import TASKMANAGER
 from bdops.components.flink.state import FlinkState
 from bdops.components.flink.yarn_cluster import cluster_of
-from bdops.core.actor import DONE, Act, ActContext, ActTable, BaseActor, Leftover, Progress
+from bdops.core.actor import DONE, Action, ActionContext, ActionTable, BaseDriver, Progress, StaleSetting
 from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment
 from bdops.core.plan import Step, Target
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import OperationFailed, Refused, Unreachable
 from bdops.snapshots.effects import SNAPSHOT_EFFECTS
-from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, DRILL, MARK
+from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, MARK, RESTORE_TEST
 
 READ_S = 30.0
 UPGRADE_GAP_S = 600.0
@@ -45,11 +45,11 @@ WAY_BACK = {
     CREATE: "the savepoint stays: `bdops flink savepoint prune` deletes savepoints",
     DELETE: "a savepoint that was deleted is gone",
     MARK: "the note stays: `bdops flink savepoint hold` and `release` change it",
-    **dict.fromkeys((DRILL, COMPARE, CLEAN_UP), "a drill ends its own job"),
+    **dict.fromkeys((RESTORE_TEST, COMPARE, CLEAN_UP), "a drill ends its own job"),
 }
 
 
-class FlinkActor(BaseActor):
+class FlinkActor(BaseDriver):
     """See core.actor.Actor. A cluster has no id of its own: it is known by its name in the inventory."""
 
     component = "flink"
@@ -81,7 +81,7 @@ class FlinkActor(BaseActor):
     def gate(self, state: FlinkState, baseline: Mapping[str, Any]) -> GateFacts:
         return gates.gate_facts(state, baseline.get("wounded", ()))
 
-    def taken_for_down(self, state: FlinkState) -> Collection[str]:
+    def presumed_down(self, state: FlinkState) -> Collection[str]:
         return [one.name for one in state.jobmanagers or () if one.answers is False]
 
     def down(self, state: FlinkState) -> Mapping[str, str]:
@@ -112,23 +112,23 @@ class FlinkActor(BaseActor):
     def consequences(self, state: FlinkState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return restart.consequences(state, instances, verb)
 
-    def back(self, state: FlinkState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: FlinkState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
-        return restart.back(state, step.instance, act, baseline)
+        return restart.verify_started(state, step.instance, act, baseline)
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         return tuple(planning.obstacles(self.read(timeout_s=request_timeout(READ_S)), step))
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         in_vault = {name: partial(self._vault_action, step, name) for name in (TRY_JAR, STOP, START, *SNAPSHOT_EFFECTS)}
-        return {restart.CHECKPOINT: lambda: Act(self._checkpoint), **in_vault, CREATE: partial(self._creation, step)}
+        return {restart.CHECKPOINT: lambda: Action(self._checkpoint), **in_vault, CREATE: partial(self._creation, step)}
 
-    def _creation(self, step: Step) -> Act:
+    def _creation(self, step: Step) -> Action:
         """Return the vault's action, which passes over a job that somebody has ended since the plan."""
         create = self._vault_action(step, CREATE)
 
-        def perform(step: Step, context: ActContext) -> None:
-            saving = arguments_of(step, Saving)
+        def perform(step: Step, context: ActionContext) -> None:
+            saving = step_arguments(step, Saving)
             if planning.has_ended_on_purpose(self._recent_state(), saving):
                 context.say(f"{saving.job} has finished or was cancelled, so it gets no savepoint")
                 self._passed_over.add(step.id)
@@ -142,8 +142,8 @@ class FlinkActor(BaseActor):
 
         return replace(create, perform=perform, progress=progress)
 
-    def _vault_action(self, step: Step, name: str) -> Act:
-        return self.vault(arguments_of(step, OfList).destination).act(step, name)
+    def _vault_action(self, step: Step, name: str) -> Action:
+        return self.vault(step_arguments(step, OfList).destination).act(step, name)
 
     def effects(self) -> Mapping[str, Effect]:
         stop = Destroys("the tasks of running jobs", self._stop_losses)
@@ -161,7 +161,7 @@ class FlinkActor(BaseActor):
         return losses.interrupted_jobs(self._recent_state(), query.step.instance or "")
 
     def _start_losses(self, query: LossQuery) -> Iterator[Loss]:
-        starting = arguments_of(query.step, Starting)
+        starting = step_arguments(query.step, Starting)
         yield from losses.state_left_behind(starting)
         if not self._has_just_stopped(query, starting):
             yield from losses.forgotten_runs(self._recent_state(), starting)
@@ -178,7 +178,7 @@ class FlinkActor(BaseActor):
         """Return the state that the plan or the safety check has just read."""
         return self._state or self.read(timeout_s=request_timeout(READ_S))
 
-    def _checkpoint(self, step: Step, context: ActContext) -> None:
+    def _checkpoint(self, step: Step, context: ActionContext) -> None:
         """It only saves work: whether the last checkpoints are good enough is for the gate to say, after this."""
         hit = gates.hit_by(self.read(timeout_s=request_timeout(READ_S)), [step.name])
         open_pages: dict[str, str] = {}
@@ -200,15 +200,15 @@ class FlinkActor(BaseActor):
         except (OperationFailed, Unreachable):
             without += open_pages.values()
         if without:
-            context.say(f"no new checkpoint of {listed(without, 4)}: the last one is used")
+            context.say(f"no new checkpoint of {format_list(without, 4)}: the last one is used")
 
-    def leftovers(self, state: FlinkState) -> tuple[Leftover, ...]:
+    def stale_settings(self, state: FlinkState) -> tuple[StaleSetting, ...]:
         harm = "a drill's job takes slots, and reads its sources"
         drills = (job for job in state.jobs or () if job.is_drill and not job.ended)
         return tuple(
-            Leftover(component="flink", object=job.name, key="drill", value=job.id, harm=harm) for job in drills
+            StaleSetting(component="flink", object=job.name, key="drill", value=job.id, harm=harm) for job in drills
         )
 
-    def clear(self, leftover: Leftover) -> None:
+    def clear(self, leftover: StaleSetting) -> None:
         job = self.cluster.job(leftover.value)
         running.cancel(self.cluster.at(job.jobmanager if job else None), leftover.value)

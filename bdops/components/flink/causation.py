@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from bdops.components.flink.state import NO_LEADER, WITHOUT_HA
-from bdops.core.why import Causation, Tier, Used
+from bdops.core.why import Causation, ExternalDependency, Tier
 
 OF_A_JOB = (
-    Used(("KAFKA_OFFLINE_PARTITIONS", "KAFKA_UNDER_MIN_ISR"), named=True),
-    Used(("KAFKA_UNDER_MIN_ISR",), sign="NotEnoughReplicas"),
-    Used(("HDFS_SAFE_MODE",), sign="SafeModeException|safe mode"),
-    Used(("HDFS_MISSING_BLOCKS",), sign="BlockMissingException"),
-    Used(("HDFS_QUOTA",), sign="QuotaExceededException"),
-    Used(("HDFS_ACTIVE_NAMENODE",), sign="StandbyException"),
-    Used(("ES_READ_ONLY_BLOCK",), sign="cluster_block_exception"),
+    ExternalDependency(("KAFKA_OFFLINE_PARTITIONS", "KAFKA_UNDER_MIN_ISR"), named=True),
+    ExternalDependency(("KAFKA_UNDER_MIN_ISR",), sign="NotEnoughReplicas"),
+    ExternalDependency(("HDFS_SAFE_MODE",), sign="SafeModeException|safe mode"),
+    ExternalDependency(("HDFS_MISSING_BLOCKS",), sign="BlockMissingException"),
+    ExternalDependency(("HDFS_QUOTA",), sign="QuotaExceededException"),
+    ExternalDependency(("HDFS_ACTIVE_NAMENODE",), sign="StandbyException"),
+    ExternalDependency(("ES_READ_ONLY_BLOCK",), sign="cluster_block_exception"),
 )
 """By what a job's error says: its source, its sink, or where its checkpoints go."""
 
@@ -41,13 +41,13 @@ CAUSATION = Causation(
     repeats={"FLINK_HA_OFF": "gone when it stops"},
     only_critical=frozenset({"FLINK_CHECKPOINT_FOLDER"}),
     used={
-        "FLINK_JOBMANAGER": (Used(("ZK_QUORUM", "ZK_LEADER"), sign=NO_LEADER),),
-        "FLINK_JOB_MISSING": (Used(("FLINK_HA_OFF",), sign=WITHOUT_HA),),
+        "FLINK_JOBMANAGER": (ExternalDependency(("ZK_QUORUM", "ZK_LEADER"), sign=NO_LEADER),),
+        "FLINK_JOB_MISSING": (ExternalDependency(("FLINK_HA_OFF",), sign=WITHOUT_HA),),
         "FLINK_JOB_RESTARTING": OF_A_JOB,
         "FLINK_JOB_FAILED": OF_A_JOB,
         "FLINK_CHECKPOINT_AGE": (
-            Used(("HDFS_SAFE_MODE", "HDFS_ACTIVE_NAMENODE")),
-            Used(("ZK_QUORUM",), sign="Failure to finalize"),
+            ExternalDependency(("HDFS_SAFE_MODE", "HDFS_ACTIVE_NAMENODE")),
+            ExternalDependency(("ZK_QUORUM",), sign="Failure to finalize"),
         ),
     },
     unseen={

@@ -16,11 +16,11 @@ from bdops.components.flink.jobmanagers import playing
 from bdops.components.flink.read_jobs import checkpoints_of, overview
 from bdops.components.flink.settings import JOBMANAGER, Settings
 from bdops.components.flink.state import Checkpoints, Failure, Job
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.model import Deployment, Instance
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration
-from bdops.errors import BdopsError, ConfigError, OperationFailed, StillGoing, Unreachable
+from bdops.errors import BdopsError, ConfigError, OperationFailed, StillRunning, Unreachable
 from bdops.net.failover import Failover
 
 T = TypeVar("T")
@@ -122,7 +122,9 @@ class FlinkCluster:
     def failures(self, id: str) -> tuple[Failure, ...]:
         return parse.failures(self.call("GET", f"/jobs/{id}/exceptions"), time.time() * 1000)
 
-    def until(self, context: ActContext, what: str, probe: Callable[[], T | None], timeout_s: float | None = None) -> T:
+    def until(
+        self, context: ActionContext, what: str, probe: Callable[[], T | None], timeout_s: float | None = None
+    ) -> T:
         """The first answer of `probe` that is not None. Raises OperationFailed when `what` does not come in time."""
         limit_s = self.settings.restart.savepoint_timeout_s if timeout_s is None else timeout_s
         began = heard = time.monotonic()
@@ -137,7 +139,7 @@ class FlinkCluster:
                     raise
                 trouble = f": {e.message}"
             if time.monotonic() - began > limit_s:
-                raise StillGoing(
+                raise StillRunning(
                     f"waited {format_duration(limit_s)} for {what}{trouble}",
                     where=self.deployment.name,
                     hint="`bdops flink jobs` shows how the job is; `bdops jobs resume` waits again",

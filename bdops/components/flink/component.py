@@ -5,14 +5,14 @@ from __future__ import annotations
 from bdops.components.flink.causation import CAUSATION
 from bdops.components.flink.checks import CHECKS
 from bdops.components.flink.gates import READINGS, RULES, gate_facts
-from bdops.components.flink.log_lines import MESSAGES
+from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.ports import DOORS
 from bdops.components.flink.standing import serving
 from bdops.components.flink.state import FlinkState
 from bdops.components.flink.views import LISTS, TRACES, work
-from bdops.core.actor import Actor
+from bdops.core.actor import Driver
 from bdops.core.component import Component
-from bdops.core.discovery import Discovery, Entrance
+from bdops.core.discovery import Discoverer, Discovery
 from bdops.core.model import Deployment, Instance
 from bdops.readings.check_texts import with_texts
 
@@ -23,7 +23,7 @@ def _read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset
     return read_state(deployment, timeout_s=timeout_s, readings=readings)
 
 
-def _actor(deployment: Deployment, pool: object) -> Actor[FlinkState]:
+def _actor(deployment: Deployment, pool: object) -> Driver[FlinkState]:
     from bdops.components.flink.actor import FlinkActor
 
     return FlinkActor(deployment)
@@ -42,17 +42,17 @@ COMPONENT: Component[FlinkState] = Component(
     state=FlinkState,
     checks=with_texts(CHECKS),
     causation=CAUSATION,
-    stands_on=("yarn", "hdfs", "kafka", "es", "zk"),
+    depends_on=("yarn", "hdfs", "kafka", "es", "zk"),
     read_state=_read_state,
     serving=serving,
     gate=gate_facts,
     gate_rules=RULES,
     gate_readings=READINGS,
-    actor=_actor,
-    messages=MESSAGES,
-    entrance=Entrance(ask=discover, port="rest_port", role="jobmanager"),
-    doors=DOORS,
+    driver=_actor,
+    messages=LOG_RULES,
+    discoverer=Discoverer(ask=discover, port="rest_port", role="jobmanager"),
+    endpoints=DOORS,
     lists=LISTS,
-    traces=TRACES,
+    changes=TRACES,
     work=work,
 )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bdops.components.flink import parse
 from bdops.components.flink.client import Rest
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
-from bdops.core.discovery import Discovery, FoundServer, place_of
+from bdops.core.discovery import DiscoveredServer, Discovery, reachable_address
 from bdops.core.model import Instance
 from bdops.errors import UsageError
 
@@ -23,10 +23,10 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
             hint="write it by hand: `bdops docs flink` says how",
         )
     # Several TaskManagers of one host are one service.
-    hosts = sorted({place_of((one.host,), asked) for one in told if one.host})
+    hosts = sorted({reachable_address((one.host,), asked) for one in told if one.host})
     servers = [
-        FoundServer(address=asked, roles=(JOBMANAGER,), settings={"rest_port": instance.settings.rest_port}),
-        *(FoundServer(address=host, roles=(TASKMANAGER,)) for host in hosts),
+        DiscoveredServer(address=asked, roles=(JOBMANAGER,), settings={"rest_port": instance.settings.rest_port}),
+        *(DiscoveredServer(address=host, roles=(TASKMANAGER,)) for host in hosts),
     ]
     notes = ["Flink's jobs are not written here: add those that must run, with their jars, below `jobs`"]
     if parse.setup(entries, {}).ha != "none":

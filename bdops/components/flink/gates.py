@@ -19,7 +19,7 @@ from bdops.components.flink.state import FlinkState, Job, TaskManager
 from bdops.core.gate import SERVER_RUNS_RULE, Budget, GateFacts, Member, Obstacle, Permission, Pool
 from bdops.core.indexes import per_state
 from bdops.core.shell import command
-from bdops.core.units import format_duration, listed
+from bdops.core.units import format_duration, format_list
 
 UNKNOWN, NO_STANDBY, JOBS_LOST, NO_TAKEOVER = (
     "FLINK_UNKNOWN",
@@ -175,7 +175,8 @@ def _restarts(state: FlinkState) -> dict[str, str]:
             hit[name].append(job)
     again = "a sink that is not exactly-once writes again what came after it"
     return {
-        name: f"{listed((job.name for job in jobs), 4)} may restart from the last checkpoint{_back(jobs)}, and {again}"
+        name: f"{format_list((job.name for job in jobs), 4)} may restart from the last checkpoint{_back(jobs)}, "
+        f"and {again}"
         for name, jobs in hit.items()
     }
 
@@ -199,7 +200,7 @@ def _standby(state: FlinkState, jobmanagers: frozenset[str]) -> Iterator[Budget]
 
 
 def _of_the_leader(state: FlinkState) -> Iterator[Obstacle]:
-    jobs = listed((job.name for job in standing.live(state)), 4)
+    jobs = format_list((job.name for job in standing.live(state)), 4)
     without_ha = frozenset(one.name for one in state.jobmanagers or () if one.setup and one.setup.ha == "none")
     if jobs and without_ha:
         harm = "HA is off, and they would be gone. Stop each with `bdops flink job stop` first"
@@ -220,7 +221,7 @@ def _unmatched(state: FlinkState) -> Iterator[Obstacle]:
     missing = standing.lost(state).keys() - {one.instance for one in state.taskmanagers or ()}
     if busy and missing:
         harm = "bdops cannot tell on which host of the inventory these tasks run: it may be this one"
-        yield Obstacle(UNKNOWN, listed(busy, 3), harm, Permission.UNKNOWN, frozenset(missing), acceptable=True)
+        yield Obstacle(UNKNOWN, format_list(busy, 3), harm, Permission.UNKNOWN, frozenset(missing), acceptable=True)
 
 
 def _silent(state: FlinkState) -> Iterator[Obstacle]:
@@ -233,7 +234,9 @@ def _silent(state: FlinkState) -> Iterator[Obstacle]:
                 "its TaskManager is silent and may still wake, and a stop may lose the job or its state. "
                 "Flink drops that TaskManager after `heartbeat.timeout`"
             )
-            yield Obstacle(UNKNOWN, listed(held, 3), harm, Permission.WAIT, frozenset({one.instance}), acceptable=True)
+            yield Obstacle(
+                UNKNOWN, format_list(held, 3), harm, Permission.WAIT, frozenset({one.instance}), acceptable=True
+            )
 
 
 def _comes_back(state: FlinkState, job: Job) -> bool:

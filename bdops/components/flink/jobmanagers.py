@@ -11,7 +11,7 @@ from bdops.components.flink.state import NO_LEADER, JobManager
 from bdops.core.model import Deployment, Instance
 from bdops.errors import BdopsError
 from bdops.net.failures import HttpFailed, NoConnection, NotHttp, TlsFailed
-from bdops.readings.reading import read_all, why_unread
+from bdops.readings.reading import describe_error, read_all
 
 
 def playing(deployment: Deployment, role: str) -> list[Instance]:
@@ -28,7 +28,7 @@ def read_jobmanager(name: str, connect: Callable[[], Rest]) -> JobManager:
     except BdopsError as e:
         if isinstance(e, Rejected) and e.message == NO_LEADER:
             return JobManager(name=name, error=NO_LEADER)
-        return JobManager(name=name, answers=False if _is_down(e) else None, error=why_unread(e))
+        return JobManager(name=name, answers=False if _is_down(e) else None, error=describe_error(e))
 
 
 def _is_down(error: BdopsError) -> bool:

@@ -13,7 +13,7 @@ from bdops.components.flink.standing import short
 from bdops.components.flink.state import FlinkState, Job
 from bdops.core.result import Column, Report, Status, Table
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import StateUnknown
 
 _SERVER_COLUMNS = (
@@ -38,7 +38,8 @@ def status(state: FlinkState) -> Report:
         "ha": setup.ha if setup and not state.on_yarn else None,
         "slots": sum(one.slots or 0 for one in working) if told else None,
         "free slots": sum(one.free_slots or 0 for one in working) if told else None,
-        "jobs": listed(f"{n} {kind}" for kind, n in Counter(job.state for job in state.jobs or ()).items()) or None,
+        "jobs": format_list(f"{n} {kind}" for kind, n in Counter(job.state for job in state.jobs or ()).items())
+        or None,
     }
     rows = list(_servers(state))
     well = sum(row["state"] in ("leader", "standby", "up", "working") for row in rows)
@@ -61,7 +62,7 @@ def _servers(state: FlinkState) -> Iterator[dict[str, Any]]:
         proxy = one.port_shut and f"read through YARN's proxy: {one.port_shut}"
         own = (job.name for job in standing.live(state) if job.jobmanager == one.name)
         row = {"server": short(one.name), "state": how, "version": one.version, "problem": one.error or proxy}
-        yield row | ({"jobs": listed(own, 3) or None} if state.on_yarn else {})
+        yield row | ({"jobs": format_list(own, 3) or None} if state.on_yarn else {})
     names = {job.id: job.name for job in state.jobs or ()}
     for task in sorted(state.taskmanagers or (), key=lambda task: task.instance or task.id):
         yield {
@@ -69,7 +70,7 @@ def _servers(state: FlinkState) -> Iterator[dict[str, Any]]:
             "state": "silent" if standing.is_silent(state, task) else "working",
             "slots": task.slots,
             "free": task.free_slots,
-            "jobs": listed(dict.fromkeys(names.get(id, id) for id in task.jobs or ()), 3) or None,
+            "jobs": format_list(dict.fromkeys(names.get(id, id) for id in task.jobs or ()), 3) or None,
             "problem": None if task.instance else "not in the inventory",
             "id": task.id,
         }
@@ -99,7 +100,7 @@ def jobs(state: FlinkState, *, ended: bool = False) -> Report:
         status="unknown" if untold else "ok",
         summary=f"{sum(job.whole for job in live)} of {plural(len(live), 'job')} with all tasks running"
         + (" or finished" if any(job.whole and job.tasks_finished for job in live) else "")
-        + (f"; not known of {listed(untold, 4)}" if untold else ""),
+        + (f"; not known of {format_list(untold, 4)}" if untold else ""),
         tables=(Table(name="jobs", columns=_JOB_COLUMNS, rows=rows, empty="no jobs"),),
     )
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from functools import partial
 
-from bdops.core.log_messages import LogMessages
-from bdops.readings.log_texts import build_matcher, read_parts, read_troubles
+from bdops.core.log_messages import LogRules
+from bdops.readings.log_texts import build_matcher, load_rules, load_subsystems
 
 _FAILED = (
     r"(?=.*(?:(?:to|terminal state) FAILED|Decline checkpoint|Failed to trigger|Error while processing Acknowledge))"
@@ -14,11 +14,11 @@ _FAILED = (
 )
 """Flink logs failed tasks and checkpoints as warnings or news. Those that are results must not hide their cause."""
 
-MESSAGES = LogMessages(
-    troubles=partial(read_troubles, "flink"),
+LOG_RULES = LogRules(
+    troubles=partial(load_rules, "flink"),
     build_matcher=build_matcher,
     start="(Version: ",
     failed=_FAILED,
     stopped="RECEIVED SIGNAL 15",
-    parts=partial(read_parts, "flink"),
+    parts=partial(load_subsystems, "flink"),
 )

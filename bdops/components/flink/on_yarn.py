@@ -19,7 +19,7 @@ from bdops.components.flink.state import FlinkState, Job, JobManager
 from bdops.core.model import Deployment, Instance, Tls
 from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError
-from bdops.readings.reading import read_all, why_unread
+from bdops.readings.reading import describe_error, read_all
 
 APPLICATIONS = "/ws/v1/cluster/apps?applicationTypes=Apache%20Flink"
 UNFINISHED, ENDED = "states=NEW,NEW_SAVING,SUBMITTED,ACCEPTED,RUNNING", "states=FINISHED,FAILED,KILLED"
@@ -142,7 +142,7 @@ def _read(
                 stuck = stuck_results(rest, found.setup)
                 jobs = with_details(rest, *overview(rest), until=until, restarts=restarts, pressure=pressure)
         except BdopsError as e:
-            return _Told(replace(found, error=why_unread(e)))
+            return _Told(replace(found, error=describe_error(e)))
         return _Told(replace(found, port_shut=shut), tuple(replace(job, jobmanager=app.name) for job in jobs), stuck)
     # YARN says that it runs: this machine may only have no way to it.
     return _Told(replace(found, answers=found.answers or None))

@@ -12,7 +12,7 @@ from itertools import pairwise
 from typing import Any
 
 from bdops.components.flink.state import Checkpoint, Checkpoints, Failure, Job, Setup, TaskManager
-from bdops.core.java_traces import calls_of, thrown_in
+from bdops.core.java_traces import parse_trace, trace_frames
 from bdops.core.redaction import redact
 
 Json = Mapping[str, Any]
@@ -237,7 +237,7 @@ def failures(told: Json, now_ms: float) -> tuple[Failure, ...]:
 def _calls(stack: str) -> tuple[str, ...]:
     every = [
         call
-        for call in dict.fromkeys(calls_of(thrown_in(stack.splitlines())))
+        for call in dict.fromkeys(trace_frames(parse_trace(stack.splitlines())))
         if not call.startswith(("java.", "jdk."))
     ]
     return tuple(dict.fromkeys((*every[:CALLS_KEPT], *every[-CALLS_KEPT:])))

@@ -8,12 +8,12 @@ from functools import partial
 from bdops.components.flink.client import Rejected, Rest
 from bdops.components.flink.settings import JOBMANAGER, RESOURCEMANAGER, Settings
 from bdops.components.flink.state import NO_LEADER
-from bdops.core.door import Door, Doors, Sign
+from bdops.core.door import Endpoint, Endpoints, Signature
 from bdops.core.model import Instance
 
 REST_PORT = "Flink's REST port"
 SIGNS = (
-    Sign(
+    Signature(
         system=REST_PORT,
         ask=b"GET /config HTTP/1.0\r\nHost: bdops\r\n\r\n",
         answer=rb'"flink-version"|due to an ongoing leader election',
@@ -21,21 +21,21 @@ SIGNS = (
 )
 
 
-def ports(instance: Instance) -> Sequence[Door]:
+def ports(instance: Instance) -> Sequence[Endpoint]:
     if not instance.roles & {JOBMANAGER, RESOURCEMANAGER}:
         return []
     settings: Settings = instance.settings
     own = JOBMANAGER in instance.roles
     return [
-        Door(
+        Endpoint(
             name="REST",
-            enter=partial(_enter if own else _enter_yarn, instance),
+            probe=partial(_enter if own else _enter_yarn, instance),
             address=instance.host.address,
             port=settings.rest_port,
             port_key="rest_port",
             usual_ports=(8081,) if own else (8088, 8090),
             system=REST_PORT if own else None,
-            is_web=True,
+            is_http=True,
             login=settings.user,
             tls=settings.tls,
         )
@@ -57,4 +57,4 @@ def _enter_yarn(instance: Instance, timeout_s: float) -> str:
         return f"a ResourceManager, {rest.get('/ws/v1/cluster/info').get('clusterInfo', {}).get('haState')}"
 
 
-DOORS = Doors(of=ports, signs=SIGNS)
+DOORS = Endpoints(of=ports, signatures=SIGNS)

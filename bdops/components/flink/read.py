@@ -14,7 +14,7 @@ from bdops.components.flink import parse, read_flow, standing
 from bdops.components.flink.client import Rest
 from bdops.components.flink.jobmanagers import playing, read_jobmanagers
 from bdops.components.flink.leader import leader_of
-from bdops.components.flink.log_lines import MESSAGES
+from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.read_jobs import AT_ONCE, overview, stuck_results, with_details
 from bdops.components.flink.savepoints.catalogue import read_standings
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER, Settings
@@ -56,7 +56,7 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
         if down and (left_s := began + timeout_s - time.monotonic()) > 0:
             from bdops.readings.server_logs import read_logs
 
-            state = replace(state, logs=read_logs(deployment, down, MESSAGES, timeout_s=left_s))
+            state = replace(state, logs=read_logs(deployment, down, LOG_RULES, timeout_s=left_s))
     return state
 
 

@@ -10,7 +10,7 @@ from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
 from bdops.components.flink.state import FlinkState, Job
 from bdops.core.actor import DONE, Progress, pending
 from bdops.core.plan import Target
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 CHECKPOINT = "checkpoint"
 """The act before a stop: the jobs that will restart write a checkpoint, so that they have little to do again."""
@@ -36,7 +36,7 @@ def targets(state: FlinkState, instances: Collection[str], verb: str) -> tuple[T
             leads = name == state.leader
             rank, note = (5, "it leads") if leads else (4, "a standby" if state.leader else "it may lead")
         else:
-            rank, note = (3, f"runs {listed((job.name for job in hit), 3)}") if hit else (2, "it is idle")
+            rank, note = (3, f"runs {format_list((job.name for job in hit), 3)}") if hit else (2, "it is idle")
         found.append(
             Target(
                 name=name,
@@ -59,7 +59,7 @@ def consequences(state: FlinkState, instances: Collection[str], verb: str) -> tu
     jobs = standing.live(state)
     if moving := gates.hit_by(state, gates.up(state, TASKMANAGER).intersection(instances)):
         said.append(
-            f"{plural(len(moving), 'job')} ({listed((job.name for job in moving), 4)}) will restart from a new "
+            f"{plural(len(moving), 'job')} ({format_list((job.name for job in moving), 4)}) will restart from a new "
             "checkpoint, once for each wave of TaskManagers with their tasks"
         )
     if jobs and (leaders := gates.may_lead(state).intersection(instances)):
@@ -90,7 +90,7 @@ def baseline(state: FlinkState) -> dict[str, Any]:
     }
 
 
-def back(state: FlinkState, instance: str, act: str, before: Mapping[str, Any]) -> Progress:
+def verify_started(state: FlinkState, instance: str, act: str, before: Mapping[str, Any]) -> Progress:
     """Whether a server serves; after a restart also whether each job runs, from a state no older than it had."""
     manages = instance in standing.expected(state, JOBMANAGER)
     own = next((one for one in state.jobmanagers or () if one.name == instance), None)

@@ -13,7 +13,7 @@ from typing import ClassVar, Literal
 
 from bdops.components.flink.settings import RESTART_WINDOW_S
 from bdops.core.log_messages import ServerLog
-from bdops.snapshots.standing import SnapshotStanding
+from bdops.snapshots.standing import SnapshotStatus
 
 FORBID = {"extra": "forbid"}
 WITHOUT_HA = "without HA"
@@ -297,7 +297,7 @@ class FlinkState:
     jvms: Jvms | None = None
     jobs: tuple[Job, ...] | None = None
     stuck_results: tuple[str, ...] | None = None
-    savepoints: Mapping[str, SnapshotStanding] | None = None
+    savepoints: Mapping[str, SnapshotStatus] | None = None
     logs: tuple[ServerLog, ...] | None = None
     unread: Mapping[str, str] = field(default_factory=dict)
 

@@ -11,7 +11,7 @@ from bdops.components.flink.checks.steps import ENDED_BY
 from bdops.components.flink.state import FlinkState, Job
 from bdops.core.checks import WORTH_A_LOOK, Severity, run_checks
 from bdops.core.listing import Listing, Values
-from bdops.core.traces import Traces, Traits
+from bdops.core.traces import Attributes, ChangeTracking
 from bdops.core.units import format_duration
 from bdops.core.why import Work
 
@@ -26,12 +26,14 @@ def _server(state: FlinkState, row: Values) -> list[str]:
 LISTS: tuple[Listing[FlinkState], ...] = (Listing("status", lists.status, servers=_server), Listing("jobs", lists.jobs))
 
 
-def _traits(state: FlinkState) -> Iterator[Traits]:
+def _traits(state: FlinkState) -> Iterator[Attributes]:
     if state.jobs is not None and not any(name.startswith("jobs/") for name in state.unread):
-        yield Traits("job", "", {job.name: job.id for job in standing.streaming(state)})
+        yield Attributes("job", "", {job.name: job.id for job in standing.streaming(state)})
 
 
-TRACES: Traces[FlinkState] = Traces(traits=_traits, blind="bdops does not compare Flink's configuration, or jars")
+TRACES: ChangeTracking[FlinkState] = ChangeTracking(
+    traits=_traits, blind="bdops does not compare Flink's configuration, or jars"
+)
 
 
 def work(state: FlinkState, word: str) -> list[Work]:

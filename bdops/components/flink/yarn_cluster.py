@@ -28,7 +28,7 @@ from bdops.components.flink.state import Job
 from bdops.core.model import Deployment
 from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, Unreachable
-from bdops.readings.reading import read_all, why_unread
+from bdops.readings.reading import describe_error, read_all
 
 
 def cluster_of(deployment: Deployment) -> FlinkCluster:
@@ -99,7 +99,7 @@ class YarnCluster(FlinkCluster):
             try:
                 found = applications_of(instance, self.settings, request_timeout(PROBE_S), which)
             except Unreachable as e:
-                errors[instance.host.name] = why_unread(e)
+                errors[instance.host.name] = describe_error(e)
                 continue
             self._resourcemanagers = [instance, *(other for other in self._resourcemanagers if other is not instance)]
             return found

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.hdfs import losses, restart
 from bdops.components.hdfs import progress as verify
 from bdops.components.hdfs.balancing import balancer, bandwidth
@@ -49,19 +49,19 @@ from bdops.components.hdfs.usage import rules as trash_rules
 from bdops.components.hdfs.web_files import WebFiles
 from bdops.core.actor import (
     DONE,
-    Act,
-    ActContext,
-    ActTable,
-    BaseActor,
-    Borrowed,
+    Action,
+    ActionContext,
+    ActionTable,
+    BaseDriver,
     GateTable,
-    NextStart,
+    Override,
     Progress,
     RestartRules,
+    StartupCheck,
     Ticket,
-    gate_of,
+    find_gate,
 )
-from bdops.core.board import Board
+from bdops.core.board import JobMarker
 from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Effect
 from bdops.core.model import Deployment
@@ -76,14 +76,14 @@ from bdops.errors import (
 )
 from bdops.hadoop import doors
 from bdops.hadoop.rpc import NotListening, RemoteError
-from bdops.hadoop.start_files import next_starts
+from bdops.hadoop.start_files import check_startup
 from bdops.hosts.service_acts import why_not_readable
 from bdops.hosts.ssh import SshPool
-from bdops.net.notices import NoticeBoard
-from bdops.readings.reading import read_all, why_unread
-from bdops.snapshots.arguments import OfSnapshot
-from bdops.snapshots.planning import Occasion
-from bdops.snapshots.record import RESTORE, SNAPSHOT_ACTS, SnapshotRecord, Vault
+from bdops.net.notices import NoteJobMarker
+from bdops.readings.reading import describe_error, read_all
+from bdops.snapshots.arguments import SnapshotArgs
+from bdops.snapshots.planning import RequestInfo
+from bdops.snapshots.record import RESTORE, SNAPSHOT_ACTIONS, Repository, SnapshotRecord
 
 READ_LIMIT_S = 6.0
 """How long a poll waits for a server that hangs, unless `--timeout` is larger. A job polls once a second."""
@@ -141,7 +141,7 @@ def _degraded_counts(state: HdfsState) -> tuple[int, ...]:
     return tuple(c.low_redundancy + c.missing for c in (state.replicated_blocks, state.ec_groups) if c is not None)
 
 
-class HdfsActor(BaseActor):
+class HdfsActor(BaseDriver):
     """One nameservice in a job: core.actor.Actor. It borrows what a decommission or the balancer needs."""
 
     component = "hdfs"
@@ -190,7 +190,7 @@ class HdfsActor(BaseActor):
         own, *beside = (found.values.get(n) or unread_state(a._deployment, found.unread[n]) for n, a in actors.items())
         return replace(own, beside=tuple(beside))
 
-    def read_for(self, acts: Collection[str]) -> None:
+    def limit_reads(self, acts: Collection[str]) -> None:
         """Emptying the trash needs no DataNodes, and no walk through all files."""
         self._namenodes_alone = set(acts) - {GATE} == {emptying.EMPTY_TRASH}
 
@@ -217,7 +217,7 @@ class HdfsActor(BaseActor):
         try:
             return replace(state, survey=survey(self, state))
         except BdopsError as e:
-            return replace(state, unread={**state.unread, "survey": why_unread(e)})
+            return replace(state, unread={**state.unread, "survey": describe_error(e)})
 
     def _surveyed(self, state: HdfsState) -> BlockSurvey:
         """Return the last walk through all files, or a new one when that is due."""
@@ -267,8 +267,8 @@ class HdfsActor(BaseActor):
     def down(self, state: HdfsState) -> Mapping[str, str]:
         return restart.down(self.view(state))
 
-    def next_starts(self, instances: Collection[str]) -> Mapping[str, NextStart]:
-        return next_starts(self._pool, [self._instances[name] for name in instances])
+    def check_startup(self, instances: Collection[str]) -> Mapping[str, StartupCheck]:
+        return check_startup(self._pool, [self._instances[name] for name in instances])
 
     def leads(self, state: HdfsState, instance: str) -> bool | None:
         return restart.leads_now(self.view(state), instance)
@@ -281,12 +281,12 @@ class HdfsActor(BaseActor):
             state = with_hosts_files(state, self._deployment, timeout_s=request_timeout(HOSTS_FILES_S))
         return (*restart_warnings(state, instances), *restart.consequences(self.view(state), instances, verb))
 
-    def back(self, state: HdfsState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: HdfsState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         """From the state alone. A DataNode in question is asked itself with the next reading."""
         assert step.instance is not None
         if step.role == "datanode":
             self._watch(step.instance)
-        return verify.back(self.view(state), step.instance, baseline)
+        return verify.verify_started(self.view(state), step.instance, baseline)
 
     def _watch(self, datanode: str) -> None:
         with self._lock:
@@ -294,34 +294,34 @@ class HdfsActor(BaseActor):
 
     # -- acting --------------------------------------------------------------------------------------------
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         return {
-            "failover": lambda: Act(self._fail_over, lambda state, s, _: verify.failed_over(self.view(state), s)),
-            "shutdown-upgrade": lambda: Act(self._shut_down, self._is_shut_down),
-            "roll-edits": lambda: Act(self._roll_edits, self._takes_edits),
+            "failover": lambda: Action(self._fail_over, lambda state, s, _: verify.failed_over(self.view(state), s)),
+            "shutdown-upgrade": lambda: Action(self._shut_down, self._is_shut_down),
+            "roll-edits": lambda: Action(self._roll_edits, self._takes_edits),
             ALLOW: lambda: _of_directory(self._allow),
             DISALLOW: lambda: _of_directory(self._disallow),
             RENAME: lambda: _of_directory(self._rename),
-            emptying.EMPTY_TRASH: lambda: Act(partial(emptying.empty, self._deployment)),
+            emptying.EMPTY_TRASH: lambda: Action(partial(emptying.empty, self._deployment)),
             balancer.BALANCE: lambda: self.balancer().act(),
             evening.EVEN: lambda: self.evener().act(),
             **dict.fromkeys(changing.ACTS, lambda: self.changer().act()),
             **{name: partial(self._leaving_action, name) for name in leaving.ACTS},
             **{name: partial(self._restore_action, step, name) for name in copying.ACTS},
-            **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTS - {RESTORE}},
+            **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS - {RESTORE}},
         }
 
     def effects(self) -> Mapping[str, Effect]:
         return losses.effects(self._deployment, self.service, self.changer)
 
-    def _leaving_action(self, name: str) -> Act:
+    def _leaving_action(self, name: str) -> Action:
         return self._leaver().act(name)
 
-    def _restore_action(self, step: Step, name: str) -> Act:
-        return self._copying(arguments_of(step, copying.Copy)).act(name)
+    def _restore_action(self, step: Step, name: str) -> Action:
+        return self._copying(step_arguments(step, copying.Copy)).act(name)
 
-    def _snapshot_action(self, step: Step, name: str) -> Act:
-        return self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
+    def _snapshot_action(self, step: Step, name: str) -> Action:
+        return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
 
     def _is_shut_down(self, state: HdfsState, step: Step, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
@@ -330,21 +330,21 @@ class HdfsActor(BaseActor):
             return DONE
         return verify.shut_down(self.view(state), step.instance, baseline)
 
-    def _roll_edits(self, step: Step, context: ActContext) -> None:
+    def _roll_edits(self, step: Step, context: ActionContext) -> None:
         with nameservice(self._deployment, timeout_s=min(context.timeout_s, 30.0)) as client:
             client.on_active(lambda n: n.roll_edits())
 
     def _takes_edits(self, state: HdfsState, step: Step, baseline: Mapping[str, Any]) -> Progress:
         return verify.takes_edits(self.view(state), step.instance or "", baseline)
 
-    def board(self) -> Board | None:
+    def job_marker(self) -> JobMarker | None:
         """Only where no host can keep the lease."""
         if any(not i.host.ssh.none for i in self._deployment.instances):
             return None
-        return NoticeBoard(lambda: directories(self._deployment))
+        return NoteJobMarker(lambda: directories(self._deployment))
 
     def ticket(self) -> Ticket | None:
-        return doors.ticket_of(self._settings, timeout_s=CALL_TIMEOUT_S)
+        return doors.kerberos_ticket(self._settings, timeout_s=CALL_TIMEOUT_S)
 
     def close(self) -> None:
         self._opened.close()
@@ -357,9 +357,9 @@ class HdfsActor(BaseActor):
             evening.EVEN: lambda: self.evener().obstacles(step),
             **dict.fromkeys(changing.ACTS, lambda: self.changer().obstacles(step)),
             emptying.EMPTY_TRASH: lambda: self._against_emptying(step),
-            **dict.fromkeys(leaving.TAKEN_OUT, lambda: self._leaver().obstacles(arguments_of(step, leaving.Leaving))),
+            **dict.fromkeys(leaving.TAKEN_OUT, lambda: self._leaver().obstacles(step_arguments(step, leaving.Leaving))),
         }
-        gate = gate_of(step, gates)
+        gate = find_gate(step, gates)
         return gate() if gate else ()
 
     def _against_emptying(self, step: Step) -> tuple[Reason, ...]:
@@ -372,19 +372,19 @@ class HdfsActor(BaseActor):
     def reversal(self, state: HdfsState, steps: Sequence[Step]) -> tuple[Target, ...]:
         return (*leaving.way_back(state, steps), *changing.way_back(steps))
 
-    def restore(self, borrowed: Borrowed) -> str | None:
-        if borrowed.key == streams.KEY:
-            return self._leaver().streams.restore(borrowed)
-        if borrowed.key == replication.KEY:
-            replication.set_copies(self._deployment, json.loads(borrowed.previous or "{}"))
+    def restore(self, override: Override) -> str | None:
+        if override.key == streams.KEY:
+            return self._leaver().streams.restore(override)
+        if override.key == replication.KEY:
+            replication.set_copies(self._deployment, json.loads(override.previous or "{}"))
             return None
-        if borrowed.key == evening.KEY:
-            return self.evener().cancel(borrowed)
-        if borrowed.key == balancer.KEY:
-            return self.balancer().end(borrowed)
-        if borrowed.key == bandwidth.KEY:
-            return bandwidth.Bandwidth(self._deployment).restore(borrowed)
-        return self._leaver().files.restore(borrowed)
+        if override.key == evening.KEY:
+            return self.evener().cancel(override)
+        if override.key == balancer.KEY:
+            return self.balancer().end(override)
+        if override.key == bandwidth.KEY:
+            return bandwidth.Bandwidth(self._deployment).restore(override)
+        return self._leaver().files.restore(override)
 
     def why_no_service(self, instance: str) -> str | None:
         """Why the service of an instance cannot be asked about; None when it can."""
@@ -418,7 +418,7 @@ class HdfsActor(BaseActor):
 
     # -- snapshots -------------------------------------------------------------------------------------------
 
-    def vault(self, destination: str | None) -> Vault:
+    def vault(self, destination: str | None) -> Repository:
         """The snapshots of a directory: the one that is named, else the inventory's first, else the only one.
 
         Of `image` or `file:FOLDER` the images of the NameNode in a folder of this machine.
@@ -442,7 +442,7 @@ class HdfsActor(BaseActor):
             return self._service
 
     def restore_plan(
-        self, record: SnapshotRecord, wish: Wish, asked: Occasion, *, checksums: int | None
+        self, record: SnapshotRecord, wish: Wish, asked: RequestInfo, *, checksums: int | None
     ) -> RestorePlan:
         """How a path of a snapshot is restored. Raises what `snapshots.planning.plan_restore` does."""
         return plan_restore(self.service(), self._deployment, self._pool, record, wish, asked, checksums=checksums)
@@ -474,17 +474,17 @@ class HdfsActor(BaseActor):
         self.service().on_active(lambda n: disallow_snapshots(n, directory))
 
     def _rename(self, directory: str, step: Step) -> None:
-        snapshot = arguments_of(step, Renaming)
+        snapshot = step_arguments(step, Renaming)
         self._snapshots(directory).renamed(snapshot.id, snapshot.to)
 
-    def _fail_over(self, step: Step, context: ActContext) -> None:
+    def _fail_over(self, step: Step, context: ActionContext) -> None:
         """Have the failover controller of a standby make it the active one. Waits for one that is ready."""
         while True:
             state = read_exactly(self._deployment, FAILOVER_READINGS, timeout_s=request_timeout(READ_LIMIT_S))
             view = self.view(state)
             if verify.failed_over(view, step).done:
                 return
-            target, why = restart.heir(view, arguments_of(step, verify.Failover).to)
+            target, why = restart.heir(view, step_arguments(step, verify.Failover).to)
             if target is not None:
                 try:
                     self._ask_controller(target, context)
@@ -504,7 +504,7 @@ class HdfsActor(BaseActor):
                 )
             time.sleep(self.rules.interval_s)
 
-    def _ask_controller(self, namenode: str, context: ActContext) -> None:
+    def _ask_controller(self, namenode: str, context: ActionContext) -> None:
         view_of = {(i.host.name, r): i for i in self._deployment.instances for r in i.roles}
         zkfc = view_of[self._instances[namenode].host.name, "zkfc"]
         timeout_s = max(1.0, min(context.timeout_s, FAILOVER_TIMEOUT_S))
@@ -512,7 +512,7 @@ class HdfsActor(BaseActor):
         with doors.rpc(zkfc, zkfc.settings.rpc_port, timeout_s=timeout_s) as connection:
             FailoverController(connection).graceful_failover(timeout_s=timeout_s)
 
-    def _shut_down(self, step: Step, context: ActContext) -> None:
+    def _shut_down(self, step: Step, context: ActionContext) -> None:
         """Tell a DataNode to end, and its writers that it comes back. One that will not is left to its manager."""
         assert step.instance is not None
         instance = self._instances[step.instance]
@@ -541,15 +541,15 @@ class HdfsActor(BaseActor):
 _Surveyor = Callable[[HdfsActor, HdfsState], BlockSurvey]
 
 
-def _of_directory(change: Callable[[str, Step], None]) -> Act:
+def _of_directory(change: Callable[[str, Step], None]) -> Action:
     """An act that changes the snapshots of its step's directory."""
 
-    def perform(step: Step, context: ActContext) -> None:
+    def perform(step: Step, context: ActionContext) -> None:
         """Allow snapshots of a directory, or no more, or rename one. To ask for what is so already has no effect."""
-        directory = arguments_of(step, OfDirectory).destination
+        directory = step_arguments(step, OfDirectory).destination
         try:
             change(directory, step)
         except RemoteError as e:
             raise OperationFailed(e.message, where=directory, code="HDFS_SNAPSHOT_REFUSED") from None
 
-    return Act(perform)
+    return Action(perform)

@@ -9,7 +9,7 @@ from bdops.components.hdfs.ageing import slows_with_age
 from bdops.components.hdfs.state import HdfsState, JournalNodeState, NameNodeState
 from bdops.core.quorum import Quorum
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 CHECKPOINT_NOW = "`hdfs dfsadmin -safemode enter`, `-saveNamespace`, `-safemode leave`"
 WHO_ASKS = (
@@ -45,7 +45,8 @@ def not_to_be_finalised(state: HdfsState) -> str | None:
     versions = [n.version for n in state.namenodes or ()] + [d.version for d in state.datanodes or () if d.live]
     if new and (old := [v for v in versions if v and v != new]):
         return (
-            f"do not finalise it now: {plural(len(old), 'server')} with {listed(sorted(set(old)))}, and the active "
+            f"do not finalise it now: {plural(len(old), 'server')} with {format_list(sorted(set(old)))}, "
+            f"and the active "
             f"NameNode {new}. Bring all to the newest first: `bdops hdfs status` and `datanodes -v` show the versions"
         )
     return None
@@ -65,10 +66,12 @@ def without_active(state: HdfsState) -> str | None:
     quorum = Quorum.of((j.instance for j in journals), (j.instance for j in journals if not j.error))
     if journals and not quorum.has_majority:
         lost = [j.instance for j in journals if j.error]
-        return f"start the JournalNodes first: {listed(lost)}; without a majority of them no NameNode becomes active"
+        return (
+            f"start the JournalNodes first: {format_list(lost)}; without a majority of them no NameNode becomes active"
+        )
     starting = [n.instance for n in nodes if n.state == "initializing"]
     if starting and not any(n.state == "standby" for n in nodes):
-        return f"wait for {listed(starting)}: it loads its image and edits, and a restart would begin that anew"
+        return f"wait for {format_list(starting)}: it loads its image and edits, and a restart would begin that anew"
     if nodes and all(n.error_kind == "not_running" for n in nodes):
         if not journals:
             return "see HDFS_NAMENODE_DOWN: no NameNode runs"
@@ -111,7 +114,8 @@ def _controllers(state: HdfsState, nodes: Sequence[NameNodeState]) -> str | None
         return f"there are no failover controllers in the inventory; without any: `{activate}`"
     if down := [z.instance for z in state.zkfcs if z.error]:
         return (
-            f"start the failover controllers: {listed(down)}; then `bdops zk check`, for they need ZooKeeper. If they "
+            f"start the failover controllers: {format_list(down)}; then `bdops zk check`, for they need "
+            f"ZooKeeper. If they "
             "end again with `Parent znode does not exist`: `hdfs zkfc -formatZK`, once, then start them"
         )
     return (
@@ -157,7 +161,9 @@ def for_queue(state: HdfsState, slow: Collection[str]) -> str | None:
     if nodes and all(n.started_at and state.taken_at - n.started_at < REPORTS for n in nodes):
         return "wait: it has just started, and all DataNodes tell it of their blocks"
     if full := [n.instance for n in nodes if (n.heap_used_bytes or 0) > FULL_HEAP * (n.heap_max_bytes or 1 << 60)]:
-        return f"see HDFS_NAMENODE_HEAP first: for want of memory garbage is collected all the time on {listed(full)}"
+        return (
+            f"see HDFS_NAMENODE_HEAP first: for want of memory garbage is collected all the time on {format_list(full)}"
+        )
     if nodes and all(n.state == "standby" for n in nodes):
         return (
             "clients do not feel it, for it is a standby: do not fail over to it before it is mended. It is busy with "
@@ -171,7 +177,8 @@ def for_queue(state: HdfsState, slow: Collection[str]) -> str | None:
         return None
     return (
         f"{WHO_ASKS}. If nobody does: a NameNode of Hadoop {old[0].version} may get slower the longer it runs, until "
-        f"3.2.3 and 3.3.2. Restart the standby, fail over to it, then restart {listed([n.instance for n in old])}: "
+        f"3.2.3 and 3.3.2. Restart the standby, fail over to it, then restart "
+        f"{format_list([n.instance for n in old])}: "
         "`bdops hdfs restart` does it in that order"
     )
 
@@ -190,14 +197,16 @@ def _of_standbys(state: HdfsState, standbys: Sequence[NameNodeState]) -> str | N
         return None
     if ahead := [n.instance for n in standbys if (n.checkpoint_txid or 0) > mine]:
         return (
-            f"checkpoints are made by {listed(ahead)}, and the active NameNode does not get them: read the log there "
+            f"checkpoints are made by {format_list(ahead)}, and the active NameNode does not get them: "
+            f"read the log there "
             "for `TransferFsImage`. They are sent to dfs.namenode.http-address (or https-address) of the active one, "
             "whose name directories need room for one more image"
         )
     if held := [n.instance for n in standbys if n.safe_mode]:
-        return f"see HDFS_SAFE_MODE: no checkpoints are made in safe mode, as on {listed(held)}"
+        return f"see HDFS_SAFE_MODE: no checkpoints are made in safe mode, as on {format_list(held)}"
     return (
-        f"read the log of {listed([n.instance for n in standbys])} for `StandbyCheckpointer`: it runs, and makes no "
+        f"read the log of {format_list([n.instance for n in standbys])} for `StandbyCheckpointer`: it "
+        f"runs, and makes no "
         "checkpoint (no room in its name directories, or too little heap). Do not restart the active NameNode before "
         f"there is one; if none comes: {CHECKPOINT_NOW}, while nobody can write"
     )
@@ -208,7 +217,7 @@ def for_checkpoints(state: HdfsState, behind: int | None) -> str | None:
     nodes = state.namenodes or ()
     edits = plural(behind, "transaction") if behind is not None else "all edits since"
     if failed := sorted({n.instance for n in nodes if n.failed_name_dirs}):
-        return f"bring back the name directories of {listed(failed)} first, see HDFS_NAME_DIR_FAILED"
+        return f"bring back the name directories of {format_list(failed)} first, see HDFS_NAME_DIR_FAILED"
     if len(nodes) == 1:
         return (
             "see that the SecondaryNameNode runs, and read its log: with one NameNode it makes the checkpoints. If "
@@ -220,7 +229,7 @@ def for_checkpoints(state: HdfsState, behind: int | None) -> str | None:
     if not any(n.state == "active" for n in nodes):
         return None
     away = [n.instance for n in candidates(state) if n.state != "active"]
-    who = f" ({listed(away)})" if away else ""
+    who = f" ({format_list(away)})" if away else ""
     return (
         f"start the standby{who}: it makes the checkpoints. Do not restart the active NameNode before: it "
         f"would have to read {edits} again. If the standby does not come: {CHECKPOINT_NOW} on the active one; "

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bdops.components.hdfs.state import HdfsState, JournalNodeState, NameNodeState, ZkfcState
-from bdops.core.conclusion import Silence
+from bdops.core.conclusion import Outage
 from bdops.core.why import Causation, Tier
 
 CAUSATION = Causation(
@@ -63,9 +63,9 @@ CAUSATION = Causation(
 )
 
 
-def silence(state: HdfsState) -> Silence | None:
+def silence(state: HdfsState) -> Outage | None:
     """That no server is reached, which explains all else; None when one is. Of DataNodes only a NameNode tells."""
     servers: list[NameNodeState | ZkfcState | JournalNodeState] = [*(state.namenodes or ()), *(state.zkfcs or ())]
     servers += state.journalnodes or ()
     errors = {s.instance: s.error if s.error_kind in ("not_running", "silent") else None for s in servers}
-    return Silence.of(errors, "HDFS_ACTIVE_NAMENODE", "HDFS_NAMENODE_DOWN", "HDFS_ZKFC_DOWN", "HDFS_JOURNAL_QUORUM")
+    return Outage.of(errors, "HDFS_ACTIVE_NAMENODE", "HDFS_NAMENODE_DOWN", "HDFS_ZKFC_DOWN", "HDFS_JOURNAL_QUORUM")

@@ -11,16 +11,16 @@ from bdops.components.hdfs.checks import CHECKS
 from bdops.components.hdfs.decommission.proof import RULES as LEAVE_RULES
 from bdops.components.hdfs.disks.rules import RULES as DISK_RULES
 from bdops.components.hdfs.gates import READINGS, RULES, gate_facts
-from bdops.components.hdfs.log_lines import MESSAGES
+from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.ports import DOORS
 from bdops.components.hdfs.read import candidate_readings, read_state
 from bdops.components.hdfs.standing import unresponsive_datanodes
 from bdops.components.hdfs.state import HdfsState, JournalNodeState, ZkfcState, instance_of
 from bdops.components.hdfs.usage.rules import RULES as TRASH_RULES
 from bdops.components.hdfs.views import LISTS, TRACES
-from bdops.core.actor import Actor, KeptFile
+from bdops.core.actor import AccessFile, Driver
 from bdops.core.component import Component
-from bdops.core.discovery import Discovery, Entrance
+from bdops.core.discovery import Discoverer, Discovery
 from bdops.core.model import Deployment, Instance
 from bdops.readings.check_texts import with_texts
 
@@ -48,7 +48,7 @@ def serving(state: HdfsState) -> Mapping[str, bool | None]:
     return answers
 
 
-def actor(deployment: Deployment, pool: SshPool) -> Actor[HdfsState]:
+def driver(deployment: Deployment, pool: SshPool) -> Driver[HdfsState]:
     """The side of a job; imported when there is one."""
     from bdops.components.hdfs.actor import HdfsActor
 
@@ -62,7 +62,7 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
     return ask(instance, timeout_s)
 
 
-def kept_files(deployment: Deployment, timeout_s: float) -> list[KeptFile]:
+def kept_files(deployment: Deployment, timeout_s: float) -> list[AccessFile]:
     """The NameNodes' hosts files."""
     from bdops.components.hdfs.decommission.hosts_files import kept_files as ask
 
@@ -89,20 +89,20 @@ COMPONENT = Component(
     checks=with_texts(CHECKS),
     causation=CAUSATION,
     silence=silence,
-    stands_on=("zk",),
+    depends_on=("zk",),
     read_state=read_state,
     serving=serving,
     gate=gate_facts,
     gate_rules={**RULES, **LEAVE_RULES, **BALANCE_RULES, **DISK_RULES, **TRASH_RULES},
     gate_readings=READINGS,
     candidate_readings=candidate_readings,
-    actor=actor,
-    messages=MESSAGES,
-    entrance=Entrance(ask=discover, port="http_port", role="namenode"),
+    driver=driver,
+    messages=LOG_RULES,
+    discoverer=Discoverer(ask=discover, port="http_port", role="namenode"),
     kept_files=kept_files,
     file_sizes=file_sizes,
     read_file=read_file,
-    doors=DOORS,
+    endpoints=DOORS,
     lists=LISTS,
-    traces=TRACES,
+    changes=TRACES,
 )

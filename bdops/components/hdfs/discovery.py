@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from bdops.components.hdfs import beans
-from bdops.core.discovery import Discovery, FoundServer, place_of
+from bdops.core.discovery import DiscoveredServer, Discovery, reachable_address
 from bdops.core.model import Instance
 from bdops.errors import StateUnknown
 from bdops.hadoop import doors
@@ -68,21 +68,21 @@ def _place(text: str, instance: Instance, usual: int = 8020) -> tuple[str, int]:
     host, colon, port = text.strip().rpartition(":")
     if not colon or port.endswith("]"):
         host, port = text.strip(), str(usual)
-    return place_of((host.strip("[]"),), instance.host.address), int(port)
+    return reachable_address((host.strip("[]"),), instance.host.address), int(port)
 
 
-def _namenodes(conf: Mapping[str, str], service: str, instance: Instance, scheme: str) -> Iterator[FoundServer]:
+def _namenodes(conf: Mapping[str, str], service: str, instance: Instance, scheme: str) -> Iterator[DiscoveredServer]:
     names = [n.strip() for n in conf.get(f"dfs.ha.namenodes.{service}", "").split(",") if n.strip()]
     if not names:
         default = conf["fs.defaultFS"].partition("://")[2].partition("/")[0]
         host, port = _place(conf.get("dfs.namenode.rpc-address") or default, instance)
         settings = {"rpc_port": port, "http_port": instance.settings.http_port}
-        yield FoundServer(address=host, roles=("namenode",), settings=settings)
+        yield DiscoveredServer(address=host, roles=("namenode",), settings=settings)
     for name in names:
         host, port = _place(conf[f"dfs.namenode.rpc-address.{service}.{name}"], instance)
         at = conf.get(f"dfs.namenode.{scheme}-address.{service}.{name}", EVERY)
         _, web = _place(at, instance, instance.settings.http_port)
-        yield FoundServer(
+        yield DiscoveredServer(
             address=host, roles=("namenode",), settings={"nn_id": name, "rpc_port": port, "http_port": web}
         )
         if (
@@ -90,27 +90,27 @@ def _namenodes(conf: Mapping[str, str], service: str, instance: Instance, scheme
             == "true"
         ):
             controller = int(conf.get("dfs.ha.zkfc.port", "8019"))
-            yield FoundServer(address=host, roles=("zkfc",), settings={"rpc_port": controller})
+            yield DiscoveredServer(address=host, roles=("zkfc",), settings={"rpc_port": controller})
 
 
-def _journals(conf: Mapping[str, str], journal: str, instance: Instance, scheme: str) -> Iterator[FoundServer]:
+def _journals(conf: Mapping[str, str], journal: str, instance: Instance, scheme: str) -> Iterator[DiscoveredServer]:
     usual = 8481 if scheme == "https" else 8480
     _, web = _place(conf.get(f"dfs.journalnode.{scheme}-address", EVERY), instance, usual)
     for place in journal.partition("/")[0].split(";") if journal else ():
         host, port = _place(place, instance, 8485)
-        yield FoundServer(address=host, roles=("journalnode",), settings={"rpc_port": port, "http_port": web})
+        yield DiscoveredServer(address=host, roles=("journalnode",), settings={"rpc_port": port, "http_port": web})
 
 
 def _datanodes(
     conf: Mapping[str, str], info: Mapping[str, Any], instance: Instance, scheme: str
-) -> Iterator[FoundServer]:
+) -> Iterator[DiscoveredServer]:
     ipc = int(conf.get("dfs.datanode.ipc.address", f"{EVERY}:9867").rpartition(":")[2])
     for name, node in json.loads(info.get("LiveNodes", "{}")).items():
         address, _, data = str(node["xferaddr"]).rpartition(":")
         web = int(str(node["infoSecureAddr" if scheme == "https" else "infoAddr"]).rpartition(":")[2])
         host = name.rpartition(":")[0] or name
-        yield FoundServer(
-            address=place_of((host if "." in host else "", address.strip("[]")), instance.host.address),
+        yield DiscoveredServer(
+            address=reachable_address((host if "." in host else "", address.strip("[]")), instance.host.address),
             roles=("datanode",),
             settings={"data_port": int(data), "ipc_port": ipc, "http_port": web},
         )

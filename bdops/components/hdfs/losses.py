@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.hdfs.balancing.balancer import BALANCE
 from bdops.components.hdfs.decommission import leaving
 from bdops.components.hdfs.disks import changing, evening
@@ -52,7 +52,7 @@ def effects(
 
 def _emptied_trash(deployment: Deployment, query: LossQuery) -> Iterator[Loss]:
     """A checkpoint does not grow, so only `Current` is counted again."""
-    args = arguments_of(query.step, emptying.Emptying)
+    args = step_arguments(query.step, emptying.Emptying)
     amounts = {name: args.names.get(name) for name in args.delete if name != CURRENT}
     if CURRENT in args.delete and (current := emptying.count_current(deployment, args)):
         amounts[CURRENT] = current.names
@@ -67,7 +67,7 @@ def _emptied_trash(deployment: Deployment, query: LossQuery) -> Iterator[Loss]:
 
 
 def _last_replicas(changer: changing.Changer, query: LossQuery) -> Iterator[Loss]:
-    change = arguments_of(query.step, changing.Change)
+    change = step_arguments(query.step, changing.Change)
     blocks = changer.count_last_replicas(change)
     if blocks != 0:
         yield Loss(
@@ -81,7 +81,7 @@ def _last_replicas(changer: changing.Changer, query: LossQuery) -> Iterator[Loss
 
 
 def _lowered_replication(query: LossQuery) -> Iterator[Loss]:
-    if fewer := arguments_of(query.step, leaving.Leaving).fewer:
+    if fewer := step_arguments(query.step, leaving.Leaving).fewer:
         yield Loss(
             object=f"replication factors above {fewer.copies}",
             kind="overwritten",
@@ -92,7 +92,7 @@ def _lowered_replication(query: LossQuery) -> Iterator[Loss]:
 
 
 def _replaced_files(service: Callable[[], Nameservice], query: LossQuery) -> Iterator[Loss]:
-    args = arguments_of(query.step, copying.Copy)
+    args = step_arguments(query.step, copying.Copy)
     for item in (item for item in args.items if item.overwrite):
         path = args.target(item)
         live = service().on_active(partial(calls.entry_of, path=path))

@@ -32,7 +32,7 @@ from bdops.components.hdfs.walk import NAMED_FILES
 from bdops.core.model import Deployment, Instance
 from bdops.errors import BdopsError, StateUnknown
 from bdops.hadoop import doors
-from bdops.readings.reading import why_unread
+from bdops.readings.reading import describe_error
 
 FIRST_VERSION = (3, 1)
 """Older NameNodes omit small blocks, whatever the request says (HDFS-13222)."""
@@ -74,7 +74,7 @@ def survey_datanodes(active: ActiveNameNode, state: HdfsState, names: Collection
         return _from_block_lists(active, state, datanodes, until)
     except BdopsError as e:
         walked = surveyed(active.rpc, active.deployment.settings, until)
-        why = f"the NameNode cannot list the blocks of a DataNode: {why_unread(e)}"
+        why = f"the NameNode cannot list the blocks of a DataNode: {describe_error(e)}"
         return walked if walked.complete else replace(walked, unseen=(why, *walked.unseen))
 
 

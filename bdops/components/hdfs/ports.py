@@ -8,27 +8,27 @@ from functools import partial
 from bdops.components.hdfs.namenode import NameNode
 from bdops.components.hdfs.servers import DataNodeServer, FailoverController, JournalServer
 from bdops.components.hdfs.settings import SETTINGS, Settings
-from bdops.core.door import Door, Doors
+from bdops.core.door import Endpoint, Endpoints
 from bdops.core.model import Instance
 from bdops.errors import NotAuthorised, Unreachable
 from bdops.hadoop import doors
 from bdops.hadoop.http import OLDER_PORTS
 from bdops.hadoop.rpc import Connection, RemoteError
-from bdops.hosts.kerberos import kdc_door
+from bdops.hosts.kerberos import kdc_endpoint
 
 SERVICES = {"namenode": "NameNode", "datanode": "DataNode", "journalnode": "JournalNode"}
 """Roles with a web server, as their beans name them."""
 SIGNS = (doors.RPC_SIGN, *map(doors.web_sign, SERVICES.values()))
 
 
-def ports(instance: Instance) -> Sequence[Door]:
+def ports(instance: Instance) -> Sequence[Endpoint]:
     """The RPC port of its role, the web server, and the KDC."""
     s: Settings = instance.settings
     (role,) = instance.roles
     found = [_rpc(instance, role)]
     if role in SERVICES:
         found.append(_web(instance, role))
-    return [*found, kdc_door(s.kerberos)] if s.security == "kerberos" else found
+    return [*found, kdc_endpoint(s.kerberos)] if s.security == "kerberos" else found
 
 
 def _status(connection: Connection) -> str:
@@ -67,7 +67,7 @@ ASK: dict[str, Callable[[Connection], str]] = {
 }
 
 
-def _rpc(instance: Instance, role: str) -> Door:
+def _rpc(instance: Instance, role: str) -> Endpoint:
     s: Settings = instance.settings
     key = "ipc_port" if role == "datanode" else "rpc_port"
     port: int = getattr(s, key)
@@ -82,16 +82,16 @@ def _rpc(instance: Instance, role: str) -> Door:
                     raise _another_server(connection) from None
                 return f"answers: {e.message}"  # one that throws has let us in
 
-    return Door(
+    return Endpoint(
         name="RPC",
-        enter=enter,
+        probe=enter,
         address=instance.host.address,
         port=port,
         port_key=key,
         usual_ports=usual,
         system=doors.RPC_SIGN.system,
-        login=doors.login_words(s),
-        mend=doors.other_login,
+        login=doors.describe_login(s),
+        suggest_fix=doors.suggest_security_setting,
     )
 
 
@@ -99,7 +99,7 @@ def _default(role: str, key: str) -> int:
     return next(int(r.defaults[key]) for r in SETTINGS.roles if r.name == role)
 
 
-def _web(instance: Instance, role: str) -> Door:
+def _web(instance: Instance, role: str) -> Endpoint:
     s: Settings = instance.settings
     usual = _default(role, "http_port")
 
@@ -110,19 +110,19 @@ def _web(instance: Instance, role: str) -> Door:
             version = bean.get("SoftwareVersion") or bean.get("Version")
             return f"Hadoop {str(version).partition(',')[0]}" if version else "answers"
 
-    return Door(
+    return Endpoint(
         name="HTTP",
-        enter=enter,
+        probe=enter,
         address=instance.host.address,
         port=s.http_port,
         port_key="http_port",
         usual_ports=(usual, usual + 1, *(OLDER_PORTS[p] for p in (usual, usual + 1) if p in OLDER_PORTS)),
         system=doors.web_sign(SERVICES[role]).system,
-        is_web=True,
-        login=doors.login_words(s),
+        is_http=True,
+        login=doors.describe_login(s),
         tls=s.web_tls,
         without_tls="tls: null" if s.tls else "http_scheme: http",
     )
 
 
-DOORS = Doors(of=ports, signs=SIGNS)
+DOORS = Endpoints(of=ports, signatures=SIGNS)

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.hdfs.safe_mode import uncounted
 from bdops.components.hdfs.standing import HdfsView
 from bdops.core.actor import DONE, Progress, pending
@@ -54,7 +54,7 @@ def baseline(view: HdfsView) -> dict[str, Any]:
     return found
 
 
-def back(view: HdfsView, name: str, before: Mapping[str, Any]) -> Progress:
+def verify_started(view: HdfsView, name: str, before: Mapping[str, Any]) -> Progress:
     """Whether an instance is whole again after its restart or start."""
     expected = view.by_name.get(name)
     if expected is None:
@@ -75,7 +75,7 @@ def failed_over(view: HdfsView, step: Step) -> Progress:
     if len(view.active) != 1:
         return pending(f"one active NameNode ({len(view.active)} are)")
     active = view.active[0]
-    wanted = arguments_of(step, Failover).to
+    wanted = step_arguments(step, Failover).to
     if wanted:
         return DONE if active == wanted else pending(f"{wanted} becomes active")
     name = step.instance or ""

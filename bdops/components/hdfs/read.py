@@ -13,7 +13,7 @@ from typing import Any
 from bdops.components.hdfs import beans
 from bdops.components.hdfs.active import ActiveSource
 from bdops.components.hdfs.decommission.agreement import is_excluded
-from bdops.components.hdfs.log_lines import MESSAGES
+from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.namenode import ActiveNameNode, NameNode
 from bdops.components.hdfs.node_survey import same_datanodes
 from bdops.components.hdfs.servers import DataNodeServer, FailoverController, JournalServer
@@ -45,7 +45,7 @@ from bdops.hadoop import doors
 from bdops.hadoop.http import HttpServer
 from bdops.hadoop.rpc import Connection, NotListening, RemoteError
 from bdops.net.failures import NO_NAME
-from bdops.readings.reading import addresses_of, read_all, why_unread
+from bdops.readings.reading import addresses_of, describe_error, read_all
 
 ROLES: tuple[RoleName, ...] = ("namenode", "zkfc", "journalnode", "datanode")
 OF_ACTIVE = (
@@ -334,7 +334,7 @@ def read_namenode(server: Server, request: Request) -> NameNodeAnswer:
             # It tells its state to superusers alone.
             kind = "refused" if isinstance(e, NotAuthorised) else error_kind(e)
             starting = starting_state(state, http) if kind == "not_running" else None
-            return NameNodeAnswer(starting or replace(state, error=why_unread(e), error_kind=kind))
+            return NameNodeAnswer(starting or replace(state, error=describe_error(e), error_kind=kind))
         try:
             for bean in (beans.NAMENODE_INFO, beans.NAMESYSTEM_STATE, beans.NAMESYSTEM, beans.MEMORY):
                 pages[bean], clock = http.bean(bean)
@@ -345,7 +345,7 @@ def read_namenode(server: Server, request: Request) -> NameNodeAnswer:
             wait_ms, waiting = beans.rpc_queue(http.beans(beans.RPC_ACTIVITY)[0])
             state = replace(state, rpc_wait_ms=wait_ms, rpc_waiting=waiting)
         except (BdopsError, ValueError, KeyError, TypeError) as e:
-            state = replace(state, http_error=why_unread(e))
+            state = replace(state, http_error=describe_error(e))
         if server.settings.security == "kerberos":
             state = replace(state, open_web=is_open(server.instance, timeout_s=server.timeout_s, until=server.until))
         source = ActiveSource(
@@ -368,7 +368,7 @@ def read_namenode(server: Server, request: Request) -> NameNodeAnswer:
             try:
                 readings[name] = getattr(source, name)(readings)
             except (BdopsError, ValueError, KeyError, TypeError) as e:
-                unread[name] = why_unread(e)
+                unread[name] = describe_error(e)
         if (datanodes := readings.get("datanodes")) is not None:
             live = [d for d in datanodes if d.live]
             reported = sum(1 for d in live if d.block_report_age_s is not None)
@@ -461,7 +461,7 @@ def read_zkfc(server: Server) -> ZkfcState:
         with server.rpc() as connection, suppress(RemoteError):
             FailoverController(connection).versions()
     except BdopsError as e:
-        return replace(state, error=why_unread(e), error_kind=error_kind(e))
+        return replace(state, error=describe_error(e), error_kind=error_kind(e))
     return state
 
 
@@ -474,7 +474,7 @@ def read_journalnode(server: Server, journal: str) -> JournalNodeState:
             # With Kerberos it obeys NameNodes alone: it answers, and its web server tells the same. One that takes no
             # login (those errors have codes of their own) takes none of theirs.
             if e.code != NotAuthorised.default_code:
-                return replace(state, error=why_unread(e), error_kind=error_kind(e))
+                return replace(state, error=describe_error(e), error_kind=error_kind(e))
         try:
             bean, _ = http.bean(beans.journal_bean(journal))
             return replace(
@@ -484,7 +484,7 @@ def read_journalnode(server: Server, journal: str) -> JournalNodeState:
                 txns_written=int(bean["TxnsWritten"]),
             )
         except (BdopsError, ValueError, KeyError, TypeError) as e:
-            return replace(state, http_error=why_unread(e))
+            return replace(state, http_error=describe_error(e))
 
 
 def _with_active(state: HdfsState, answers: list[NameNodeAnswer], wanted: Iterable[str]) -> HdfsState:
@@ -541,7 +541,7 @@ def _probes(
             with Server(by_name[name], "datanode", limit_s, until).rpc() as connection:
                 return DataNodeProbe(instance=name, uptime_s=DataNodeServer(connection).info().uptime_s)
         except BdopsError as e:
-            return DataNodeProbe(instance=name, error=why_unread(e), error_kind=error_kind(e))
+            return DataNodeProbe(instance=name, error=describe_error(e), error_kind=error_kind(e))
 
     found = read_all({name: partial(probe, name) for name in sorted(by_name)}, timeout_s=max(0.1, left_s))
     late = {n: DataNodeProbe(instance=n, error=why, error_kind="silent") for n, why in found.unread.items()}
@@ -558,7 +558,7 @@ def _logs(state: HdfsState, deployment: Deployment, left_s: float) -> tuple[Serv
         return None
     from bdops.readings.server_logs import read_logs  # A healthy cluster needs no SSH.
 
-    return read_logs(deployment, missed, MESSAGES, timeout_s=left_s * MARGIN)
+    return read_logs(deployment, missed, LOG_RULES, timeout_s=left_s * MARGIN)
 
 
 def _with_hosts_files(state: HdfsState, deployment: Deployment, left_s: float) -> HdfsState:

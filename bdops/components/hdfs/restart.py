@@ -13,7 +13,7 @@ from dataclasses import replace
 from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import RoleName, datanode_at
 from bdops.core.plan import Target
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import Refused, UsageError
 
 ACTS: Mapping[tuple[RoleName, str], tuple[str, ...]] = {
@@ -185,7 +185,7 @@ def _single_words(view: HdfsView, datanodes: Collection[str]) -> list[str]:
     if not mine:
         return []
     files = [f for s in mine for f in s.files]
-    shown = listed(files, 5)
+    shown = format_list(files, 5)
     return [f"{plural(sum(s.blocks for s in mine), 'block')} of one copy cannot be read meanwhile: {shown}"]
 
 

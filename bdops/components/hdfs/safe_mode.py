@@ -13,7 +13,7 @@ from typing import Literal
 from bdops.components.hdfs.places import half_reported
 from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import HdfsState, NameNodeState, unreported
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 Kind = Literal[
     "by hand",
@@ -73,7 +73,7 @@ def _of_room(node: NameNodeState) -> str:
     """What ends safe mode for want of room. It stays where more disks are asked for than there are (HDFS-16697)."""
     if node.failed_name_dirs:
         return (
-            f"bring back {listed(node.failed_name_dirs)} first: a directory that was given up has no room to the "
+            f"bring back {format_list(node.failed_name_dirs)} first: a directory that was given up has no room to the "
             f"NameNode, see HDFS_NAME_DIR_FAILED; then {LEAVE}"
         )
     return (
@@ -91,7 +91,8 @@ def _of_future_blocks(view: HdfsView) -> str:
     )
     if strange := view.strange_datanodes:
         advice += (
-            f". Or the blocks are not of this cluster: see whose DataNodes {listed(strange)} are, for the inventory "
+            f". Or the blocks are not of this cluster: see whose DataNodes {format_list(strange)} are, for "
+            f"the inventory "
             "does not know them; stop those of a copy or a former cluster, then restart the NameNode"
         )
     return advice
@@ -106,16 +107,18 @@ def _of_start(view: HdfsView, node: NameNodeState, said: str, lacking: int) -> S
     if away:
         stopped = [n for n in away if view.how(n) != "unheard"]
         advice = (
-            f"start the DataNodes: {listed(stopped)}. If they are gone for good: take them out of the inventory, and "
+            f"start the DataNodes: {format_list(stopped)}. If they are gone for good: take them out of the "
+            f"inventory, and "
             "check again"
             if stopped
             else "wait: the DataNodes run, and have not reached the NameNode yet. If that lasts for ten minutes, see "
             "HDFS_DATANODE_MISSING and HDFS_DATANODE_DEAD. Do not force it to end: no block would be there"
         )
-        return SafeMode("starting", f"{said} Not there: {listed(away)}", advice, tuple(away))
+        return SafeMode("starting", f"{said} Not there: {format_list(away)}", advice, tuple(away))
     if node.state == "active" and (late := unreported(view.state)):
         advice = (
-            f"wait for the block reports of {listed(late)}; if they do not come, the logs there say why: one that is "
+            f"wait for the block reports of {format_list(late)}; if they do not come, the logs there say "
+            f"why: one that is "
             "larger than ipc.maximum.data.length is refused again and again"
         )
         return SafeMode("starting", said, advice, late)
@@ -126,8 +129,8 @@ def _of_start(view: HdfsView, node: NameNodeState, said: str, lacking: int) -> S
     if lacking and node.state == "active" and (half := half_reported(view.state)):
         return SafeMode(
             "half reported",
-            f"{said} The NameNode knows of few blocks of {listed(half)} for what is on the disks there",
-            f"restart {listed(half)}: it may not have heard of all volumes. Delete nothing before that",
+            f"{said} The NameNode knows of few blocks of {format_list(half)} for what is on the disks there",
+            f"restart {format_list(half)}: it may not have heard of all volumes. Delete nothing before that",
             half,
         )
     if lacking:

@@ -14,11 +14,11 @@ from bdops.components.hdfs.servers import Reconfiguration, Reconfigured
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Instance
 from bdops.core.shell import command
-from bdops.core.units import format_duration, listed
+from bdops.core.units import format_duration, format_list
 from bdops.errors import OperationFailed, Refused
 from bdops.hadoop import doors
 from bdops.hadoop.rpc import RemoteError
-from bdops.hadoop.site_text import values_in
+from bdops.hadoop.site_text import parse_site_xml
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.texts import change_text, read_text
 
@@ -35,12 +35,14 @@ def with_values(text: str, values: Mapping[str, str | None]) -> str:
 
     Raises ValueError where the result would not say just that.
     """
-    wanted = {key: value for key, value in {**values_in(text), **values}.items() if value is not None}
+    wanted = {key: value for key, value in {**parse_site_xml(text), **values}.items() if value is not None}
     for key, value in values.items():
-        if values_in(text).get(key) != value:
+        if parse_site_xml(text).get(key) != value:
             text = _with_value(text, key, value)
-    if values_in(text) != wanted:
-        raise ValueError(f"{listed(values)} cannot be changed there by a program: is one of them in the file twice?")
+    if parse_site_xml(text) != wanted:
+        raise ValueError(
+            f"{format_list(values)} cannot be changed there by a program: is one of them in the file twice?"
+        )
     return text
 
 
@@ -69,13 +71,13 @@ class SiteFile:
 
     def values(self) -> Mapping[str, str]:
         with self._told():
-            return values_in(read_text(self.pool, self.server, self.path, timeout_s=CALL_S))
+            return parse_site_xml(read_text(self.pool, self.server, self.path, timeout_s=CALL_S))
 
     def change(self, change: Callable[[Mapping[str, str]], Mapping[str, str | None]]) -> None:
         """Write what `change` makes of the file's values. The server does not take it yet."""
         with self._told():
             change_text(
-                self.pool, self.server, self.path, lambda t: with_values(t, change(values_in(t))), timeout_s=CALL_S
+                self.pool, self.server, self.path, lambda t: with_values(t, change(parse_site_xml(t))), timeout_s=CALL_S
             )
 
     def obstacles(self, keys: Collection[str]) -> Iterator[Reason]:
@@ -89,7 +91,7 @@ class SiteFile:
             live = frozenset()
         if fixed := sorted(set(keys) - live):
             raise Refused(
-                f"this Hadoop cannot change {listed(fixed)} while it runs",
+                f"this Hadoop cannot change {format_list(fixed)} while it runs",
                 where=self.server.name,
                 hint=f"change it in {self.path}, then `{command('bdops hdfs restart', self.server.name)}`",
                 code="HDFS_TOO_OLD",

@@ -19,7 +19,7 @@ from bdops.core.model import Deployment
 from bdops.errors import BdopsError, ConfigError, StateUnknown
 from bdops.hadoop import doors
 from bdops.net.failover import Failover
-from bdops.readings.reading import why_unread
+from bdops.readings.reading import describe_error
 
 HEARTBEAT_POLL_S = 0.05
 _FAILOVERS: defaultdict[str, Failover] = defaultdict(Failover)
@@ -130,7 +130,7 @@ def live_degraded_blocks(
             if int(namesystem["FilesTotal"]) > deployment.settings.scanned_files and _is_plain(path):
                 blocks = degraded_under(active, path, namesystem, timeout_s)
         except (BdopsError, KeyError) as e:
-            say(f"note: listing all files under {path}, because {why_unread(e)}")
+            say(f"note: listing all files under {path}, because {describe_error(e)}")
         yield blocks
 
 

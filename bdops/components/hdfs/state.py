@@ -12,7 +12,7 @@ from datetime import datetime
 from typing import ClassVar, Literal
 
 from bdops.core.log_messages import ServerLog
-from bdops.snapshots.standing import SnapshotStanding
+from bdops.snapshots.standing import SnapshotStatus
 
 HaState = Literal["initializing", "active", "standby", "observer"]
 AdminState = Literal["normal", "decommissioning", "decommissioned", "entering_maintenance", "in_maintenance"]
@@ -536,7 +536,7 @@ class HdfsState:
     slow_servers: tuple[SlowServer, ...] | None = None
     quotas: tuple[QuotaUse, ...] | None = None
     routers: tuple[RouterState, ...] | None = None
-    images: SnapshotStanding | None = None
+    images: SnapshotStatus | None = None
     """Of the NameNode, in the inventory's `image_dir`."""
     logs: tuple[ServerLog, ...] | None = None
     """Of the servers that do not serve; None where nobody looked."""

@@ -8,7 +8,7 @@ from bdops.components.hdfs import lists
 from bdops.components.hdfs.state import HdfsState, name_of
 from bdops.core.listing import Listing, Values
 from bdops.core.result import Report
-from bdops.core.traces import PROCESS, SETTING, Dated, Traces, Traits
+from bdops.core.traces import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
 
 
 def _bad_blocks(state: HdfsState) -> Report:
@@ -28,22 +28,22 @@ LISTS: tuple[Listing[HdfsState], ...] = (
 )
 
 
-def _traits(state: HdfsState) -> Iterator[Traits]:
+def _traits(state: HdfsState) -> Iterator[Attributes]:
     for namenode in state.namenodes or ():
         if namenode.state:
-            yield Traits("failover", namenode.instance, {"state": namenode.state})
+            yield Attributes("failover", namenode.instance, {"state": namenode.state})
     for datanode in state.datanodes or ():
-        yield Traits(SETTING, name_of(state, datanode), {"admin state": datanode.admin_state.replace("_", " ")})
+        yield Attributes(SETTING, name_of(state, datanode), {"admin state": datanode.admin_state.replace("_", " ")})
     for quota in state.quotas or ():
         limits = {"quota of names": quota.names_quota, "quota of bytes": quota.space_quota_bytes}
-        yield Traits(SETTING, quota.path, {name: str(limit) for name, limit in limits.items() if limit is not None})
+        yield Attributes(SETTING, quota.path, {name: str(limit) for name, limit in limits.items() if limit is not None})
 
 
-def _dated(state: HdfsState) -> Iterator[Dated]:
-    return (Dated(PROCESS, n.instance, n.started_at) for n in state.namenodes or () if n.started_at)
+def _dated(state: HdfsState) -> Iterator[StartTime]:
+    return (StartTime(PROCESS, n.instance, n.started_at) for n in state.namenodes or () if n.started_at)
 
 
-TRACES: Traces[HdfsState] = Traces(
+TRACES: ChangeTracking[HdfsState] = ChangeTracking(
     traits=_traits,
     dated=_dated,
     blind="bdops does not compare files or hdfs-site.xml. The NameNode's audit log has who changed which file",

@@ -17,7 +17,7 @@ from bdops.errors import BdopsError, OperationFailed, StateUnknown
 from bdops.hadoop import doors
 from bdops.hadoop.http import HttpServer, at_minimum_rate
 from bdops.net.failover import Failover
-from bdops.net.failures import HttpFailed, start_of
+from bdops.net.failures import HttpFailed, body_excerpt
 from bdops.net.http import Http, Response
 
 TIMEOUT_S = 60.0
@@ -160,7 +160,7 @@ def _failure(method: str, path: str, where: str, status: int, body: bytes) -> Op
         remote = json.loads(body)["RemoteException"]
         why = f"{remote['exception']}: {str(remote['message']).splitlines()[0]}"
     except (ValueError, KeyError, TypeError, IndexError):
-        why = f"HTTP {status}: {start_of(body)}".removesuffix(": ")
+        why = f"HTTP {status}: {body_excerpt(body)}".removesuffix(": ")
     code = "HDFS_STANDBY" if why.startswith("StandbyException") else "HDFS_WEB_FAILED"
     return OperationFailed(f"{method} {path}: {why}", where=where, code=code)
 

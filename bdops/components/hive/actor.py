@@ -10,7 +10,7 @@ from functools import cache, lru_cache, partial
 from types import MappingProxyType
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.hive import chores, compaction_gate, kills, losses, restart, standing
 from bdops.components.hive.client.discovery import delete_znode, read_discovery
 from bdops.components.hive.client.server import Server as Connection
@@ -22,23 +22,23 @@ from bdops.components.hive.read_web import read_web
 from bdops.components.hive.snapshots.vault import HiveVault
 from bdops.components.hive.state import HiveState, Server, SiteFile
 from bdops.components.hive.tables import mend, statements
-from bdops.core.actor import Act, ActContext, ActTable, BaseActor, Progress
+from bdops.core.actor import Action, ActionContext, ActionTable, BaseDriver, Progress
 from bdops.core.gate import GateFacts, Permission, Reason
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step, Target
 from bdops.core.shell import command
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed
-from bdops.drain import DRAIN_DEADLINE, Left, await_drained
+from bdops.core.units import format_list
+from bdops.drain import DRAIN_DEADLINE, RemainingWork, wait_until_drained
 from bdops.errors import BdopsError, OperationFailed, StateUnknown
-from bdops.hosts.lookups import addresses_by_dns
+from bdops.hosts.lookups import resolve_addresses
 from bdops.hosts.ssh import SshPool
-from bdops.snapshots.arguments import OfSnapshot
+from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.effects import SNAPSHOT_EFFECTS
-from bdops.snapshots.record import CLEAN_UP, CREATE, DELETE, DRILL, MARK
+from bdops.snapshots.record import CLEAN_UP, CREATE, DELETE, MARK, RESTORE_TEST
 
-SNAPSHOT_ACTIONS = (CREATE, DELETE, MARK, DRILL, CLEAN_UP)
+SNAPSHOT_ACTIONS = (CREATE, DELETE, MARK, RESTORE_TEST, CLEAN_UP)
 ASK_S = 20.0
 STATEMENT_S = 120.0
 MEASURE_S = 60.0
@@ -49,7 +49,7 @@ ARRIVING_S = 5.0
 """How long a client may take from reading ZooKeeper to having its session."""
 
 
-class HiveActor(BaseActor):
+class HiveActor(BaseDriver):
     """See `bdops.core.actor.Actor`."""
 
     component = "hive"
@@ -93,7 +93,7 @@ class HiveActor(BaseActor):
     def gate(self, state: HiveState, baseline: Mapping[str, Any]) -> GateFacts:
         return gate_facts(state)
 
-    def taken_for_down(self, state: HiveState) -> Collection[str]:
+    def presumed_down(self, state: HiveState) -> Collection[str]:
         return [server.name for server in state.servers or () if server.failure == "refused"]
 
     def down(self, state: HiveState) -> Mapping[str, str]:
@@ -105,9 +105,9 @@ class HiveActor(BaseActor):
     def consequences(self, state: HiveState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return tuple(restart.consequences(state, instances, verb, self._deployment.settings.idle_session_s))
 
-    def back(self, state: HiveState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: HiveState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance
-        return restart.back(state, step.instance)
+        return restart.verify_started(state, step.instance)
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         if chores.COMPACT not in step.acts:
@@ -128,22 +128,22 @@ class HiveActor(BaseActor):
     def vault(self, destination: str | None) -> HiveVault:
         return HiveVault.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         return {
             **{name: partial(self._vault_action, step, name) for name in SNAPSHOT_ACTIONS},
-            restart.DRAIN: lambda: Act(self._drain, abandon=self._how_it_stands, undone=self._is_registered),
-            restart.VERIFY: lambda: Act(self._run_query),
-            kills.KILL: lambda: Act(
-                self._kill, lambda state, s, _: kills.killed(state, arguments_of(s, kills.Kill)), each_run=True
+            restart.DRAIN: lambda: Action(self._drain, abandon=self._how_it_stands, undone=self._is_registered),
+            restart.VERIFY: lambda: Action(self._run_query),
+            kills.KILL: lambda: Action(
+                self._kill, lambda state, s, _: kills.killed(state, step_arguments(s, kills.Kill)), once_per_run=True
             ),
-            chores.COMPACT: lambda: Act(
+            chores.COMPACT: lambda: Action(
                 self._mend, abandon=lambda s: f"Hive goes on with the compaction of {s.name}, unless it has ended"
             ),
-            mend.ANALYZE: lambda: Act(self._mend),
+            mend.ANALYZE: lambda: Action(self._mend),
         }
 
-    def _vault_action(self, step: Step, name: str) -> Act:
-        return self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
+    def _vault_action(self, step: Step, name: str) -> Action:
+        return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
 
     def effects(self) -> Mapping[str, Effect]:
         stop = Destroys("sessions, statements that were not drained, and compactions in progress", self._stop_losses)
@@ -160,7 +160,7 @@ class HiveActor(BaseActor):
         }
 
     def _kill_losses(self, query: LossQuery) -> Iterator[Loss]:
-        return losses.killed_query(self._recent_state(), arguments_of(query.step, kills.Kill))
+        return losses.killed_query(self._recent_state(), step_arguments(query.step, kills.Kill))
 
     def _stop_losses(self, query: LossQuery) -> Iterator[Loss]:
         server = self._recent_server(query.step)
@@ -191,10 +191,10 @@ class HiveActor(BaseActor):
         if step.name not in self._risks and time.monotonic() < self._measure_until:
             self._compaction_risks(step)
         yield from losses.compacted_rows(step.name, self._risks.get(step.name, ()))
-        yield from losses.aborted_deltas(step.name, self._aborted_writes(arguments_of(step, chores.Compact).table))
+        yield from losses.aborted_deltas(step.name, self._aborted_writes(step_arguments(step, chores.Compact).table))
 
     def _compaction_risks(self, step: Step) -> dict[str, str]:
-        args = arguments_of(step, chores.Compact)
+        args = step_arguments(step, chores.Compact)
         try:
             self._risks[step.name] = compaction_gate.losses(self._deployment, args, self._locations(args.table))
         except chores.TableGone:
@@ -205,7 +205,7 @@ class HiveActor(BaseActor):
         """Return the state that the plan or the safety check has just read."""
         return self._state or self.read(timeout_s=request_timeout(ASK_S))
 
-    def _drain(self, step: Step, context: ActContext) -> None:
+    def _drain(self, step: Step, context: ActionContext) -> None:
         """Keep new clients away, and wait for those that are at work. Nothing takes that back, so it does not pause."""
         instance = self._instances[step.instance or ""]
         own, alike = _znodes(instance)
@@ -214,7 +214,7 @@ class HiveActor(BaseActor):
         elif alike and not is_refused(instance, request_timeout(ASK_S)):
             _leave_alone(instance, alike, context)
         timeout_s = instance.settings.drain_timeout_s
-        await_drained(context, instance.name, lambda: _left(instance), timeout_s=timeout_s, pauses=False)
+        wait_until_drained(context, instance.name, lambda: _left(instance), timeout_s=timeout_s, pauses=False)
 
     def _is_registered(self, step: Step) -> bool:
         """Out of ZooKeeper it ends by itself, and its service manager may start it again."""
@@ -234,14 +234,14 @@ class HiveActor(BaseActor):
             else None
         )
 
-    def _run_query(self, step: Step, context: ActContext) -> None:
+    def _run_query(self, step: Step, context: ActionContext) -> None:
         with Connection(self._instances[step.instance or ""], timeout_s=request_timeout(STATEMENT_S)) as server:
             rows = server.execute("SELECT 1", deadline_s=request_timeout(STATEMENT_S)).rows
         if rows != ((1,),):
             raise OperationFailed(f"SELECT 1 gave {rows}", where=step.instance)
 
-    def _kill(self, step: Step, context: ActContext) -> None:
-        args = arguments_of(step, kills.Kill)
+    def _kill(self, step: Step, context: ActionContext) -> None:
+        args = step_arguments(step, kills.Kill)
         with Connection(self._instances[args.server], timeout_s=request_timeout(STATEMENT_S)) as server:
             with suppress(StatementFailed):
                 if runs_tez_itself(server.execute("SET -v", deadline_s=request_timeout(ASK_S)).rows):
@@ -261,10 +261,10 @@ class HiveActor(BaseActor):
         told = read_web(self._instances[args.server], request_timeout(ASK_S), ("queries", "history"))
         return kills.ended_by_itself(args.query, told.get("queries"), told.get("history", ()))
 
-    def _mend(self, step: Step, context: ActContext) -> None:
+    def _mend(self, step: Step, context: ActionContext) -> None:
         try:
             if chores.COMPACT in step.acts:
-                chores.compact(self._deployment, arguments_of(step, chores.Compact), context)
+                chores.compact(self._deployment, step_arguments(step, chores.Compact), context)
             else:
                 mend.analyze(self._deployment, step, context)
         except OperationFailed:
@@ -280,13 +280,13 @@ def _znodes(instance: Instance) -> tuple[list[str], list[str]]:
     found = read_discovery(instance.settings, request_timeout(ASK_S))
     server = Server(name=instance.name, role="hiveserver2", names=names_of(instance))
     fitting = standing.znodes_of(server, found.znodes) if found.removable else []
-    own = [znode for znode in fitting if standing.is_surely_its_own(server, znode, addresses_by_dns)]
+    own = [znode for znode in fitting if standing.is_surely_its_own(server, znode, resolve_addresses)]
     return own, [znode for znode in fitting if znode not in own]
 
 
-def _leave_alone(instance: Instance, znodes: Sequence[str], context: ActContext) -> None:
+def _leave_alone(instance: Instance, znodes: Sequence[str], context: ActionContext) -> None:
     """Raises StateUnknown, unless the risk is accepted that clients go on coming."""
-    names = listed(map(standing.address_in, znodes), 3)
+    names = format_list(map(standing.address_in, znodes), 3)
     why = f"{names} in ZooKeeper may be {instance.name} or another server: DNS does not lead that name to its address"
     if not context.accepts(UNKNOWN):
         raise StateUnknown(
@@ -296,7 +296,7 @@ def _leave_alone(instance: Instance, znodes: Sequence[str], context: ActContext)
     context.say(f"{why}. The znode stays")
 
 
-def _deregister(instance: Instance, znodes: Sequence[str], context: ActContext) -> None:
+def _deregister(instance: Instance, znodes: Sequence[str], context: ActionContext) -> None:
     """Without a znode and a session it ends at once. So one of ours keeps it for clients that have just found it."""
     session = None
     with suppress(BdopsError):  # a server that hangs or is full must leave all the same
@@ -308,14 +308,14 @@ def _deregister(instance: Instance, znodes: Sequence[str], context: ActContext) 
             context.wait(ARRIVING_S)
 
 
-def _left(instance: Instance) -> Left:
+def _left(instance: Instance) -> RemainingWork:
     """By the web port: a session of ours would count itself. Out of ZooKeeper it ends after its last session."""
     if is_refused(instance, request_timeout(ASK_S)):
-        return Left(0)
+        return RemainingWork(0)
     told = read_web(instance, request_timeout(ASK_S), ("sessions",))
     if "sessions" in told:
         return restart.left(told["sessions"], instance.settings.idle_session_s)
     metrics = read_web(instance, request_timeout(ASK_S), ("metrics",)).get("metrics")
     if metrics and metrics.open_sessions is not None:
-        return Left(metrics.open_sessions, f"{metrics.open_sessions} sessions, of which some may be idle")
-    return Left(None, told["web_error"])
+        return RemainingWork(metrics.open_sessions, f"{metrics.open_sessions} sessions, of which some may be idle")
+    return RemainingWork(None, told["web_error"])

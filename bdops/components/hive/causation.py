@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.core.why import Causation, Tier, Used
+from bdops.core.why import Causation, ExternalDependency, Tier
 
 _UNSEEN = """not looked at in Hive:
 - Errors of clients, older logs, and the progress of a slow statement: give them to `bdops hive log FILE`.
@@ -22,10 +22,10 @@ and `.pipeout` files. Remove only those of sessions that have ended.
 writes: `bdops docs hive` says why."""
 
 _IN_ERRORS = (
-    Used(("HDFS_SAFE_MODE",), sign="SafeModeException|safe mode"),
-    Used(("HDFS_MISSING_BLOCKS",), sign="BlockMissingException|Could not obtain block"),
-    Used(("HDFS_ACTIVE_NAMENODE",), sign="StandbyException|in state standby"),
-    Used(
+    ExternalDependency(("HDFS_SAFE_MODE",), sign="SafeModeException|safe mode"),
+    ExternalDependency(("HDFS_MISSING_BLOCKS",), sign="BlockMissingException|Could not obtain block"),
+    ExternalDependency(("HDFS_ACTIVE_NAMENODE",), sign="StandbyException|in state standby"),
+    ExternalDependency(
         ("HIVE_METASTORE_DOWN", "HIVE_DATABASE"), sign="MetaException|MetaStoreClient|TTransportException|LockException"
     ),
 )
@@ -55,21 +55,25 @@ CAUSATION = Causation(
     },
     used={
         "HIVE_QUERIES_FAILING": (
-            Used(("HIVE_LOCKS",), sign="Locks on the underlying objects|Lock acquisition"),
-            Used(("ZK_QUORUM", "ZK_CLIENT_CONNECTIONS"), sign="KeeperErrorCode = ConnectionLoss"),
+            ExternalDependency(("HIVE_LOCKS",), sign="Locks on the underlying objects|Lock acquisition"),
+            ExternalDependency(("ZK_QUORUM", "ZK_CLIENT_CONNECTIONS"), sign="KeeperErrorCode = ConnectionLoss"),
             *_IN_ERRORS,
-            Used(("HIVE_DATABASE",), sign="communicating with the metastore|duplicate key value|Duplicate entry"),
-            Used(("HIVE_SERVERS_DIFFER",), sign="non-ACID transaction manager"),
-            Used(("YARN_APPS_WAITING", "YARN_APPS_FAILING", "YARN_RM_ACTIVE"), sign="YarnException|SessionNotRunning"),
-            Used(("HIVE_HEAP",), sign="^(?!.*(?:Vertex|return code 2)).*OutOfMemoryError"),
-            Used(("HIVE_OPEN_FILES",), sign="Too many open files"),
-            Used(("HIVE_METASTORE_SLOW",), sign="Read timed out|Timeout when executing method"),
+            ExternalDependency(
+                ("HIVE_DATABASE",), sign="communicating with the metastore|duplicate key value|Duplicate entry"
+            ),
+            ExternalDependency(("HIVE_SERVERS_DIFFER",), sign="non-ACID transaction manager"),
+            ExternalDependency(
+                ("YARN_APPS_WAITING", "YARN_APPS_FAILING", "YARN_RM_ACTIVE"), sign="YarnException|SessionNotRunning"
+            ),
+            ExternalDependency(("HIVE_HEAP",), sign="^(?!.*(?:Vertex|return code 2)).*OutOfMemoryError"),
+            ExternalDependency(("HIVE_OPEN_FILES",), sign="Too many open files"),
+            ExternalDependency(("HIVE_METASTORE_SLOW",), sign="Read timed out|Timeout when executing method"),
         ),
-        "HIVE_QUERY_AGE": (Used(("HIVE_LOCKS",), named=True, sign="^it has been waiting for a lock"),),
+        "HIVE_QUERY_AGE": (ExternalDependency(("HIVE_LOCKS",), named=True, sign="^it has been waiting for a lock"),),
         "HIVE_COMPACTION_FAILED": _IN_ERRORS[:3],
-        "HIVE_CLEANING_AGE": (Used(("HIVE_COMPACTOR",), sign="off in all metastores"),),
-        "HIVE_SERVER_DOWN": (*_IN_ERRORS[:3], Used(("HIVE_METASTORE_SLOW",), sign="a slow metastore")),
-        "HIVE_SERVER_UNREGISTERED": (Used(("ZK_QUORUM",)),),
+        "HIVE_CLEANING_AGE": (ExternalDependency(("HIVE_COMPACTOR",), sign="off in all metastores"),),
+        "HIVE_SERVER_DOWN": (*_IN_ERRORS[:3], ExternalDependency(("HIVE_METASTORE_SLOW",), sign="a slow metastore")),
+        "HIVE_SERVER_UNREGISTERED": (ExternalDependency(("ZK_QUORUM",)),),
     },
     only_critical=frozenset({"HIVE_SESSIONS", "HIVE_HEAP", "HIVE_OPEN_FILES"}),
     any_severity=frozenset({"HIVE_DATABASE", "HIVE_METASTORE_SLOW", "HIVE_OPEN_TXN_AGE", "HIVE_TXN_TABLES"}),

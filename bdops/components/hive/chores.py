@@ -21,15 +21,15 @@ from bdops.components.hive.state import Compaction
 from bdops.components.hive.tables import catalog, compaction, identity, read, statements
 from bdops.components.hive.tables.facts import Table, table_of
 from bdops.components.hive.tables.listing import Folder
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.model import Deployment, Instance
-from bdops.core.pace import Pace
+from bdops.core.pace import Rate
 from bdops.core.plan import GATE, INDEPENDENT, PAUSES, Target
 from bdops.core.shell import command
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import format_duration, listed, plural
-from bdops.errors import BdopsError, OperationFailed, StillGoing, Unreachable, UsageError
-from bdops.sight import Sight
+from bdops.core.units import format_duration, format_list, plural
+from bdops.errors import BdopsError, OperationFailed, StillRunning, Unreachable, UsageError
+from bdops.sight import ProgressTimeout
 
 COMPACT = "compact"
 ASK_S = 60.0
@@ -93,7 +93,9 @@ def compact_targets(metastore: Metastore, table: str, partitions: Sequence[str],
     unescaped = {unquote(one): one for one in known} | {one: one for one in known}
     partitions = [unescaped.get(one, one) for one in partitions]
     if absent := sorted({*partitions} - {*known}):
-        raise UsageError(f"{table} has no partition {listed(absent)}", hint=f"it has {listed(known, 3) or 'none'}")
+        raise UsageError(
+            f"{table} has no partition {format_list(absent)}", hint=f"it has {format_list(known, 3) or 'none'}"
+        )
     remark = ". On Apache's own Hive, ANALYZE then counts its files" * metastore.before_4
     if not metastore.before_4 and (why := compaction.why_it_fails(table_of(found), minor=minor)):
         remark = f". Hive 4.0.1 fails this compaction, as {why}"
@@ -128,7 +130,7 @@ def table_to_compact(metastores: Sequence[Instance], args: Compact) -> Table:
     return table
 
 
-def compact(deployment: Deployment, args: Compact, context: ActContext) -> None:
+def compact(deployment: Deployment, args: Compact, context: ActionContext) -> None:
     """Ask for a compaction, and wait until it is written. Where Hive has one already, that one is waited for.
 
     Raises OperationFailed when it fails or merges nothing, and when a minor one keeps a major one out.
@@ -146,7 +148,7 @@ def compact(deployment: Deployment, args: Compact, context: ActContext) -> None:
         context.say(f"{args.table} is not compacted: {e.message}")
 
 
-def _compact(deployment: Deployment, table: Table, args: Compact, context: ActContext) -> None:
+def _compact(deployment: Deployment, table: Table, args: Compact, context: ActionContext) -> None:
     before = _listed(deployment, table)
     if table.before_4 and before and args.minor and len({one.span for one in before.unmerged}) < 2:
         # Of a converted table, Hive 3 would make an empty delta that nothing deletes.
@@ -207,7 +209,7 @@ def _outcome(ended: Compaction, before: Folder | None, after: Folder | None, *, 
     return said + ". Hive deletes the old files once nobody reads them" * (ended.state == parse.UNCLEANED)
 
 
-def _await_cleaner(deployment: Deployment, ended: Compaction, args: Compact, context: ActContext) -> bool:
+def _await_cleaner(deployment: Deployment, ended: Compaction, args: Compact, context: ActionContext) -> bool:
     """Whether the old files went within CLEANER_S."""
     until = time.monotonic() + CLEANER_S
     while ended.state == parse.UNCLEANED and time.monotonic() < until:
@@ -226,7 +228,7 @@ def _listed(deployment: Deployment, table: Table) -> Folder | None:
     return None
 
 
-def _confirm(deployment: Deployment, table: Table, before: Folder | None, name: str, context: ActContext) -> None:
+def _confirm(deployment: Deployment, table: Table, before: Folder | None, name: str, context: ActionContext) -> None:
     """Hive 3 reports success also where it did nothing."""
     if not before or not (after := _listed(deployment, table)):
         context.say(f"Hive calls {name} compacted. Hive 3 also says so when it did nothing: look at its folder")
@@ -242,7 +244,7 @@ def _confirm(deployment: Deployment, table: Table, before: Folder | None, name: 
         context.say(f"{name} is left as it is: Hive finds too few files to merge")
 
 
-def _recount(deployment: Deployment, table: Table, context: ActContext) -> None:
+def _recount(deployment: Deployment, table: Table, context: ActionContext) -> None:
     """Only Hive 4 counts the files after a compaction."""
     for part in (part for part in table.parts if statements.can_name(table, part)):
         try:
@@ -256,7 +258,7 @@ def _recount(deployment: Deployment, table: Table, context: ActContext) -> None:
             context.say(f"the metastore still has the old number of its files: {e.message}")
 
 
-def _ask(deployment: Deployment, args: Compact, context: ActContext) -> int:
+def _ask(deployment: Deployment, args: Compact, context: ActionContext) -> int:
     """The id of the new compaction, or of the one that Hive has already."""
     if changed := identity.change(deployment, args.table, args.fingerprint):
         raise OperationFailed(
@@ -277,11 +279,11 @@ def _ask(deployment: Deployment, args: Compact, context: ActContext) -> int:
     return id
 
 
-def _ended(deployment: Deployment, id: int, args: Compact, context: ActContext) -> Compaction:
+def _ended(deployment: Deployment, id: int, args: Compact, context: ActionContext) -> Compaction:
     """Waits until it is written, or has found nothing to do. Raises OperationFailed for any other end."""
     metastores = with_role(deployment, METASTORE)
-    queue, worker, looked_at = Pace(UNTAKEN_S), Pace(GONE_S), time.monotonic()
-    sight = Sight("the list of compactions")
+    queue, worker, looked_at = Rate(UNTAKEN_S), Rate(GONE_S), time.monotonic()
+    sight = ProgressTimeout("the list of compactions")
     while True:
         try:
             now = _compaction(metastores, id, args)
@@ -318,14 +320,14 @@ def _ended(deployment: Deployment, id: int, args: Compact, context: ActContext) 
         context.wait(LOOK_EVERY_S)
 
 
-def _require_worker(metastores: Sequence[Instance], ours: Compaction, pace: Pace) -> None:
+def _require_worker(metastores: Sequence[Instance], ours: Compaction, pace: Rate) -> None:
     """Raises StillGoing if its queue has stood still for UNTAKEN_S."""
     with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
         entries = metastore.call("show_compact", shapes().ShowCompactRequest()).compacts
     pool, taken, at_work = queue_of(entries, ours.id)
-    if pace.stands_still(taken, at_work=at_work):
+    if pace.is_stalled(taken, at_work=at_work):
         setting = f"hive.compactor.worker.{pool}.threads" if pool != DEFAULT_POOL else standing.WORKERS
-        raise StillGoing(
+        raise StillRunning(
             f"no worker has taken compaction {ours.id}, or another of its queue, for {format_duration(UNTAKEN_S)}",
             where=ours.name,
             hint=f"it stays queued. Is `{setting}` above 0 on a running server? Then look for `Worker` in its log",
@@ -333,14 +335,14 @@ def _require_worker(metastores: Sequence[Instance], ours: Compaction, pace: Pace
         )
 
 
-def _require_living_worker(deployment: Deployment, ours: Compaction, pace: Pace) -> None:
+def _require_living_worker(deployment: Deployment, ours: Compaction, pace: Rate) -> None:
     """Raises OperationFailed if its worker has been gone for GONE_S. Hive calls it 'working' for a day more."""
     state = read_state(deployment, timeout_s=request_timeout(ASK_S), readings=frozenset({"servers", "transactions"}))
     lost = waits.lost_worker(state, ours)
     oldest = state.transactions.oldest if state.transactions else ()
     # By a wrong clock each heartbeat looks old, but it still moves.
     heard_s = next((one.heard_at.timestamp() for one in oldest if one.id == ours.transaction and one.heard_at), 0)
-    if pace.stands_still(int(heard_s), at_work=not lost) and lost:
+    if pace.is_stalled(int(heard_s), at_work=not lost) and lost:
         raise OperationFailed(
             f"the worker of compaction {ours.id} seems to be gone: {lost}",
             where=ours.name,

@@ -28,7 +28,7 @@ from bdops.components.hive.tables.paths import address_of
 from bdops.core.model import Deployment
 from bdops.core.shell import command
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import BdopsError
 
 ROW_IDS_S = 1800.0
@@ -59,17 +59,17 @@ def losses(deployment: Deployment, args: Compact, located: catalog.Locations) ->
     see = f"See `{command('bdops hive tables', args.table, '--problems')}`"
     if located.unread:
         found[TABLES_UNKNOWN] = (
-            f"not all tables of {listed(located.unread, 3)} were read ({next(iter(located.unread.values()))}). "
+            f"not all tables of {format_list(located.unread, 3)} were read ({next(iter(located.unread.values()))}). "
             f"Make sure that none of them, and none of their partitions, has its LOCATION in {table.location}"
         )
     if others := compaction.sharers(table, part, located.folders):
         found[SHARED_FOLDER] = (
-            f"its files are also those of {listed(others, 3)}. A compaction can delete or hide their rows. "
+            f"its files are also those of {format_list(others, 3)}. A compaction can delete or hide their rows. "
             "Copy those into a new table first. Do not drop a table or a partition there: that can delete the folder"
         )
     if cut := compaction.cut_columns(table, part):
         found[FIELDS_LOST] = (
-            f"an ALTER has changed {listed(cut, 3)}. Any value that does not fit is lost for good. "
+            f"an ALTER has changed {format_list(cut, 3)}. Any value that does not fit is lost for good. "
             "Give the table its old columns again, or copy the partition's files first"
         )
     if why := "; ".join((*unread, *compaction.lost_rows(table, part, minor=args.minor))):
@@ -139,14 +139,15 @@ def _lost_files(deployment: Deployment, server: Server, table: Table) -> dict[st
     lost = {}
     if strays:
         lost[STRAY_FILES] = (
-            f"Hive may delete {listed(strays, 3)} in {folder.location} and lose their rows. "
+            f"Hive may delete {format_list(strays, 3)} in {folder.location} and lose their rows. "
             "They can also hide the table's own rows. Copy the whole folder elsewhere first, and compare the rows"
         )
     if why := deltas.lost_originals(table, folder):
         lost[ROWS_LOST] = why
     if doubled := deltas.doubled_writes(folder):
         lost[DOUBLED_WRITES] = (
-            f"{listed(doubled, 2)} in {folder.location} are for the same writes. Queries may get these rows twice. "
+            f"{format_list(doubled, 2)} in {folder.location} are for the same writes. Queries may get "
+            f"these rows twice. "
             "Was one copied there? Then Hive may delete rows. Copy the whole folder elsewhere first"
         )
     try:
@@ -169,13 +170,14 @@ def _copied_delta(deployment: Deployment, server: Server, table: Table, folder: 
             folder = read.with_last_folder(server, table)[1] or folder
             if names := copied_deltas.covered_deltas(folder, cleaned=cleaned):
                 return (
-                    f"{listed(names, 3)} came into {folder.location} late. No query reads it, and Hive would delete it"
+                    f"{format_list(names, 3)} came into {folder.location} late. No query reads it, and Hive "
+                    f"would delete it"
                 )
         if copied_deltas.needs_row_ids(table, folder):
             query = copied_deltas.row_id_query(table, table.parts[-1])
             rows = server.execute(query, deadline_s=request_timeout(ROW_IDS_S)).rows
             if names := copied_deltas.foreign_deltas(folder, rows):
-                return f"{listed(names, 3)} in {folder.location} has rows of another write. Hive can drop them"
+                return f"{format_list(names, 3)} in {folder.location} has rows of another write. Hive can drop them"
     except BdopsError as e:
         return f"its deltas could not be checked for copies: {parse.root_error(e.message)}"
     return None

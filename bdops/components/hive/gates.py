@@ -15,7 +15,7 @@ from bdops.components.hive.waits import behind_a_lock, lost_worker, worker_of
 from bdops.core.gate import SERVER_RUNS_RULE, Budget, GateFacts, Member, Obstacle, Permission, Pool
 from bdops.core.indexes import per_state
 from bdops.core.model import is_ip
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 LAST_METASTORE, LAST_SERVER, ROOM = "HIVE_LAST_METASTORE", "HIVE_LAST_SERVER", "HIVE_ROOM"
 NO_DATABASE, UNKNOWN, NO_WORKER = "HIVE_NO_DATABASE", "HIVE_UNKNOWN", "HIVE_NO_WORKER"
@@ -84,7 +84,7 @@ def gate_facts(state: HiveState) -> GateFacts:
     # A jammed server passes the canary, and takes each new client.
     free = {s.name: Member(int(takes[s.name] and not stages.is_jammed(s))) for s in servers}
     if jammed := [s.short for s in servers if takes[s.name] and stages.is_jammed(s)]:
-        name = f"HiveServer2 (statements wait to compile on {listed(jammed, 3)})"
+        name = f"HiveServer2 (statements wait to compile on {format_list(jammed, 3)})"
         pools.append(Pool(rule=OTHERS_JAMMED, name=name, members=free, verdict=Permission.WAIT, acceptable=True))
     if sum(takes.values()) > 1 and all(None not in (m.capacity, m.load) for m in room.values()):
         pools.append(Pool(rule=ROOM, name="HiveServer2", members=room, at_least=0, unit="connections", acceptable=True))
@@ -150,13 +150,16 @@ def side_effects(state: HiveState, server: Server) -> Iterator[str]:
         yield "it alone has workers: nothing is compacted while it is down"
     peers = [s for s in standing.servers(without, server.role) if not s.failure]
     if peers and all(map(_is_heap_full, peers)):
-        yield f"its clients go to {listed((s.short for s in peers), 3)}, whose heap is nearly full: restart that first"
+        yield (
+            f"its clients go to {format_list((s.short for s in peers), 3)}, whose heap is nearly full: restart "
+            f"that first"
+        )
     if peers and all((s.canary_ms or 0) >= SLOW_MS for s in peers):
-        yield f"its clients go to {listed((s.short for s in peers), 3)}, where a simple call takes seconds"
+        yield f"its clients go to {format_list((s.short for s in peers), 3)}, where a simple call takes seconds"
     if server.role == METASTORE and state.database and any(b.waited_s >= LONG_S for b in state.database.blockers):
         yield "a lock in its database keeps others waiting, and it may not start again until that ends (HIVE_DATABASE)"
     if server.role == METASTORE and (silent := standing.without_queries(state)):
-        yield f"bdops cannot wait for DDL, which may end half done: no statements are told by {listed(silent, 3)}"
+        yield f"bdops cannot wait for DDL, which may end half done: no statements are told by {format_list(silent, 3)}"
     if unseen := ", ".join(next_start.not_checked(state, server)):
         yield f"not checked for its next start: {unseen}"
 
@@ -234,10 +237,10 @@ def _compactions_at_risk(state: HiveState, metastore: Server) -> Iterator[tuple[
         yield working.name, harm + gone, Permission.WAIT
     if queued := [compaction.name for compaction in state.compactions if compaction.state == "initiated"]:
         harm = f"a queued compaction can begin during the restart. {_DOUBLES}. {_STOP_WORKERS}"
-        yield listed(queued, 3), harm, Permission.WAIT
+        yield format_list(queued, 3), harm, Permission.WAIT
     peers = [m for m in standing.servers(state, METASTORE) if m != metastore and not m.failure]
     if state.compactions and (initiators := [peer.short for peer in peers if standing.initiates(peer)]):
-        harm = f"{listed(initiators, 3)} can queue a compaction during the restart. {_DOUBLES}. {_STOP_WORKERS}"
+        harm = f"{format_list(initiators, 3)} can queue a compaction during the restart. {_DOUBLES}. {_STOP_WORKERS}"
         yield metastore.short, harm, Permission.REFUSE
 
 
@@ -282,9 +285,9 @@ def _unclear_znodes(state: HiveState) -> Iterator[Obstacle]:
     for one in servers:
         own = fitting[one.name]
         if others := [s.short for s in servers if s != one and own & fitting[s.name]]:
-            why = f"one znode fits it and {listed(others, 3)}"
+            why = f"one znode fits it and {format_list(others, 3)}"
         elif len(own - set(one.names)) > 1:
-            why = f"the znodes of {listed(sorted(own), 3)} all fit its name"
+            why = f"the znodes of {format_list(sorted(own), 3)} all fit its name"
         else:
             continue
         harm = f"{why}, and a drain could end the wrong server. Give each its own `server_name`, with its domain"
@@ -298,7 +301,9 @@ def _maybe_the_last(state: HiveState) -> Iterator[Obstacle]:
     hung = [m.short for m in (*(m for m in metastores if m.failure == "silent"), *standing.slow_ones(metastores))]
     for one in servers if hung and all(s.failure for s in servers) else ():
         if one.failure == "silent" and one.queries is not None:
-            harm = f"it may only wait for {listed(hung, 3)}, and be the last that serves. Mend that metastore first"
+            harm = (
+                f"it may only wait for {format_list(hung, 3)}, and be the last that serves. Mend that metastore first"
+            )
             yield Obstacle(UNKNOWN, one.short, harm, Permission.UNKNOWN, frozenset({one.name}), acceptable=True)
 
 

@@ -13,7 +13,7 @@ from bdops.components.hive.settings import SERVER
 from bdops.components.hive.state import HiveState, Query, Server
 from bdops.core.actor import DONE, Progress, pending
 from bdops.core.plan import Target
-from bdops.core.units import format_duration, listed
+from bdops.core.units import format_duration, format_list
 from bdops.errors import StateUnknown, UsageError
 
 KILL = "kill-query"
@@ -46,30 +46,33 @@ def kill_targets(state: HiveState, ids: Sequence[str]) -> list[Target]:
     if absent := [one for one in ids if one not in running]:
         if unread := [q.id for s in servers for q in standing.open_results(s) if q.id in absent]:
             raise UsageError(
-                f"{listed(unread)} has finished, and its result is still open. Nothing was killed",
+                f"{format_list(unread)} has finished, and its result is still open. Nothing was killed",
                 hint="KILL QUERY does not close a result. Have its client do that: bdops hive sessions",
             )
         if silent := [
             f"{s.short}: {s.web_error or 'no list'}" for s in servers if s.queries is None and s.failure != "refused"
         ]:
             raise StateUnknown(
-                f"{listed(absent)} was not found, and not all told: {listed(silent)}", hint="bdops hive status"
+                f"{format_list(absent)} was not found, and not all told: {format_list(silent)}",
+                hint="bdops hive status",
             )
-        raise UsageError(f"no query {listed(absent)} runs. Nothing was killed", hint="bdops hive queries")
+        raise UsageError(f"no query {format_list(absent)} runs. Nothing was killed", hint="bdops hive queries")
     if old := [one for one in ids if (running[one][0].major or 3) < 3]:
         raise UsageError(
-            f"{listed(old)} runs on a Hive before 3, which has no KILL QUERY. Nothing was killed",
+            f"{format_list(old)} runs on a Hive before 3, which has no KILL QUERY. Nothing was killed",
             hint="have its client cancel it. Or find its application by `yarn application -list`, and kill that",
         )
     if unnamed := [one for one in ids if _lacks_its_id(*running[one])]:
         raise StateUnknown(
-            f"{listed(unnamed)} is the id of an operation, and KILL QUERY takes only that of a query. Hive tells that "
+            f"{format_list(unnamed)} is the id of an operation, and KILL QUERY takes only that of a query. "
+            f"Hive tells that "
             "once the statement begins to compile. Nothing was killed, and it may still run",
             hint="have its client cancel it, or try again. `bdops hive queries` shows what holds the compiler",
         )
     if jammed := sorted({running[one][0].short for one in ids if stages.is_jammed(running[one][0])}):
         raise StateUnknown(
-            f"the compiler of {listed(jammed)} has been taken for a minute or more, and KILL QUERY would wait for it "
+            f"the compiler of {format_list(jammed)} has been taken for a minute or more, and KILL QUERY "
+            f"would wait for it "
             "too. Nothing was killed",
             hint="have its client cancel it. `bdops hive queries` shows what compiles: "
             "`bdops docs HIVE_COMPILE_QUEUE` says what to do if that does not end",

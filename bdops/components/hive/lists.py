@@ -10,7 +10,7 @@ from bdops.components.hive import standing, waits
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState, Server
 from bdops.core.result import Column, Report, Table
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import StateUnknown, UsageError
 
 IDLE_S = 300
@@ -89,12 +89,12 @@ def _report(state: HiveState, field: str, table: Table, count: str) -> Report:
     running = [s for s in _servers(state) if s.role == SERVER and s.failure != "refused"]
     refusing = [s.short for s in _servers(state) if s.role == SERVER and s.failure == "refused"]
     if refusing and not running:
-        raise StateUnknown(f"no HiveServer2 takes a connection: {listed(refusing)}", hint="bdops hive status")
+        raise StateUnknown(f"no HiveServer2 takes a connection: {format_list(refusing)}", hint="bdops hive status")
     silent = "; ".join(f"{s.short}: {s.web_error or 'no list'}" for s in running if getattr(s, field) is None)
     if running and all(getattr(s, field) is None for s in running):
         raise StateUnknown(f"not told: {silent}", hint="the web port tells it: `bdops doctor connect`")
     summary = (
-        count + (f"; not told by {silent}" if silent else "") + (f"; down: {listed(refusing)}" if refusing else "")
+        count + (f"; not told by {silent}" if silent else "") + (f"; down: {format_list(refusing)}" if refusing else "")
     )
     return Report(status="unknown" if silent else "ok", summary=summary, tables=(table,))
 

@@ -5,24 +5,24 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
-from bdops.core.log_messages import LogMessages, Trouble
-from bdops.readings.log_texts import build_matcher, read_parts, read_troubles
+from bdops.core.log_messages import LogRule, LogRules
+from bdops.readings.log_texts import build_matcher, load_rules, load_subsystems
 
 NO_SESSION = "no session"
 """The key of errors that say no more than that a server was not reached."""
 
 
-def _slow_steps(lines: Sequence[str]) -> list[tuple[Trouble, int, str]]:
+def _slow_steps(lines: Sequence[str]) -> list[tuple[LogRule, int, str]]:
     from bdops.components.hive.timeline import slow_steps  # Checks need none of it.
 
     return slow_steps(lines)
 
 
-MESSAGES = LogMessages(
-    troubles=partial(read_troubles, "hive"),
+LOG_RULES = LogRules(
+    troubles=partial(load_rules, "hive"),
     build_matcher=build_matcher,
     start="STARTUP_MSG: Starting",
-    parts=partial(read_parts, "hive"),
+    parts=partial(load_subsystems, "hive"),
     progress=r"Map \d+: [-\d]|VERTICES|Stage-\d+ map = ",
     slow_steps=_slow_steps,
     preface=r"Error while (?:compiling|processing) statement: (?:FAILED: )?",

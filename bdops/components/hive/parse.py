@@ -10,9 +10,9 @@ from datetime import UTC, datetime
 from html import unescape
 from typing import Any
 
-from bdops.components.hive.log_lines import MESSAGES
+from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state import Compaction, Lock, Metrics, Query, Session, Transaction, Transactions
-from bdops.core.log_messages import told_by
+from bdops.core.log_messages import match_error
 from bdops.core.redaction import redact, redact_as_in
 
 STAGE = "stage"
@@ -65,7 +65,7 @@ def _last_cause(text: str) -> str:
 
 
 def _known_message(text: str, *, kept: str) -> str:
-    known = told_by(text[:SEARCHED_CHARS], MESSAGES)
+    known = match_error(text[:SEARCHED_CHARS], LOG_RULES)
     if not known or known.lines_in(kept):
         return ""
     lines = (*known.lines_in(text[:SEARCHED_CHARS]), *text[:SEARCHED_CHARS].splitlines())

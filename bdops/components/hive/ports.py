@@ -11,25 +11,25 @@ from bdops.components.hive.client.server import Server
 from bdops.components.hive.read import read_database
 from bdops.components.hive.read_web import read_web
 from bdops.components.hive.settings import METASTORE, Database, Settings
-from bdops.core.door import Door, Doors
+from bdops.core.door import Endpoint, Endpoints
 from bdops.core.model import Instance, Tls
 from bdops.core.units import plural
 from bdops.errors import NotAuthorised, Unreachable
-from bdops.hosts.kerberos import kdc_door
+from bdops.hosts.kerberos import kdc_endpoint
 
 
-def ports(instance: Instance) -> Sequence[Door]:
+def ports(instance: Instance) -> Sequence[Endpoint]:
     """The port of its clients, of a HiveServer2 its web port, and what all share: the database, ZooKeeper, the KDC."""
     s: Settings = instance.settings
-    return [*_own_ports(instance), *_shared(s), *([kdc_door(s.kerberos)] if s.has_kerberos else [])]
+    return [*_own_ports(instance), *_shared(s), *([kdc_endpoint(s.kerberos)] if s.has_kerberos else [])]
 
 
-def _shared(s: Settings) -> Iterator[Door]:
+def _shared(s: Settings) -> Iterator[Endpoint]:
     if database := s.database:
         enter = partial(_database, database)
-        yield Door(name="database", enter=enter, login=database.user, shared=True)
+        yield Endpoint(name="database", probe=enter, login=database.user, shared=True)
     if s.zookeeper:
-        yield Door(name="zookeeper", enter=partial(_discovery, s), shared=True)
+        yield Endpoint(name="zookeeper", probe=partial(_discovery, s), shared=True)
 
 
 def _database(database: Database, timeout_s: float) -> str:
@@ -44,26 +44,28 @@ def _discovery(settings: Settings, timeout_s: float) -> str:
     return f"{plural(len(found.znodes), 'server')} in {found.path}" if found.exists else f"it has no {found.path}"
 
 
-def _own_ports(instance: Instance) -> Sequence[Door]:
+def _own_ports(instance: Instance) -> Sequence[Endpoint]:
     s: Settings = instance.settings
     address = instance.host.address
     login = ((s.kerberos and s.kerberos.principal) or "whoever ran kinit") if s.auth == "kerberos" else s.user
     if METASTORE in instance.roles:
-        return [Door(name="metastore", enter=partial(_metastore, instance), address=address, port=s.port, tls=s.tls)]
-    clients = Door(
-        name="clients", enter=partial(_session, instance), address=address, port=s.port, login=login, tls=s.tls
+        return [
+            Endpoint(name="metastore", probe=partial(_metastore, instance), address=address, port=s.port, tls=s.tls)
+        ]
+    clients = Endpoint(
+        name="clients", probe=partial(_session, instance), address=address, port=s.port, login=login, tls=s.tls
     )
-    web = Door(
+    web = Endpoint(
         name="web",
-        enter=partial(_web, instance),
+        probe=partial(_web, instance),
         address=address,
         port=s.web_port,
         port_key="web_port",
-        is_web=True,
+        is_http=True,
         tls=(s.tls or Tls()) if s.web_tls else None,
         with_tls="web_tls: true",
         without_tls="web_tls: false",
-        no_such_door="web_port: null",
+        disable_setting="web_port: null",
     )
     return [clients] if s.web_port is None else [clients, web]
 
@@ -85,4 +87,4 @@ def _web(instance: Instance, timeout_s: float) -> str:
     return "answers, without Hive's metrics" if told["metrics"].connections is None else "tells Hive's metrics"
 
 
-DOORS = Doors(of=ports)
+DOORS = Endpoints(of=ports)

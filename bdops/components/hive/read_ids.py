@@ -15,7 +15,7 @@ from bdops.components.hive.settings import Database
 from bdops.components.hive.state import Apart
 from bdops.components.hive.state_database import SAMPLE, IdCounter
 from bdops.core.model import Instance
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import StateUnknown
 
 ONE_ROW = {
@@ -153,7 +153,7 @@ def apart(first: Mapping[str, Sight], later: Mapping[str, Sight]) -> tuple[Apart
     for name, other in permutations(first, 2):
         own, its = later[name][1], first[other][1]
         if lacks := sorted((first[other][0] & later[other][0]) - first[name][0] - later[name][0]):
-            found[name] = Apart(name=name, other=other, lacks=f"the database {listed(lacks, 3)}")
+            found[name] = Apart(name=name, other=other, lacks=f"the database {format_list(lacks, 3)}")
         elif own is not None and its is not None and own < its:
             found[name] = Apart(name=name, other=other, lacks=f"transaction {its}")
     return tuple(found.values())

@@ -14,7 +14,7 @@ from bdops.components.hive.state import SiteFile
 from bdops.core.model import Deployment, Instance
 from bdops.core.timeouts import request_timeout
 from bdops.errors import ConfigError
-from bdops.hadoop.site_text import NotXml, has_includes, values_in
+from bdops.hadoop.site_text import NotXml, has_includes, parse_site_xml
 from bdops.hosts.secrets import reveal
 from bdops.readings.reading import read_all
 
@@ -77,7 +77,7 @@ def parsed(
     The file's password is only compared: a login with it could lock the account.
     """
     try:
-        values = values_in(text, trimmed=False)  # Hive takes a password with the blanks around it.
+        values = parse_site_xml(text, trimmed=False)  # Hive takes a password with the blanks around it.
     except NotXml as e:
         return replace(file, broken=str(e))
     except ValueError as e:

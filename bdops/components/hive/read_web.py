@@ -20,7 +20,7 @@ from bdops.core.model import Instance, Tls
 from bdops.errors import BdopsError
 from bdops.net.failures import NotHttp, short_reason
 from bdops.net.http import CHALLENGE, Http, Response
-from bdops.readings.reading import why_unread
+from bdops.readings.reading import describe_error
 
 WATCH_GC_S, STARTED_S = 2.0, 60
 PAGES: dict[str, tuple[str, Callable[[Any], Any]]] = {
@@ -66,9 +66,11 @@ def read_web(
                     told: Any = text if field == "conf" else json.loads(text)
                     found[field] = read(front_page.with_stages(told) if read is parse.queries else told)
             except NotHttp as e:
-                found.setdefault("web_error", why_unread(e) + ("" if settings.web_tls else ": does it want `web_tls`?"))
+                found.setdefault(
+                    "web_error", describe_error(e) + ("" if settings.web_tls else ": does it want `web_tls`?")
+                )
             except (BdopsError, ValueError, KeyError, TypeError, RecursionError) as e:
-                found.setdefault("web_error", why_unread(e))
+                found.setdefault("web_error", describe_error(e))
         if "metrics" in found and fields == tuple(PAGES) and not web.is_overloaded:
             found["metrics"] = _with_gc_now(web, found["metrics"], began, began + timeout_s)
     return found

@@ -10,8 +10,8 @@ from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState, Server, Session
 from bdops.core.actor import DONE, Progress, pending
 from bdops.core.plan import STOP_TAKES_S, Target
-from bdops.core.units import format_duration, listed, plural
-from bdops.drain import Left
+from bdops.core.units import format_duration, format_list, plural
+from bdops.drain import RemainingWork
 
 DRAIN, VERIFY = "drain", "run-query"
 LET_GO_S = 30
@@ -101,14 +101,14 @@ def consequences(state: HiveState, instances: Collection[str], verb: str, idle_s
         yield f"{server.short} has {has}. {how}. {idle}."
 
 
-def left(sessions: Sequence[Session], idle_s: float) -> Left:
+def left(sessions: Sequence[Session], idle_s: float) -> RemainingWork:
     """The sessions that a stop would hurt: with an open statement, or lately used."""
     busy = [s for s in sessions if s.operations != 0 or s.idle_s is None or s.idle_s < idle_s]
-    users = listed(sorted({s.user or "?" for s in busy}), 3)
-    return Left(len(busy), f"{plural(len(busy), 'session')} at work, of {users}")
+    users = format_list(sorted({s.user or "?" for s in busy}), 3)
+    return RemainingWork(len(busy), f"{plural(len(busy), 'session')} at work, of {users}")
 
 
-def back(state: HiveState, name: str) -> Progress:
+def verify_started(state: HiveState, name: str) -> Progress:
     server = next(s for s in state.servers or () if s.name == name)
     if server.failure:
         return pending(f"{server.short} to serve: {server.error}")

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 
 from bdops.components.hive import standing
 from bdops.components.hive.state import Query, Server
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 TO_COMPILE, COMPILING, FOR_A_THREAD, RUNNING = "waiting to compile", "compiling", "waiting for a thread", "running"
 JAM_S = 60
@@ -79,7 +79,7 @@ def compile_queue(server: Server) -> str | None:
     if not stages[COMPILING]:
         return f"{said}; it does not tell behind which"
     first, *others = stages[COMPILING]
-    more = f" and {listed((one.id for one in others), 2)}" if others else ""
+    more = f" and {format_list((one.id for one in others), 2)}" if others else ""
     return f"{said}, behind {first.id} of {first.user}{more}: {first.sql[:120]}"
 
 

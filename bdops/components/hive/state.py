@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import ClassVar, Literal
 
 from bdops.components.hive.state_database import STRICT, DatabaseLoad, DatabaseState, Failure, IdCounter
-from bdops.snapshots.standing import SnapshotStanding
+from bdops.snapshots.standing import SnapshotStatus
 
 _AT_WORK = ("INITIALIZED", "PENDING", "RUNNING")
 
@@ -357,4 +357,4 @@ class HiveState:
     schema_versions: tuple[str, ...] | None = None
     counters: tuple[IdCounter, ...] | None = None
     apart: tuple[Apart, ...] | None = None
-    backups: SnapshotStanding | None = None
+    backups: SnapshotStatus | None = None

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from itertools import pairwise
 
-from bdops.core.log_messages import Trouble
+from bdops.core.log_messages import LogRule
 from bdops.core.units import format_duration, plural
 
 LONG_S, LARGE_SHARE = 60, 0.25
@@ -121,7 +121,7 @@ _PHASES = (
     ),
 )
 
-Told = tuple[Trouble, int, str]
+Told = tuple[LogRule, int, str]
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,7 +168,7 @@ def slow_steps(lines: Sequence[str]) -> list[Told]:
     for wait, line in found:
         by_advice[wait.advice].append((wait, line.strip()))
     return [
-        (Trouble(marks=(), means=some[-1][0].what, advice=a), len(some), some[-1][1]) for a, some in by_advice.items()
+        (LogRule(marks=(), means=some[-1][0].what, advice=a), len(some), some[-1][1]) for a, some in by_advice.items()
     ]
 
 

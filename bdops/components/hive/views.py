@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bdops.components.hive import lists
 from bdops.components.hive.state import HiveState
 from bdops.core.listing import Listing, Values
-from bdops.core.traces import Traces, Traits
+from bdops.core.traces import Attributes, ChangeTracking
 
 
 def _server(state: HiveState, row: Values) -> list[str]:
@@ -21,8 +21,10 @@ LISTS: tuple[Listing[HiveState], ...] = (
 )
 
 
-def _traits(state: HiveState) -> Iterator[Traits]:
-    return (Traits("setting", server.short, dict(server.conf)) for server in state.servers or () if server.conf)
+def _traits(state: HiveState) -> Iterator[Attributes]:
+    return (Attributes("setting", server.short, dict(server.conf)) for server in state.servers or () if server.conf)
 
 
-TRACES: Traces[HiveState] = Traces(traits=_traits, blind="bdops compares no tables, and few of Hive's settings")
+TRACES: ChangeTracking[HiveState] = ChangeTracking(
+    traits=_traits, blind="bdops compares no tables, and few of Hive's settings"
+)

@@ -13,7 +13,7 @@ from bdops.components.hive.state import Compaction, HiveState, Lock, Query, Serv
 from bdops.components.hive.tables.statements import quoted
 from bdops.core.indexes import per_state
 from bdops.core.shell import command
-from bdops.core.units import format_duration, listed
+from bdops.core.units import format_duration, format_list
 
 FOR_A_LOCK, MAYBE_FOR_A_LOCK = "waiting for a lock", "may wait for a lock"
 HANDED_ON = "The initiator gives it to another worker after `hive.compactor.worker.timeout` (a day)"
@@ -217,7 +217,7 @@ def _statement_of(state: HiveState, transaction: Transaction) -> str | None:
     if not found:
         return None
     if found[1:]:
-        return f"It may be of {listed((query.id for _, query in found), 2)}. `SHOW LOCKS` names its statement."
+        return f"It may be of {format_list((query.id for _, query in found), 2)}. `SHOW LOCKS` names its statement."
     server, query = found[0]
     step = f"Let it end, or `{command('bdops hive kill', query.id)}`" if query.runs else "Have its client close it"
     said = f"{query.id} on {server.short}, which is {query.state}"

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.host import reboot
 from bdops.core import shell
-from bdops.core.actor import Act, ActContext, ActTable, RestartRules, StatelessActor
+from bdops.core.actor import Action, ActionContext, ActionTable, RestartRules, StatelessDriver
 from bdops.core.loss import Effect, NoLoss
 from bdops.core.model import Cluster, Host
 from bdops.core.plan import Step, Target
 from bdops.core.redaction import redact_config
 from bdops.errors import OperationFailed
-from bdops.hosts.acts import ActState, forget_act, read_act, start_act, wait_act
+from bdops.hosts.acts import DetachedState, forget_detached, read_detached, start_detached, wait_detached
 from bdops.hosts.ssh import SshPool
 
 ACT_TIMEOUT_S = 4 * 3600.0
@@ -32,7 +32,7 @@ class Command:
     boot_id: str
 
 
-class HostActor(StatelessActor):
+class HostDriver(StatelessDriver):
     """Runs one command on one host, detached: a lost connection, or a killed bdops, neither kills nor repeats it."""
 
     component = "host"
@@ -53,29 +53,29 @@ class HostActor(StatelessActor):
             args=as_json(Command(host=host, argv=tuple(argv), boot_id=reboot.boot_id(self._pool, self._hosts[host]))),
         )
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         """Only the command's own end tells: a resume adopts it on the host, or finds that it never began."""
-        return {"run": lambda: Act(self._run)}
+        return {"run": lambda: Action(self._run)}
 
     def effects(self) -> Mapping[str, Effect]:
         return {"run": NoLoss("It runs the operator's own command, which the plan shows.")}
 
     def outdated(self, state: object, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
         """A restart since the plan would be taken for the one that the command was to cause."""
-        commands = {step.id: arguments_of(step, Command) for step in steps}
+        commands = {step.id: step_arguments(step, Command) for step in steps}
         return {
             id: [] if reboot.boot_id(self._pool, self._hosts[c.host]) == c.boot_id else [f"{c.host} was restarted"]
             for id, c in commands.items()
         }
 
-    def _run(self, step: Step, context: ActContext) -> None:
+    def _run(self, step: Step, context: ActionContext) -> None:
         """Run the command, and wait for the reboot if it causes one."""
-        command = arguments_of(step, Command)
+        command = step_arguments(step, Command)
         host = self._hosts[command.host]
-        adopted = read_act(self._pool, host, context.act_id, timeout_s=READ_TIMEOUT_S).started
+        adopted = read_detached(self._pool, host, context.action_id, timeout_s=READ_TIMEOUT_S).started
         boot_id = command.boot_id if adopted else reboot.boot_id(self._pool, host)
-        start_act(self._pool, host, context.act_id, command.argv, timeout_s=READ_TIMEOUT_S)
-        ended = wait_act(self._pool, host, context.act_id, timeout_s=context.timeout_s)
+        start_detached(self._pool, host, context.action_id, command.argv, timeout_s=READ_TIMEOUT_S)
+        ended = wait_detached(self._pool, host, context.action_id, timeout_s=context.timeout_s)
         if ended.state == "running":
             raise OperationFailed("the command has not ended yet", where=host.name, code="ACT_TIMEOUT")
         # A shutdown may kill the command, and clear the directory that has its exit status.
@@ -84,11 +84,11 @@ class HostActor(StatelessActor):
             reboot.await_reboot(self._pool, host, boot_id, context)
         elif ended.exit_status != 0:
             # The folder goes, so that a resume runs the command again.
-            forget_act(self._pool, host, context.act_id, timeout_s=READ_TIMEOUT_S)
+            forget_detached(self._pool, host, context.action_id, timeout_s=READ_TIMEOUT_S)
             raise _failed(host, ended)
-        forget_act(self._pool, host, context.act_id, timeout_s=READ_TIMEOUT_S)
+        forget_detached(self._pool, host, context.action_id, timeout_s=READ_TIMEOUT_S)
 
-    def _reboots(self, host: Host, command: Command, boot_id: str, context: ActContext) -> bool:
+    def _reboots(self, host: Host, command: Command, boot_id: str, context: ActionContext) -> bool:
         return (
             reboot.requests_reboot(command.argv)
             or reboot.is_going_down(self._pool, host)
@@ -97,7 +97,7 @@ class HostActor(StatelessActor):
         )
 
 
-def _failed(host: Host, ended: ActState) -> OperationFailed:
+def _failed(host: Host, ended: DetachedState) -> OperationFailed:
     lines = redact_config(ended.output).strip().splitlines()
     how = "was killed" if ended.exit_status is None else f"exits {ended.exit_status}"
     return OperationFailed(

@@ -8,9 +8,9 @@ from contextlib import suppress
 from ipaddress import ip_address
 
 from bdops.core.model import Host, Instance, is_ip
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError, ConfigError, Refused
-from bdops.hosts.javas import Java, read_javas, strangers
+from bdops.hosts.javas import JavaProcess, read_java_processes, unmanaged_processes
 from bdops.hosts.processes import ServiceProcess
 from bdops.hosts.service_acts import READ_TIMEOUT_S, read_all_processes, service_of
 from bdops.hosts.ssh import SshPool
@@ -40,7 +40,7 @@ def bystanders(
     ]
     warnings = []
     if others:
-        what = f"{listed(others)} on {host.name} would not be drained or stopped before the command"
+        what = f"{format_list(others)} on {host.name} would not be drained or stopped before the command"
         if SHARED not in accepted:
             raise Refused(
                 f"refused, nothing was changed: {what}",
@@ -51,7 +51,9 @@ def bystanders(
         warnings.append(f"WARNING: {what}")
     units = [i.service.unit or "" for i in there if i.service and i.service.manager == "systemd"]
     try:
-        if unknown := strangers(read_javas(pool, host, timeout_s=READ_TIMEOUT_S), set(pids.values()), units):
+        if unknown := unmanaged_processes(
+            read_java_processes(pool, host, timeout_s=READ_TIMEOUT_S), set(pids.values()), units
+        ):
             warnings.append(
                 f"WARNING: {host.name} has {plural(len(unknown), 'Java process', 'Java processes')} that the inventory "
                 f"does not know, and that bdops does not drain, stop or start: {_named(unknown)}"
@@ -61,12 +63,12 @@ def bystanders(
     return tuple(warnings)
 
 
-def _named(javas: Sequence[Java]) -> str:
+def _named(javas: Sequence[JavaProcess]) -> str:
     """`HRegionServer of hbase (pid 4711)`, like ones together."""
     pids = defaultdict(list)
     for java in sorted(javas, key=lambda j: j.pid):
         pids[f"{java.name} of {java.user}"].append(str(java.pid))
-    return listed(f"{name} (pid {listed(found, 3)})" for name, found in pids.items())
+    return format_list(f"{name} (pid {format_list(found, 3)})" for name, found in pids.items())
 
 
 def _has_service(instance: Instance) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bdops.components.host.checks import NOT_SERVING
 from bdops.components.host.state import HostState
-from bdops.core.conclusion import Silence
+from bdops.core.conclusion import Outage
 from bdops.core.why import Causation, Tier
 
 _REACHED = {"SSH_AUTH", "HOST_KEY_UNKNOWN", "SSH_SHELL", "CONFIG_INVALID"}
@@ -25,7 +25,7 @@ CAUSATION = Causation(
 )
 
 
-def silence(state: HostState) -> Silence | None:
+def silence(state: HostState) -> Outage | None:
     """That no host is reached, which explains all else; None when one is."""
     errors = {h.name: None if h.error_code in _REACHED else h.error for h in state.hosts or ()}
-    return Silence.of(errors, "HOST_REACHABLE")
+    return Outage.of(errors, "HOST_REACHABLE")

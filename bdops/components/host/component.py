@@ -11,9 +11,9 @@ from bdops.components.host.checks import CHECKS
 from bdops.components.host.read import read_state
 from bdops.components.host.risks import COMMAND_RULES
 from bdops.components.host.state import HostState
-from bdops.core.actor import Actor
+from bdops.core.actor import Driver
 from bdops.core.component import Component, ReadState
-from bdops.core.traces import PROCESS, Traces, Traits
+from bdops.core.traces import PROCESS, Attributes, ChangeTracking
 from bdops.readings.check_texts import with_texts
 
 
@@ -22,19 +22,19 @@ def serving(state: HostState) -> Mapping[str, bool | None]:
     return {}
 
 
-def traits(state: HostState) -> Iterator[Traits]:
+def traits(state: HostState) -> Iterator[Attributes]:
     """The process of each service: another one is a restart. One that runs and names none tells nothing."""
     for host in state.hosts or ():
         for service in host.services or ():
             if service.pid or service.state in ("stopped", "failed"):
-                yield Traits(PROCESS, service.instance, {service.instance: str(service.pid)} if service.pid else {})
+                yield Attributes(PROCESS, service.instance, {service.instance: str(service.pid)} if service.pid else {})
 
 
-def actor(cluster: Any, pool: Any) -> Actor[Any]:
+def driver(cluster: Any, pool: Any) -> Driver[Any]:
     """The hosts' side of a job."""
-    from bdops.components.host.actor import HostActor
+    from bdops.components.host.actor import HostDriver
 
-    return HostActor(cluster, pool)
+    return HostDriver(cluster, pool)
 
 
 COMPONENT = Component(
@@ -48,6 +48,6 @@ COMPONENT = Component(
     read_state=cast("ReadState[HostState]", read_state),
     serving=serving,
     gate_rules=RULES | COMMAND_RULES,
-    actor=actor,
-    traces=Traces(traits=traits),
+    driver=driver,
+    changes=ChangeTracking(traits=traits),
 )

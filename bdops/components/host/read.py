@@ -13,8 +13,8 @@ from bdops.components.host.state import ExpectedHost, HostState, ObservedHost
 from bdops.core.model import Cluster, Host, Instance, Service
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, OperationFailed
-from bdops.hosts.services import status_questions
-from bdops.hosts.ssh import MAX_CONNECTS, CommandTimeout, Completed, PhaseTimeout, SshPool, turns_s
+from bdops.hosts.services import status_queries
+from bdops.hosts.ssh import MAX_CONNECTS, CommandTimeout, Completed, PhaseTimeout, SshPool, queue_time_s
 from bdops.readings.reading import read_all
 
 # Of the time for all, what one host may take: its own reason then comes before the deadline of all.
@@ -34,7 +34,7 @@ def read_state(cluster: Cluster, *, timeout_s: float, readings: frozenset[str] |
     instances = instances_by_host(cluster)
     directories = {h.name: data_dirs(instances.get(h.name, ())) for h in cluster.hosts}
     services = {h.name: services_of(instances.get(h.name, ())) for h in cluster.hosts}
-    waiting_s = turns_s(len(cluster.hosts), timeout_s)
+    waiting_s = queue_time_s(len(cluster.hosts), timeout_s)
     last_turn = time.monotonic() + waiting_s
     with SshPool(cluster.hosts) as pool:
 
@@ -107,7 +107,7 @@ def read_host(
     A script that is cut off by the deadline has told something all the same: the host is reached, and what
     comes last, the service managers, is unknown.
     """
-    questions = status_questions(services)
+    questions = status_queries(services)
     try:
         try:
             done = pool.run(host, ["sh"], stdin=host_script(directories, questions).encode(), timeout_s=timeout_s)

@@ -7,7 +7,7 @@ import time
 from collections.abc import Sequence
 
 from bdops.components.host.risks import NOT_REBOOTED
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.model import Host
 from bdops.core.units import format_duration
 from bdops.errors import OperationFailed, Unreachable
@@ -54,7 +54,7 @@ def is_going_down(pool: SshPool, host: Host) -> bool:
         return True
 
 
-def script_reboots(pool: SshPool, host: Host, argv: Sequence[str], old_boot_id: str, context: ActContext) -> bool:
+def script_reboots(pool: SshPool, host: Host, argv: Sequence[str], old_boot_id: str, context: ActionContext) -> bool:
     """Return whether the host goes down soon after a script that names a reboot, such as `(sleep 15; reboot) &`."""
     words = re.findall(r"[^\s;&|()<>'\"]+", " ".join(argv))
     deadline = time.monotonic() + SCRIPT_REBOOT_S
@@ -71,7 +71,7 @@ def script_reboots(pool: SshPool, host: Host, argv: Sequence[str], old_boot_id: 
     return False
 
 
-def await_reboot(pool: SshPool, host: Host, old_boot_id: str, context: ActContext) -> None:
+def await_reboot(pool: SshPool, host: Host, old_boot_id: str, context: ActionContext) -> None:
     """Wait until the host answers with another boot ID. Raises OperationFailed (NOT_REBOOTED)."""
     deadline = time.monotonic() + REBOOT_TIMEOUT_S
     while time.monotonic() < deadline:

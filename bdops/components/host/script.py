@@ -14,7 +14,7 @@ from typing import Any
 
 from bdops.components.host.state import DataDir, Heap, HostService
 from bdops.hosts.filesystems import df_numbers
-from bdops.hosts.services import StatusQuestion, statuses
+from bdops.hosts.services import StatusQuery, statuses
 
 # To start a program costs more than what it reads. So one grep reads all small files, and one df tells of a directory.
 _START = """\
@@ -91,7 +91,7 @@ class HostAnswer:
     waits: Mapping[str, Any] = field(default_factory=dict)
 
 
-def host_script(data_dirs: Sequence[str], questions: Sequence[StatusQuestion]) -> str:
+def host_script(data_dirs: Sequence[str], questions: Sequence[StatusQuery]) -> str:
     """The script for one host; give it to `sh` as its input."""
     looks = "".join(_DATA_DIR.format(index=i, path=shlex.quote(path)) for i, path in enumerate(data_dirs))
     # The directories are asked while grep reads. What it found is printed after them, so that no lines are mixed.
@@ -101,7 +101,7 @@ def host_script(data_dirs: Sequence[str], questions: Sequence[StatusQuestion]) -
     return "".join(parts)
 
 
-def parse_answer(output: str, data_dirs: Sequence[str], questions: Sequence[StatusQuestion]) -> HostAnswer:
+def parse_answer(output: str, data_dirs: Sequence[str], questions: Sequence[StatusQuery]) -> HostAnswer:
     """The script's output in terms of what it was made of. What is missing from it is unknown, not fine."""
     parts = list(_parts(output))
     bodies = {name: body for name, _, body in reversed(parts)}
@@ -234,7 +234,7 @@ def _filesystem(path: str, sizes: list[str], all_inodes: int | None, used_inodes
     )
 
 
-def _services(parts: list[Part], questions: Sequence[StatusQuestion]) -> tuple[HostService, ...]:
+def _services(parts: list[Part], questions: Sequence[StatusQuery]) -> tuple[HostService, ...]:
     found: dict[str, HostService] = {}
     for position, (name, argument, body) in enumerate(parts[:-1]):
         after = parts[position + 1]

@@ -10,7 +10,7 @@ from contextlib import closing
 from functools import partial
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka import alter, decommissioned, empty_disk, leaders, losses, operations, questions, restart
 from bdops.components.kafka.board import GroupBoard
 from bdops.components.kafka.checks.moves import BROKER_THROTTLES
@@ -39,14 +39,14 @@ from bdops.components.kafka.state import KafkaState
 from bdops.components.kafka.topics.apply import plan_back as settings_back
 from bdops.core.actor import (
     DONE,
-    Act,
-    ActContext,
-    ActTable,
-    BaseActor,
-    Borrowed,
-    Leftover,
+    Action,
+    ActionContext,
+    ActionTable,
+    BaseDriver,
+    Override,
     Progress,
     RestartRules,
+    StaleSetting,
     Ticket,
     pending,
 )
@@ -55,11 +55,11 @@ from bdops.core.loss import Destroys, Effect, Loss, LossQuery
 from bdops.core.model import Deployment
 from bdops.core.plan import EMPTY, Step, Target
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, StateUnknown, Unreachable
 from bdops.hosts.ssh import SshPool
-from bdops.snapshots.arguments import OfSnapshot
-from bdops.snapshots.record import SNAPSHOT_ACTS
+from bdops.snapshots.arguments import SnapshotArgs
+from bdops.snapshots.record import SNAPSHOT_ACTIONS
 
 LEADER_READINGS = frozenset({"servers", "brokers", "topics", "reassignments"})
 LEFTOVER_READINGS = frozenset({"servers", "brokers", "broker_configs", "topics", "topic_configs", "reassignments"})
@@ -85,7 +85,7 @@ WAY_BACK: Mapping[str, str] = {
 }
 
 
-class KafkaActor(BaseActor):
+class KafkaActor(BaseDriver):
     """One cluster. The order of replicas is what is borrowed: object is the instance, the value a JSON of orders."""
 
     component = "kafka"
@@ -114,7 +114,7 @@ class KafkaActor(BaseActor):
         """The state as the rules look at it, with the inventory's limits."""
         return KafkaView(state, self._rules.max_behind_ms)
 
-    def board(self) -> GroupBoard:
+    def job_marker(self) -> GroupBoard:
         return GroupBoard([i for i in self._deployment.instances if "broker" in i.roles])
 
     def ticket(self) -> Ticket | None:
@@ -146,34 +146,34 @@ class KafkaActor(BaseActor):
     def consequences(self, state: KafkaState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return restart.consequences(self.cluster(state), instances, verb)
 
-    def back(self, state: KafkaState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: KafkaState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
         return restart.whole(self.cluster(state), step.instance, baseline)
 
     # -- acts --------------------------------------------------------------------------------------------------
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         moves = self._reassigner
         return {
-            restart.MOVE_LEADERS: lambda: Act(partial(self._move_leaders, for_good=False), self._leaders_moved),
-            restart.MOVE_AWAY: lambda: Act(partial(self._move_leaders, for_good=True), self._leaders_moved),
+            restart.MOVE_LEADERS: lambda: Action(partial(self._move_leaders, for_good=False), self._leaders_moved),
+            restart.MOVE_AWAY: lambda: Action(partial(self._move_leaders, for_good=True), self._leaders_moved),
             # The borrowed order makes another the preferred leader: a state does not tell that elections were held.
-            restart.ELECT_PREFERRED: lambda: Act(self._elect_preferred, self._leaders_back, each_run=True),
-            restart.ELECT: lambda: Act(self._elect, self._elected),
+            restart.ELECT_PREFERRED: lambda: Action(self._elect_preferred, self._leaders_back, once_per_run=True),
+            restart.ELECT: lambda: Action(self._elect, self._elected),
             # Throttles may be somebody else's. The ledger makes it harmless to set ours again.
-            carry.THROTTLE: lambda: Act(lambda s, context: moves.throttle(_batch(s), context)),
-            carry.MOVE: lambda: Act(
+            carry.THROTTLE: lambda: Action(lambda s, context: moves.throttle(_batch(s), context)),
+            carry.MOVE: lambda: Action(
                 lambda s, context: moves.move(_batch(s), context, throttled=carry.THROTTLE in s.acts),
                 lambda state, s, _: batch_progress(state, _batch(s)),
                 abandon=lambda s: moves.cancel(_batch(s)),
             ),
-            carry.UNTHROTTLE: lambda: Act(lambda s, context: moves.unthrottle(_batch(s), context)),
+            carry.UNTHROTTLE: lambda: Action(lambda s, context: moves.unthrottle(_batch(s), context)),
             # Before Kafka 4.0 one that is down is not listed, registered or not: to forget it again costs nothing.
-            UNREGISTER: lambda: Act(self._unregister, _is_forgotten, each_run=True),
-            **dict.fromkeys((EMPTY, FORMER_EMPTY), lambda: Act(self._await_empty)),
+            UNREGISTER: lambda: Action(self._unregister, _is_forgotten, once_per_run=True),
+            **dict.fromkeys((EMPTY, FORMER_EMPTY), lambda: Action(self._await_empty)),
             **{name: partial(self._operation, operation) for name, operation in operations.OPERATIONS.items()},
             **{name: partial(dirs.dirs_act, moves, name) for name in dirs.ACTS},
-            **{name: partial(self._snapshot_act, step, name) for name in SNAPSHOT_ACTS},
+            **{name: partial(self._snapshot_act, step, name) for name in SNAPSHOT_ACTIONS},
         }
 
     def effects(self) -> Mapping[str, Effect]:
@@ -191,14 +191,14 @@ class KafkaActor(BaseActor):
             return self._latest[1]
         return self.read(timeout_s=request_timeout(READ_TIMEOUT_S))
 
-    def _snapshot_act(self, step: Step, name: str) -> Act:
-        return self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
+    def _snapshot_act(self, step: Step, name: str) -> Action:
+        return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
 
-    def _operation(self, own: operations.Operation) -> Act:
-        return Act(partial(own.perform, self._deployment), abandon=partial(own.stands, self._deployment))
+    def _operation(self, own: operations.Operation) -> Action:
+        return Action(partial(own.perform, self._deployment), abandon=partial(own.stands, self._deployment))
 
-    def _await_empty(self, step: Step, context: ActContext) -> None:
-        self._reassigner.await_empty(arguments_of(step, Decommission).broker, context)
+    def _await_empty(self, step: Step, context: ActionContext) -> None:
+        self._reassigner.await_empty(step_arguments(step, Decommission).broker, context)
 
     def _leaders_moved(self, state: KafkaState, step: Step, baseline: Mapping[str, Any]) -> Progress:
         return restart.leaders_moved(self.cluster(state), step.instance or "")
@@ -207,21 +207,21 @@ class KafkaActor(BaseActor):
         return restart.leaders_back(self.cluster(state), step.instance or "")
 
     def _elected(self, state: KafkaState, step: Step, baseline: Mapping[str, Any]) -> Progress:
-        return restart.elected(self.cluster(state), arguments_of(step, restart.Election).partitions)
+        return restart.elected(self.cluster(state), step_arguments(step, restart.Election).partitions)
 
-    def _elect(self, step: Step, context: ActContext) -> None:
+    def _elect(self, step: Step, context: ActionContext) -> None:
         deadline = time.monotonic() + context.timeout_s
-        partitions = arguments_of(step, restart.Election).partitions
+        partitions = step_arguments(step, restart.Election).partitions
         self._with_connection(deadline, lambda c: alter.elect_preferred(c, partitions, deadline))
 
-    def _unregister(self, step: Step, context: ActContext) -> None:
+    def _unregister(self, step: Step, context: ActionContext) -> None:
         deadline = time.monotonic() + context.timeout_s
-        broker = arguments_of(step, Decommission).broker
+        broker = step_arguments(step, Decommission).broker
         cluster_id, _ = self._with_connection(deadline, lambda c: questions.described_cluster(c, deadline))
         self._with_connection(deadline, lambda c: alter.unregister(c, broker, deadline))
         decommissioned.record(self._deployment.cluster, cluster_id, step.name, broker)
 
-    def _move_leaders(self, step: Step, context: ActContext, *, for_good: bool) -> None:
+    def _move_leaders(self, step: Step, context: ActionContext, *, for_good: bool) -> None:
         assert step.instance is not None
         deadline = time.monotonic() + context.timeout_s
         left: tuple[str, ...] = ()
@@ -241,36 +241,36 @@ class KafkaActor(BaseActor):
             if not left:
                 return
         raise OperationFailed(
-            f"{plural(len(left), 'leadership')} cannot be moved away: {listed(left, 3)}: the replica that should "
+            f"{plural(len(left), 'leadership')} cannot be moved away: {format_list(left, 3)}: the replica that should "
             "lead is not in sync any more",
             where=step.instance,
             hint="bdops kafka partitions --under-replicated; then resume",
             code="NOT_ELECTED",
         )
 
-    def _borrow(self, instance: str, moves: leaders.Moves, cluster: KafkaView, context: ActContext) -> None:
+    def _borrow(self, instance: str, moves: leaders.Moves, cluster: KafkaView, context: ActionContext) -> None:
         """Write down the orders that are about to change, but for those that the ledger has already."""
         lent: set[str] = set()
         for other in cluster.servers:
             lent |= {p for loan in _loans(other, context) for p in json.loads(loan.previous or "{}")}
         fresh = {p: replicas for p, replicas in moves.before.items() if p not in lent}
         if fresh:
-            key = next((k for k in ORDER_KEYS if context.borrowed(instance, k) is None), None)
+            key = next((k for k in ORDER_KEYS if context.override(instance, k) is None), None)
             if key is None:
                 raise OperationFailed("its leaderships were moved away again and again", where=instance)
             after = {p: moves.after[p] for p in fresh}
-            context.borrow(instance, key, previous=dumped(fresh), value=dumped(after))
+            context.record_override(instance, key, previous=dumped(fresh), value=dumped(after))
 
-    def _lenders(self, cluster: KafkaView, context: ActContext) -> set[int]:
+    def _lenders(self, cluster: KafkaView, context: ActionContext) -> set[int]:
         """The brokers whose leaderships are away now: they go down, or are down."""
         return {n for name, n in cluster.numbers.items() if any(True for _ in _loans(name, context))}
 
-    def _elect_preferred(self, step: Step, context: ActContext) -> None:
+    def _elect_preferred(self, step: Step, context: ActionContext) -> None:
         assert step.instance is not None
         deadline = time.monotonic() + context.timeout_s
         for loan in list(_loans(step.instance, context)):
             # The engine calls `restore`, if no other step needs it.
-            context.give_back(loan.object, loan.key)
+            context.release_override(loan.object, loan.key)
         cluster = self._leaders()
         number = cluster.numbers[step.instance]
         self._leaving.discard(number)
@@ -305,25 +305,25 @@ class KafkaActor(BaseActor):
             found[min(batches)] = list(outdated_moves(self._reassigner.read(), moves, drained))
         if within := [s for s in steps if dirs.MOVE_DIRS in s.acts]:
             now = self._reassigner.read(dirs.READINGS)
-            found |= {s.id: list(outdated_dirs(now, arguments_of(s, dirs.DirBatch))) for s in within}
+            found |= {s.id: list(outdated_dirs(now, step_arguments(s, dirs.DirBatch))) for s in within}
         return found
 
-    def restore(self, borrowed: Borrowed) -> str | None:
+    def restore(self, override: Override) -> str | None:
         """Put the orders of replicas back: a request that changes nothing but the order, whoever is down now.
 
         Or a setting of the throttle, unless moves go on under it.
         """
-        if not borrowed.key.startswith(ORDERS):
-            return self._reassigner.restore(borrowed)
-        before = {p: tuple(replicas) for p, replicas in json.loads(borrowed.previous or "{}").items()}
+        if not override.key.startswith(ORDERS):
+            return self._reassigner.restore(override)
+        before = {p: tuple(replicas) for p, replicas in json.loads(override.previous or "{}").items()}
         deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
         cluster = self._leaders()
         orders = leaders.to_put_back(cluster, before)
         if moving := leaders.in_flight(cluster) & orders.keys():
             raise OperationFailed(
-                f"the replicas of {listed(sorted(moving), 3)} are being moved, which putting their order back "
+                f"the replicas of {format_list(sorted(moving), 3)} are being moved, which putting their order back "
                 "would cancel",
-                where=borrowed.object,
+                where=override.object,
                 hint="wait for the reassignment (`bdops kafka partitions --reassigning`), then resume or abort the job",
                 code="REASSIGNMENT_UNDER_WAY",
             )
@@ -338,12 +338,12 @@ class KafkaActor(BaseActor):
 
     # -- what is left behind -----------------------------------------------------------------------------------
 
-    def leftovers(self, state: KafkaState) -> tuple[Leftover, ...]:
+    def stale_settings(self, state: KafkaState) -> tuple[StaleSetting, ...]:
         """Throttles of replication. Reads what `read` leaves out, as a job does not need it each second."""
         found = read_state(self._deployment, timeout_s=request_timeout(READ_TIMEOUT_S), readings=LEFTOVER_READINGS)
         return leftovers_in(found)
 
-    def clear(self, leftover: Leftover) -> None:
+    def clear(self, leftover: StaleSetting) -> None:
         """Delete the dynamic configuration. Raises OperationFailed when it is set in the broker's own file."""
         kind, name = resource_of(leftover.object)
         deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
@@ -356,7 +356,7 @@ class KafkaActor(BaseActor):
             return
         # A broker hears of its configuration from the controllers, a moment later.
         heard_by = time.monotonic() + HEARD_S
-        while left := still_in_force(leftover, self.leftovers(self._leaders().state)):
+        while left := still_in_force(leftover, self.stale_settings(self._leaders().state)):
             if time.monotonic() < heard_by:
                 time.sleep(READ_AGAIN_S)
                 continue
@@ -433,11 +433,11 @@ class KafkaActor(BaseActor):
 
 
 def _batch(step: Step) -> Batch:
-    return arguments_of(step, Batch)
+    return step_arguments(step, Batch)
 
 
 def _is_forgotten(state: KafkaState, step: Step, baseline: Mapping[str, Any]) -> Progress:
-    gone = state.brokers is not None and arguments_of(step, Decommission).broker not in {b.id for b in state.brokers}
+    gone = state.brokers is not None and step_arguments(step, Decommission).broker not in {b.id for b in state.brokers}
     return DONE if gone else pending("the controllers to forget it")
 
 
@@ -446,5 +446,5 @@ def _move(connection: Connection, moves: leaders.Moves, deadline: float) -> tupl
     return alter.elect_preferred(connection, moves.elect, deadline)
 
 
-def _loans(instance: str, context: ActContext) -> Iterable[Borrowed]:
-    return (loan for key in ORDER_KEYS if (loan := context.borrowed(instance, key)) is not None)
+def _loans(instance: str, context: ActionContext) -> Iterable[Override]:
+    return (loan for key in ORDER_KEYS if (loan := context.override(instance, key)) is not None)

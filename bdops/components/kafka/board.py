@@ -17,7 +17,7 @@ from kafka.protocol.metadata import FindCoordinatorRequest
 
 from bdops.components.kafka.connection import Connection, raise_for
 from bdops.components.kafka.read import connected
-from bdops.core.board import Owner
+from bdops.core.board import LeaseOwner
 from bdops.core.model import Instance
 from bdops.errors import BdopsError, Unreachable
 from bdops.net.failover import Failover
@@ -50,7 +50,7 @@ class GroupBoard:
         self._generation = -1
         self._patient = False
 
-    def post(self, owner: Owner, *, must: bool) -> Owner | None:
+    def post(self, owner: LeaseOwner, *, must: bool) -> LeaseOwner | None:
         self._patient = must
         if self._member and self._still_leads():
             return None
@@ -61,7 +61,7 @@ class GroupBoard:
                 self._leave(member)  # the same job's, of a process that was killed
         return self._join(owner)
 
-    def holder(self) -> Owner | None:
+    def holder(self) -> LeaseOwner | None:
         return next((owner for _, owner in self._members()), None)
 
     def clear(self) -> None:
@@ -81,7 +81,7 @@ class GroupBoard:
             return True
         return False
 
-    def _join(self, owner: Owner) -> Owner | None:
+    def _join(self, owner: LeaseOwner) -> LeaseOwner | None:
         protocol = JoinGroupRequest.JoinGroupRequestProtocol(name=PROTOCOL, metadata=owner.dumped().encode())
 
         def request() -> Any:
@@ -105,7 +105,7 @@ class GroupBoard:
         if answer.leader != self._member:
             # Two came at the same moment: the other one leads.
             self.clear()
-            return self.holder() or Owner(job="another", command="not told", by="somebody else")
+            return self.holder() or LeaseOwner(job="another", command="not told", by="somebody else")
         assignment = SyncGroupRequest.SyncGroupRequestAssignment(member_id=self._member, assignment=b"")
         synced = self._ask(
             lambda: SyncGroupRequest(
@@ -120,7 +120,7 @@ class GroupBoard:
         raise_for(synced.error_code, None, f"lead group {GROUP}", needs=NEEDS)
         return None
 
-    def _members(self) -> list[tuple[str, Owner]]:
+    def _members(self) -> list[tuple[str, LeaseOwner]]:
         answer = self._ask(lambda: DescribeGroupsRequest(groups=[GROUP]), lambda a: a.groups[0].error_code)
         group = answer.groups[0]
         if group.error_code == _NO_GROUP:
@@ -129,9 +129,9 @@ class GroupBoard:
         found = []
         for member in group.members:
             try:
-                found.append((member.member_id, Owner.parse(bytes(member.member_metadata).decode())))
+                found.append((member.member_id, LeaseOwner.parse(bytes(member.member_metadata).decode())))
             except (ValueError, TypeError):  # it is joining right now, and not told yet
-                found.append((member.member_id, Owner(job="another", command="not told", by=member.client_host)))
+                found.append((member.member_id, LeaseOwner(job="another", command="not told", by=member.client_host)))
         return found
 
     def _leave(self, member: str) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bdops.components.kafka.state import KafkaState
-from bdops.core.conclusion import Silence
+from bdops.core.conclusion import Outage
 from bdops.core.why import Causation, Tier
 from bdops.errors import Unreachable
 from bdops.net.failures import NO_NAME
@@ -79,7 +79,7 @@ CAUSATION = Causation(
 )
 
 
-def silence(state: KafkaState) -> Silence | None:
+def silence(state: KafkaState) -> Outage | None:
     """That no server is reached, which explains all else; None when one is."""
     errors = {s.name: s.error if s.error_code in _NOT_REACHED else None for s in state.servers or ()}
-    return Silence.of(errors, "KAFKA_SERVER_UNREACHABLE")
+    return Outage.of(errors, "KAFKA_SERVER_UNREACHABLE")

@@ -13,7 +13,7 @@ from typing import Any, get_args, get_type_hints
 from bdops.components.kafka.settings import Sasl, Security
 from bdops.core.model import Kerberos, PropertyRef
 from bdops.errors import ConfigError
-from bdops.hosts.properties import login_modules, parsed
+from bdops.hosts.properties import login_modules, parse_properties
 from bdops.user_files.reading import MAX_TEXT_BYTES, read_file
 
 LOGIN = "sasl.jaas.config"
@@ -57,7 +57,7 @@ def security_of(security: Security) -> Security:
         return security
     path = Path(security.client_properties).expanduser()
     content = read_file(path, "the client's properties", MAX_TEXT_BYTES)
-    return _Properties(str(path), parsed(content, str(path))).security()
+    return _Properties(str(path), parse_properties(content, str(path))).security()
 
 
 def shown(security: Security) -> Mapping[str, Any]:

@@ -11,7 +11,7 @@ from bdops.components.kafka.checks import CHECKS
 from bdops.components.kafka.checks.common import instance_names
 from bdops.components.kafka.gates import GATE_READINGS, RULES, gate_facts
 from bdops.components.kafka.late_clients import import_clients_late
-from bdops.components.kafka.log_lines import MESSAGES
+from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.operation_rules import RULES as OPERATION_RULES
 from bdops.components.kafka.ports import DOORS
 from bdops.components.kafka.reassign.obstacles import RULES as MOVE_RULES
@@ -19,9 +19,9 @@ from bdops.components.kafka.rights import missing_right
 from bdops.components.kafka.settings import Settings
 from bdops.components.kafka.state import KafkaState
 from bdops.components.kafka.views import LISTS, TRACES
-from bdops.core.actor import Actor
+from bdops.core.actor import Driver
 from bdops.core.component import Component
-from bdops.core.discovery import Discovery, Entrance
+from bdops.core.discovery import Discoverer, Discovery
 from bdops.core.model import Deployment, Instance
 from bdops.readings.check_texts import with_texts
 from bdops.snapshots.standing import read_snapshots
@@ -62,7 +62,7 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
     return replace(state, backups=read_snapshots(deployment, timeout_s=timeout_s))
 
 
-def actor(deployment: Deployment, pool: SshPool) -> Actor[KafkaState]:
+def driver(deployment: Deployment, pool: SshPool) -> Driver[KafkaState]:
     """The cluster's side of a job."""
     from bdops.components.kafka.actor import KafkaActor
 
@@ -92,18 +92,18 @@ COMPONENT = Component(
     checks=with_texts(CHECKS),
     causation=CAUSATION,
     silence=silence,
-    stands_on=("zk",),
+    depends_on=("zk",),
     read_state=read_state,
     serving=serving,
     gate=gate_facts,
     gate_rules={**RULES, **MOVE_RULES, **OPERATION_RULES},
     gate_readings=GATE_READINGS,
-    actor=actor,
-    messages=MESSAGES,
-    entrance=Entrance(ask=discover, port="port", role="broker"),
-    doors=DOORS,
+    driver=driver,
+    messages=LOG_RULES,
+    discoverer=Discoverer(ask=discover, port="port", role="broker"),
+    endpoints=DOORS,
     lists=LISTS,
-    traces=TRACES,
-    missing_right=missing_right,
-    in_force=in_force,
+    changes=TRACES,
+    missing_permission=missing_right,
+    effective_settings=in_force,
 )

@@ -16,7 +16,7 @@ from bdops.components.kafka.checks.common import replicas_of
 from bdops.components.kafka.history import history_file
 from bdops.components.kafka.state import KafkaState
 from bdops.errors import Unreachable
-from bdops.files import replacing
+from bdops.files import atomic_replace
 
 VERSION = 1
 
@@ -25,7 +25,7 @@ def record(cluster: str, cluster_id: str, instance: str, broker: int) -> None:
     """Add a broker to the record. Raises OSError."""
     path = _path(cluster, cluster_id, broker)
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-    with replacing(path) as file:
+    with atomic_replace(path) as file:
         file.write(orjson.dumps({"version": VERSION, "instance": instance, "broker": broker}))
 
 

@@ -11,7 +11,7 @@ from bdops.components.kafka.connection import Connection
 from bdops.components.kafka.read import connected
 from bdops.components.kafka.services import kept_back
 from bdops.components.kafka.state import Broker
-from bdops.core.discovery import AT_HOME, Discovery, FoundServer, place_of
+from bdops.core.discovery import LOOPBACK_ADDRESSES, DiscoveredServer, Discovery, reachable_address
 from bdops.core.model import Instance
 from bdops.errors import NotAuthorised, OperationFailed
 
@@ -64,9 +64,9 @@ def described(
     """
     asked = instance.host.address
     controllers = {} if by_zookeeper else controllers_of(told)
-    controllers = {number: (place_of((host,), asked), port) for number, (host, port) in controllers.items()}
-    at_home = [b for b in brokers if str(b.host) in AT_HOME and asked not in AT_HOME]
-    places = {b.id: place_of((str(b.host),), asked) for b in brokers}
+    controllers = {number: (reachable_address((host,), asked), port) for number, (host, port) in controllers.items()}
+    at_home = [b for b in brokers if str(b.host) in LOOPBACK_ADDRESSES and asked not in LOOPBACK_ADDRESSES]
+    places = {b.id: reachable_address((str(b.host),), asked) for b in brokers}
     servers = []
     for broker in brokers:
         # Of a combined server the controller has the same number; where no numbers are told, the same host.
@@ -75,7 +75,7 @@ def described(
         )
         port = {} if mine is None else {"controller_port": controllers.pop(mine)[1]}
         servers.append(
-            FoundServer(
+            DiscoveredServer(
                 address=places[broker.id],
                 roles=("broker",) if mine is None else ("controller", "broker"),
                 settings={
@@ -89,7 +89,7 @@ def described(
     for number, (host, port_number) in controllers.items():
         identity = {"node_id": number} if number >= 0 else {}
         settings = {**identity, "controller_port": port_number}
-        servers.append(FoundServer(address=host, roles=("controller",), settings=settings))
+        servers.append(DiscoveredServer(address=host, roles=("controller",), settings=settings))
     folders = [f for f in told.get(LOG_DIRS, "").split(",") if f.startswith("/")]
     return Discovery(
         servers=servers,

@@ -18,7 +18,7 @@ from bdops.core.loss import Loss
 from bdops.core.model import Instance
 from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError
-from bdops.hosts.service_acts import ways_to_read
+from bdops.hosts.service_acts import log_commands
 from bdops.hosts.ssh import SshPool
 
 RULE = "KAFKA_EMPTY_DISK"
@@ -46,7 +46,7 @@ def host_output(pool: SshPool, instance: Instance, command: Sequence[str]) -> fr
     timeout_s = request_timeout(LIST_TIMEOUT_S)
     lines: set[str] = set()
     with suppress(BdopsError):
-        for argv in ways_to_read(instance, tuple(command)):
+        for argv in log_commands(instance, tuple(command)):
             done = pool.run(instance.host, argv, timeout_s=timeout_s, max_output_bytes=MAX_LISTING_BYTES)
             lines.update(done.stdout.splitlines())
             if done.exit_status == 0:

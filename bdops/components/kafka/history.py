@@ -28,7 +28,7 @@ from bdops.components.kafka.state import (
     split_partition,
     within_broker,
 )
-from bdops.files import replacing
+from bdops.files import atomic_replace
 
 Offsets = Mapping[str, Mapping[str, tuple[int, int | None]]]
 """Group -> partition -> (committed offset, log end or None), as in GroupSample."""
@@ -203,7 +203,7 @@ def write_history(file: Path, observations: Sequence[Observation]) -> None:
     while len(chosen) > 1 and sum(len(line) + 1 for line in chosen) > MAX_BYTES:
         chosen.pop(0)
     file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-    with replacing(file) as out:
+    with atomic_replace(file) as out:
         out.writelines(f"{line}\n".encode() for line in chosen)
 
 

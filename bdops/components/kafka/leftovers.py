@@ -6,18 +6,18 @@ from collections.abc import Sequence
 
 from bdops.components.kafka.checks.moves import ALL_BROKERS, throttles
 from bdops.components.kafka.state import KafkaState
-from bdops.core.actor import Leftover
+from bdops.core.actor import StaleSetting
 from bdops.core.units import plural
 
 TOPIC, BROKER = 2, 4
 """Resource types of the protocol."""
 
 
-def leftovers_in(state: KafkaState) -> tuple[Leftover, ...]:
+def leftovers_in(state: KafkaState) -> tuple[StaleSetting, ...]:
     """Every throttle that is set, and what could not be read. While replicas move it may be there for them."""
     moving = plural(len(state.reassignments or ()), "reassignment")
     unknown = (
-        Leftover(
+        StaleSetting(
             component="kafka",
             object=what,
             key="throttles",
@@ -29,7 +29,7 @@ def leftovers_in(state: KafkaState) -> tuple[Leftover, ...]:
         if what.partition("/")[0] in ("broker_configs", "topic_configs")
     )
     return tuple(unknown) + tuple(
-        Leftover(
+        StaleSetting(
             component="kafka",
             object=entity,
             key=key,
@@ -42,7 +42,7 @@ def leftovers_in(state: KafkaState) -> tuple[Leftover, ...]:
     )
 
 
-def still_in_force(cleared: Leftover, now: Sequence[Leftover]) -> list[Leftover]:
+def still_in_force(cleared: StaleSetting, now: Sequence[StaleSetting]) -> list[StaleSetting]:
     """What is left of a throttle that was cleared: itself, and of a default what brokers have set to the same value."""
     default = cleared.object == ALL_BROKERS
     same = [x for x in now if x.key == cleared.key]

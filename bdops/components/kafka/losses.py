@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping
 from functools import partial
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka import questions, restart
 from bdops.components.kafka.lost.plan import ELECT_EMPTY, ELECT_STALE, Election
 from bdops.components.kafka.offsets import losses as offset_losses
@@ -61,7 +61,7 @@ def effects(deployment: Deployment) -> Mapping[str, Effect]:
 def dropped_replicas(query: LossQuery) -> Iterator[Loss]:
     """Yield the replicas that a batch removes without a replacement. Kafka keeps one in sync, or does not finish."""
     dropped: Counter[str] = Counter()
-    for partition, move in arguments_of(query.step, Batch).moves.items():
+    for partition, move in step_arguments(query.step, Batch).moves.items():
         if len(move.new) < len(move.old):
             dropped[split_partition(partition)[0]] += len(move.old) - len(move.new)
     for topic, count in sorted(dropped.items()):
@@ -75,7 +75,7 @@ def dropped_replicas(query: LossQuery) -> Iterator[Loss]:
 
 
 def _topic_change(deployment: Deployment, query: LossQuery) -> list[Loss]:
-    change = arguments_of(query.step, topics.Change)
+    change = step_arguments(query.step, topics.Change)
     return [
         *topic_losses.expired_records(deployment, change.topic, change.settings, change.planned_at_ms),
         *topic_losses.unclean_elections(deployment, change.topic, change.settings),
@@ -83,14 +83,14 @@ def _topic_change(deployment: Deployment, query: LossQuery) -> list[Loss]:
 
 
 def _topic_deletion(deployment: Deployment, query: LossQuery) -> list[Loss]:
-    change = arguments_of(query.step, topics.Change)
+    change = step_arguments(query.step, topics.Change)
     # `apply` deletes only the topics that `--delete` names.
     return topic_losses.deleted_topics(deployment, {change.topic: change.id}, announced_by="apply")
 
 
 def _unclean_election(deployment: Deployment, query: LossQuery) -> list[Loss]:
     """Return an unknown amount while the partition has no leader: only its lost replicas know where the log ended."""
-    partition = arguments_of(query.step, Election).partition
+    partition = step_arguments(query.step, Election).partition
     topic, number = split_partition(partition)
     with opened_brokers(deployment, MEASURE_S) as brokers:
         described = brokers.any(
@@ -106,7 +106,7 @@ def _unclean_election(deployment: Deployment, query: LossQuery) -> list[Loss]:
 
 def _aborted_transaction(deployment: Deployment, query: LossQuery) -> list[Loss]:
     """Count the transaction itself: Kafka does not report how many records are its own."""
-    abort = arguments_of(query.step, Abort)
+    abort = step_arguments(query.step, Abort)
     topic = split_partition(abort.partition)[0]
     deadline = time.monotonic() + request_timeout(MEASURE_S)
     with opened_brokers(deployment, MEASURE_S) as brokers:

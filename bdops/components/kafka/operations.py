@@ -14,7 +14,7 @@ from bdops.components.kafka.topics.plan import ACTS, CHANGE, CREATE
 from bdops.components.kafka.topics.plan import DELETE as DELETE_TOPIC
 from bdops.components.kafka.transactions import abort
 from bdops.components.kafka.transactions.plan import ABORT
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.gate import Reason
 from bdops.core.model import Deployment
 from bdops.core.plan import Step
@@ -27,7 +27,7 @@ class Operation:
     `gate` says what speaks against some steps now. A resumed job also asks about one that is done: that passes.
     """
 
-    perform: Callable[[Deployment, Step, ActContext], None]
+    perform: Callable[[Deployment, Step, ActionContext], None]
     gate: Callable[[Deployment, Sequence[Step]], tuple[Reason, ...]] = lambda deployment, steps: ()
     stands: Callable[[Deployment, Step], str | None] = lambda deployment, step: None
     """What stands of a step that is closed half done, where that is to be known."""

@@ -9,7 +9,7 @@ from dataclasses import replace
 from functools import partial
 
 from bdops.components.kafka.settings import Sasl, Security, Settings
-from bdops.core.door import Door, Doors, Sign
+from bdops.core.door import Endpoint, Endpoints, Signature
 from bdops.core.model import Instance
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
 from bdops.net.stores import is_pem
@@ -19,12 +19,12 @@ API_VERSIONS = b"\x00\x00\x00\x0a\x00\x12\x00\x00bdop\xff\xff"
 BROKERS, CONTROLLERS = "the listener of a Kafka broker", "the listener of a Kafka controller"
 SIGNS = (
     # An error code, how many requests it takes, and of each its key and versions. Metadata (3) is for brokers alone.
-    Sign(system=BROKERS, ask=API_VERSIONS, answer=rb"^....bdop.{6}(?:.{6})*?\x00\x03"),
-    Sign(system=CONTROLLERS, ask=API_VERSIONS, answer=rb"^....bdop"),
+    Signature(system=BROKERS, ask=API_VERSIONS, answer=rb"^....bdop.{6}(?:.{6})*?\x00\x03"),
+    Signature(system=CONTROLLERS, ask=API_VERSIONS, answer=rb"^....bdop"),
 )
 
 
-def ports(instance: Instance) -> Sequence[Door]:
+def ports(instance: Instance) -> Sequence[Endpoint]:
     """The listeners of its roles, and where its logins come from."""
     found = []
     if "broker" in instance.roles:
@@ -36,18 +36,18 @@ def ports(instance: Instance) -> Sequence[Door]:
     if sasl.mechanism == "OAUTHBEARER":
         found.append(_token_endpoint(sasl))
     if sasl.mechanism == "GSSAPI":
-        from bdops.hosts.kerberos import kdc_door
+        from bdops.hosts.kerberos import kdc_endpoint
 
-        found.append(kdc_door(sasl.kerberos))
+        found.append(kdc_endpoint(sasl.kerberos))
     return found
 
 
-def _listener(instance: Instance, *, controller: bool) -> Door:
+def _listener(instance: Instance, *, controller: bool) -> Endpoint:
     s: Settings = instance.settings
     security = _security(instance, controller)
-    return Door(
+    return Endpoint(
         name="controllers" if controller else "clients",
-        enter=partial(_enter, instance, controller),
+        probe=partial(_enter, instance, controller),
         address=instance.host.address,
         port=s.controller_port if controller else s.port,
         port_key="controller_port" if controller else "port",
@@ -57,8 +57,8 @@ def _listener(instance: Instance, *, controller: bool) -> Door:
         tls=security if security.protocol.endswith("SSL") else None,
         with_tls="security.protocol: SSL or SASL_SSL",
         without_tls="security.protocol: PLAINTEXT or SASL_PLAINTEXT",
-        mend=partial(_mend, instance, controller),
-        no_such_door="roles: {broker: {hosts: ...}}: without `controller`, as with ZooKeeper or a managed service"
+        suggest_fix=partial(_mend, instance, controller),
+        disable_setting="roles: {broker: {hosts: ...}}: without `controller`, as with ZooKeeper or a managed service"
         if controller
         else None,
     )
@@ -152,14 +152,14 @@ def _offered(instance: Instance, controller: bool, security: Security, timeout_s
         connection.close()
 
 
-def _token_endpoint(sasl: Sasl) -> Door:
+def _token_endpoint(sasl: Sasl) -> Endpoint:
     def enter(timeout_s: float) -> str:
         from bdops.components.kafka.sasl import token
 
         token(sasl, timeout_s=timeout_s)
         return "gives tokens"
 
-    door = Door(name="tokens", enter=enter, login=sasl.user, shared=True, port_key="security.sasl.token_url")
+    door = Endpoint(name="tokens", probe=enter, login=sasl.user, shared=True, port_key="security.sasl.token_url")
     from bdops.components.kafka.sasl import token_server
 
     with suppress(ConfigError):
@@ -168,4 +168,4 @@ def _token_endpoint(sasl: Sasl) -> Door:
     return door
 
 
-DOORS = Doors(of=ports, signs=SIGNS)
+DOORS = Endpoints(of=ports, signatures=SIGNS)

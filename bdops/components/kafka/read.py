@@ -30,7 +30,7 @@ from bdops.components.kafka.group_questions import groups_of, require_all_groups
 from bdops.components.kafka.host_volumes import with_sizes
 from bdops.components.kafka.identity import broker_number, broker_numbers
 from bdops.components.kafka.largest import read_largest
-from bdops.components.kafka.log_lines import MESSAGES
+from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.sampling import Sampler
 from bdops.components.kafka.services import kept_back
 from bdops.components.kafka.state import (
@@ -48,7 +48,7 @@ from bdops.components.kafka.state import (
     with_unlisted,
 )
 from bdops.errors import BdopsError, Unreachable
-from bdops.readings.reading import read_all, why_unread
+from bdops.readings.reading import describe_error, read_all
 
 if TYPE_CHECKING:
     from bdops.components.kafka.settings import Security
@@ -185,7 +185,7 @@ class _Reader:
                 servers.append(_that_answers(name, answer))
             elif isinstance(answer, BdopsError):
                 refused = isinstance(answer, NothingListens)
-                servers.append(Server(name=name, error=why_unread(answer), error_code=answer.code, refused=refused))
+                servers.append(Server(name=name, error=describe_error(answer), error_code=answer.code, refused=refused))
             else:
                 servers.append(Server(name=name, error=answers.unread[name], error_code=Unreachable.default_code))
         self.found["servers"] = tuple(servers)
@@ -203,7 +203,7 @@ class _Reader:
         limit = min(MAX_LOGS_S, self._left() * 0.9)
         beside = ThreadPoolExecutor(1)
         try:
-            return beside.submit(read_logs, self.deployment, down, MESSAGES, timeout_s=limit)
+            return beside.submit(read_logs, self.deployment, down, LOG_RULES, timeout_s=limit)
         finally:
             beside.shutdown(wait=False)
 
@@ -212,7 +212,7 @@ class _Reader:
         try:
             self.found["cluster_id"], self.found["brokers"] = self._any(questions.described_cluster)
         except BdopsError as e:
-            self.unread["brokers"] = why_unread(e)
+            self.unread["brokers"] = describe_error(e)
         deadline = min(self.deadline, time.monotonic() + self._left() / 4)
         self.broker_of = broker_numbers(
             self.deployment.instances,
@@ -279,7 +279,7 @@ class _Reader:
         if "brokers" in self.found:
             self.found["brokers"], self.found["topics"] = with_unlisted(self.found["brokers"], topics)
         if isinstance(configs, BdopsError):
-            self.unread["topic_configs"] = why_unread(configs)
+            self.unread["topic_configs"] = describe_error(configs)
         elif configs is not None:
             self.found["topic_configs"] = configs
             self.found["topics"] = with_observers(self.found["topics"], configs)
@@ -348,7 +348,7 @@ class _Reader:
         what = "no active controller answered: " if is_error else ""
         for name, value in zip(("quorum", "reassignments"), answer, strict=True):
             if isinstance(value, BdopsError):
-                self.unread[name] = f"{what}{why_unread(value)}"
+                self.unread[name] = f"{what}{describe_error(value)}"
             else:
                 self.found[name] = value
 
@@ -415,7 +415,7 @@ class _Reader:
                 self._of_broker(), self.found["log_dirs"], self.found["topics"], self.deadline, self._left() / 2
             )
         except BdopsError as e:
-            self.unread["largest_logs"] = why_unread(e)
+            self.unread["largest_logs"] = describe_error(e)
 
     def _of_broker(self) -> dict[int, Connection]:
         return {n: self.connections[name] for name, n in self.broker_of.items() if name in self.connections}

@@ -13,7 +13,7 @@ from bdops.components.kafka.standing import KafkaView, Standing, short
 from bdops.components.kafka.state import KafkaState
 from bdops.core.actor import DONE, Progress, pending
 from bdops.core.plan import Target
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 MOVE_LEADERS = "move-leaders"
 """Before the stop: leaderships go to other in-sync replicas; the order of replicas that this takes is borrowed."""
@@ -95,7 +95,7 @@ def elect_targets(cluster: KafkaView, instances: Collection[str], partitions: Co
     chosen = [p for p in leaders.off_preferred(cluster, brokers) if p in wanted]
     if not chosen:
         return ()
-    note = f"{plural(len(chosen), 'partition')}: {listed(chosen, 4)}"
+    note = f"{plural(len(chosen), 'partition')}: {format_list(chosen, 4)}"
     args = as_json(Election(partitions=tuple(chosen)))
     return (Target(name=f"{cluster.state.cluster}/kafka", acts=(ELECT,), note=note, args=args),)
 
@@ -185,7 +185,7 @@ def _replicas_back(cluster: KafkaView, instance: str, number: int, before: Mappi
         if number not in p.isr:
             missing.append(name)
     if missing:
-        shown = listed(missing, 3)
+        shown = format_list(missing, 3)
         return pending(f"{its - len(missing)} of its {plural(its, 'replica')} are in sync; {shown}")
     return DONE
 
@@ -198,7 +198,7 @@ def leaders_moved(cluster: KafkaView, instance: str) -> Progress:
     if number is None or cluster.is_out(number):
         return DONE
     left = leaders.led_by(cluster, number)
-    return pending(f"{plural(len(left), 'leadership')} to move away: {listed(left, 3)}") if left else DONE
+    return pending(f"{plural(len(left), 'leadership')} to move away: {format_list(left, 3)}") if left else DONE
 
 
 def leaders_back(cluster: KafkaView, instance: str) -> Progress:
@@ -207,7 +207,7 @@ def leaders_back(cluster: KafkaView, instance: str) -> Progress:
     if cluster.state.topics is None or number is None:
         return pending(f"who leads is told: {cluster.state.unread.get('topics', 'not read')}")
     left = leaders.off_preferred(cluster, (number,))
-    return pending(f"it leads {plural(len(left), 'partition')} again: {listed(left, 3)}") if left else DONE
+    return pending(f"it leads {plural(len(left), 'partition')} again: {format_list(left, 3)}") if left else DONE
 
 
 def elected(cluster: KafkaView, partitions: Collection[str]) -> Progress:
@@ -246,6 +246,6 @@ def consequences(cluster: KafkaView, instances: Collection[str], verb: str) -> t
         (at_min, "with no more replicas than min.insync.replicas: no writes while one is down"),
     ):
         if named:
-            shown = listed(named, 4)
+            shown = format_list(named, 4)
             lines.append(f"{plural(len(named), 'partition')} {what} ({shown})")
     return tuple(lines)

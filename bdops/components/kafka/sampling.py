@@ -33,7 +33,7 @@ from bdops.components.kafka.state import (
     split_partition,
 )
 from bdops.components.kafka.transactions.find import Search, of_leaders
-from bdops.readings.reading import Readings, read_all
+from bdops.readings.reading import Collected, read_all
 
 T = TypeVar("T")
 V = TypeVar("V")
@@ -175,7 +175,7 @@ class Sampler:
         answers = read_all(tasks, timeout_s=self._left())
         return {group: offsets for part in answers.values.values() for group, offsets in part[1].items()}
 
-    def _of_leaders(self, question: Callable[..., Any], partitions: Iterable[str]) -> Readings:
+    def _of_leaders(self, question: Callable[..., Any], partitions: Iterable[str]) -> Collected:
         return of_leaders(self.of_broker, self.found.get("topics", ()), question, partitions, self.deadline)
 
     def _left(self) -> float:

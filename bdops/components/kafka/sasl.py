@@ -22,7 +22,7 @@ from bdops.core.actor import Ticket
 from bdops.core.extras import install_hint
 from bdops.core.model import Kerberos, Tls
 from bdops.errors import ConfigError, NotAuthorised, Unreachable
-from bdops.hosts.kerberos import BY_THE_SERVER, KerberosLogin, host_names
+from bdops.hosts.kerberos import SERVER_REJECTED_HINT, KerberosLogin, host_names
 from bdops.net.http import Http
 from bdops.net.sasl import Gssapi, Mechanism
 
@@ -66,7 +66,7 @@ def mechanism(sasl: Sasl, protocol: str, address: str, *, deadline: float) -> Me
 def refusal_hint(sasl: Sasl, said: str) -> str | None:
     """Where to look when a server refuses a login that it was shown, and what it `said`."""
     if sasl.mechanism == "GSSAPI":
-        return BY_THE_SERVER
+        return SERVER_REJECTED_HINT
     if sasl.mechanism == "AWS_MSK_IAM":
         return (
             "`aws sts get-caller-identity` says who we are; a policy must allow that role kafka-cluster:Connect on "

@@ -17,7 +17,7 @@ from typing import ClassVar, Literal, TypeVar
 from bdops.components.kafka.copies import CONSTRAINTS, observers_of
 from bdops.core.log_messages import ServerLog
 from bdops.errors import ConfigError
-from bdops.snapshots.standing import SnapshotStanding
+from bdops.snapshots.standing import SnapshotStatus
 
 T = TypeVar("T")
 
@@ -372,7 +372,7 @@ class KafkaState:
     groups: tuple[Group, ...] | None = None
     group_samples: tuple[GroupSample, ...] | None = None
     logs: tuple[ServerLog, ...] | None = None
-    backups: SnapshotStanding | None = None
+    backups: SnapshotStatus | None = None
 
     @classmethod
     def from_text(cls, text: str, where: str, taken_at: datetime) -> KafkaState | None:

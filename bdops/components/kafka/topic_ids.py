@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import Refused
 
 Ids = Mapping[str, str | None]
@@ -26,7 +26,7 @@ def require_same_ids(planned: Ids, now: Ids) -> None:
     """Raises Refused if a topic was made anew."""
     if anew := made_anew(planned, now):
         raise Refused(
-            f"{listed(anew, 3)}: deleted and made anew after the plan was made, so this step does not fit",
+            f"{format_list(anew, 3)}: deleted and made anew after the plan was made, so this step does not fit",
             hint="end this job with `bdops jobs abort`, and plan again",
             code="KAFKA_TOPIC_CHANGED",
         )

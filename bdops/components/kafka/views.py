@@ -8,7 +8,7 @@ from bdops.components.kafka import lists
 from bdops.components.kafka.checks.common import instance_names
 from bdops.components.kafka.state import KafkaState, split_partition
 from bdops.core.listing import Listing, Values
-from bdops.core.traces import SETTING, Traces, Traits
+from bdops.core.traces import SETTING, Attributes, ChangeTracking
 from bdops.core.units import plural
 
 
@@ -35,7 +35,7 @@ LISTS: tuple[Listing[KafkaState], ...] = (
 )
 
 
-def _traits(state: KafkaState) -> Iterator[Traits]:
+def _traits(state: KafkaState) -> Iterator[Attributes]:
     if state.topics is not None:
         # The fewest replicas: a partition has more while it is moved.
         shapes = {
@@ -43,14 +43,14 @@ def _traits(state: KafkaState) -> Iterator[Traits]:
             + plural(min((len(p.replicas) for p in t.partitions), default=0), "replica")
             for t in state.topics
         }
-        yield Traits("topic", "", shapes)
+        yield Attributes("topic", "", shapes)
     for topic, values in (state.topic_configs or {}).items():
-        yield Traits(SETTING, f"topic {topic}", values)
+        yield Attributes(SETTING, f"topic {topic}", values)
     for broker, values in (state.broker_configs or {}).items():
-        yield Traits(SETTING, f"broker {broker}" if broker else "all brokers", values)
+        yield Attributes(SETTING, f"broker {broker}" if broker else "all brokers", values)
 
 
-TRACES: Traces[KafkaState] = Traces(
+TRACES: ChangeTracking[KafkaState] = ChangeTracking(
     traits=_traits,
     blind="bdops compares only the settings that its checks read, and retention. "
     "`bdops kafka snapshot diff` compares all settings, ACLs and quotas",

@@ -7,22 +7,22 @@ from functools import cache
 from types import MappingProxyType
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.trino import losses, restart
 from bdops.components.trino.client import Trino
 from bdops.components.trino.gates import NO_DRAIN, READINGS, gate_facts
 from bdops.components.trino.kill import KILL, Kill
 from bdops.components.trino.read import read_server, read_servers, read_state, serving_one
 from bdops.components.trino.state import Server, TrinoState
-from bdops.core.actor import DONE, Act, ActContext, ActTable, BaseActor, Progress, pending
+from bdops.core.actor import DONE, Action, ActionContext, ActionTable, BaseDriver, Progress, pending
 from bdops.core.gate import GateFacts
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step, Target
 from bdops.core.shell import command
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed, plural
-from bdops.drain import DRAIN_DEADLINE, Left, await_drained
+from bdops.core.units import format_list, plural
+from bdops.drain import DRAIN_DEADLINE, RemainingWork, wait_until_drained
 from bdops.errors import BdopsError, Unreachable
 
 ASK_S = 20.0
@@ -30,7 +30,7 @@ LOOK_EVERY_S = 1.0
 """Often: a service manager may start a worker again as soon as it has ended, and a stop must come before it joins."""
 
 
-class TrinoActor(BaseActor):
+class TrinoActor(BaseDriver):
     """See `bdops.core.actor.Actor`."""
 
     component = "trino"
@@ -59,7 +59,7 @@ class TrinoActor(BaseActor):
     def gate(self, state: TrinoState, baseline: Mapping[str, Any]) -> GateFacts:
         return gate_facts(state)
 
-    def taken_for_down(self, state: TrinoState) -> Collection[str]:
+    def presumed_down(self, state: TrinoState) -> Collection[str]:
         return [server.name for server in state.servers or () if server.failure == "refused"]
 
     def down(self, state: TrinoState) -> Mapping[str, str]:
@@ -71,14 +71,14 @@ class TrinoActor(BaseActor):
     def consequences(self, state: TrinoState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return restart.consequences(state, instances, verb)
 
-    def back(self, state: TrinoState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: TrinoState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance
         return restart.whole(state, step.instance, baseline)
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         return {
-            KILL: lambda: Act(self._kill, progress=_has_ended, each_run=True),
-            restart.DRAIN: lambda: Act(
+            KILL: lambda: Action(self._kill, progress=_has_ended, once_per_run=True),
+            restart.DRAIN: lambda: Action(
                 self._drain, abandon=self._how_it_stands, undone=self._takes_work if "stop" in step.acts else None
             ),
         }
@@ -93,7 +93,7 @@ class TrinoActor(BaseActor):
         }
 
     def _kill_losses(self, query: LossQuery) -> Iterator[Loss]:
-        return losses.killed_query(self._recent_state(), arguments_of(query.step, Kill).query)
+        return losses.killed_query(self._recent_state(), step_arguments(query.step, Kill).query)
 
     def _drain_losses(self, query: LossQuery) -> Iterator[Loss]:
         """A graceful shutdown ends the process, so the rows are lost before the stop."""
@@ -137,7 +137,7 @@ class TrinoActor(BaseActor):
         now = read_server(self._instances[step.instance or ""], request_timeout(ASK_S))
         return now.state == "ACTIVE" and not now.starting
 
-    def _drain(self, step: Step, context: ActContext) -> None:
+    def _drain(self, step: Step, context: ActionContext) -> None:
         """Tell a worker to shut down, and wait until it has ended by itself."""
         assert step.instance
         worker = self._instances[step.instance]
@@ -157,7 +157,7 @@ class TrinoActor(BaseActor):
                 raise
             context.say(f"{worker.name} could not be told to shut down ({e.message}): going on, as that is accepted")
             return
-        await_drained(
+        wait_until_drained(
             context,
             worker.name,
             lambda: _left(read_server(worker, request_timeout(ASK_S))),
@@ -174,8 +174,8 @@ class TrinoActor(BaseActor):
             return f"{worker.name} still shuts down, and that cannot be taken back. Once it has ended: {start}"
         return f"{worker.name} has ended: {start}" if now.failure == "refused" else None
 
-    def _kill(self, step: Step, context: ActContext) -> None:
-        args = arguments_of(step, Kill)
+    def _kill(self, step: Step, context: ActionContext) -> None:
+        args = step_arguments(step, Kill)
         with Trino(self._coordinator(), request_timeout(ASK_S)) as trino:
             if not trino.kill(args.query, args.message):
                 context.say(f"{args.query} had ended already")
@@ -188,20 +188,20 @@ class TrinoActor(BaseActor):
         return found
 
 
-def _left(worker: Server) -> Left:
+def _left(worker: Server) -> RemainingWork:
     """A worker that says ACTIVE after it was told to shut down is a new process."""
     if worker.failure == "refused" or worker.starting or worker.state == "ACTIVE":
-        return Left(0)
+        return RemainingWork(0)
     if worker.failure:
-        return Left(None, worker.error or "")
+        return RemainingWork(None, worker.error or "")
     held = sorted(worker.memory.by_query) if worker.memory else []
-    words = f"{plural(len(held), 'query', 'queries')} ({listed(held, 2)})" if held else "its grace period to wait"
+    words = f"{plural(len(held), 'query', 'queries')} ({format_list(held, 2)})" if held else "its grace period to wait"
     # Always 1: how fast short queries have left says nothing of when the last one ends.
-    return Left(1, words)
+    return RemainingWork(1, words)
 
 
 def _has_ended(state: TrinoState, step: Step, baseline: Mapping[str, Any]) -> Progress:
-    query = arguments_of(step, Kill).query
+    query = step_arguments(step, Kill).query
     if state.queries is None:
         return pending(f"the list of queries: {state.unread.get('queries')}")
     return pending(f"{query} to end") if any(q.id == query for q in state.queries) else DONE

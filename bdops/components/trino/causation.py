@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.core.why import Causation, Tier, Used
+from bdops.core.why import Causation, ExternalDependency, Tier
 
 _METASTORE = ("HIVE_METASTORE_DOWN", "HIVE_METASTORE_SLOW", "HIVE_DATABASE")
 
@@ -31,12 +31,12 @@ CAUSATION = Causation(
     used=dict.fromkeys(
         ("TRINO_FAILURES", "TRINO_CATALOG"),
         (
-            Used(("HDFS_SAFE_MODE",), sign="SafeModeException|safe mode"),
-            Used(("HDFS_MISSING_BLOCKS",), sign="BlockMissingException|Could not obtain block"),
-            Used(("HDFS_ACTIVE_NAMENODE",), sign="StandbyException|in state standby|hdfs://"),
-            Used(_METASTORE, sign="HIVE_METASTORE_ERROR|Hive metastore|MetaException"),
+            ExternalDependency(("HDFS_SAFE_MODE",), sign="SafeModeException|safe mode"),
+            ExternalDependency(("HDFS_MISSING_BLOCKS",), sign="BlockMissingException|Could not obtain block"),
+            ExternalDependency(("HDFS_ACTIVE_NAMENODE",), sign="StandbyException|in state standby|hdfs://"),
+            ExternalDependency(_METASTORE, sign="HIVE_METASTORE_ERROR|Hive metastore|MetaException"),
             # A probe asks for the schemas, and of these connectors a metastore has them.
-            Used(_METASTORE, sign="^(hive|iceberg|delta_lake|hudi)(?=: (it took|no answer))"),
+            ExternalDependency(_METASTORE, sign="^(hive|iceberg|delta_lake|hudi)(?=: (it took|no answer))"),
         ),
     ),
     unseen={

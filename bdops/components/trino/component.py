@@ -7,15 +7,15 @@ from typing import TYPE_CHECKING
 from bdops.components.trino.causation import CAUSATION
 from bdops.components.trino.checks import CHECKS
 from bdops.components.trino.gates import READINGS, RULES, gate_facts
-from bdops.components.trino.log_lines import MESSAGES
+from bdops.components.trino.log_lines import LOG_RULES
 from bdops.components.trino.ports import DOORS
 from bdops.components.trino.read import read_state
 from bdops.components.trino.standing import serving
 from bdops.components.trino.state import TrinoState
 from bdops.components.trino.views import LISTS, TRACES, work
-from bdops.core.actor import Actor
+from bdops.core.actor import Driver
 from bdops.core.component import Component
-from bdops.core.discovery import Discovery, Entrance
+from bdops.core.discovery import Discoverer, Discovery
 from bdops.core.model import Deployment, Instance
 from bdops.readings.check_texts import with_texts
 
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from bdops.hosts.ssh import SshPool
 
 
-def actor(deployment: Deployment, pool: SshPool) -> Actor[TrinoState]:
+def driver(deployment: Deployment, pool: SshPool) -> Driver[TrinoState]:
     """The cluster's side of a job."""
     from bdops.components.trino.actor import TrinoActor
 
@@ -43,17 +43,17 @@ COMPONENT = Component(
     state=TrinoState,
     checks=with_texts(CHECKS),
     causation=CAUSATION,
-    stands_on=("hive", "hdfs", "kafka", "es"),
+    depends_on=("hive", "hdfs", "kafka", "es"),
     read_state=read_state,
     serving=serving,
     gate=gate_facts,
     gate_rules=RULES,
     gate_readings=READINGS,
-    actor=actor,
-    messages=MESSAGES,
-    entrance=Entrance(ask=discover, port="port", role="coordinator"),
-    doors=DOORS,
+    driver=driver,
+    messages=LOG_RULES,
+    discoverer=Discoverer(ask=discover, port="port", role="coordinator"),
+    endpoints=DOORS,
     lists=LISTS,
-    traces=TRACES,
+    changes=TRACES,
     work=work,
 )

@@ -6,7 +6,7 @@ from urllib.parse import urlsplit
 
 from bdops.components.trino import parse
 from bdops.components.trino.client import Trino
-from bdops.core.discovery import Discovery, FoundServer, place_of
+from bdops.core.discovery import DiscoveredServer, Discovery, reachable_address
 from bdops.core.model import Instance
 from bdops.errors import StateUnknown, UsageError
 
@@ -21,14 +21,16 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
     if why := parse.trouble(result):
         raise StateUnknown(f"it does not tell its nodes: {why}", where=asked, hint="`--setting trino.user=NAME`")
     # The list has the addresses that the servers have for each other. A client's way in may be another.
-    servers = [FoundServer(address=asked, roles=("coordinator",), settings={"port": instance.settings.port})]
+    servers = [DiscoveredServer(address=asked, roles=("coordinator",), settings={"port": instance.settings.port})]
     workers = [node for node in parse.nodes(result.rows) if not node.coordinator and node.state != "inactive"]
     for uri in map(urlsplit, sorted({node.uri for node in workers})):
         secure = uri.scheme == "https"
         tls: dict[str, object] = {} if secure == bool(instance.settings.tls) else {"tls": {} if secure else None}
         settings = {"port": uri.port or (443 if secure else 80), **tls}
         servers.append(
-            FoundServer(address=place_of((uri.hostname or "",), asked), roles=("worker",), settings=settings)
+            DiscoveredServer(
+                address=reachable_address((uri.hostname or "",), asked), roles=("worker",), settings=settings
+            )
         )
     notes = ("Trino does not tell its `shutdown.grace-period`: set `grace_period_s` if it is not two minutes",)
     return Discovery(servers=servers, notes=notes)

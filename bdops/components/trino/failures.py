@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bdops.components.trino.log_lines import MESSAGES
+from bdops.components.trino.log_lines import LOG_RULES
 from bdops.components.trino.state import Failure
-from bdops.core.java_traces import Thrown
-from bdops.core.log_messages import Trouble, reading
+from bdops.core.java_traces import ThrownException
+from bdops.core.log_messages import LogRule, interpret_unknown_error
 
 INSIDE = (
     "the query's page in Trino's web UI has the stack and the host of the error. See that all servers have the same "
@@ -45,13 +45,13 @@ OF_USERS = {
 }
 
 
-def known_error(error: str) -> Trouble | None:
+def known_error(error: str) -> LogRule | None:
     """What an error means by itself, else by its family; None where it has none."""
-    lists = MESSAGES.troubles()
+    lists = LOG_RULES.troubles()
     return next((t for kind in ("of_work", "running", "vague") for t in lists[kind] if t.lines_in(error)), None)
 
 
-def known_failure(failure: Failure) -> Trouble | None:
+def known_failure(failure: Failure) -> LogRule | None:
     """The same by a failure's code and message."""
     return known_error(f"{failure.name} {failure.message or ''}")
 
@@ -80,5 +80,5 @@ def next_step(failure: Failure) -> str:
 
 def _read(failure: Failure) -> tuple[str, ...]:
     text = f"{failure.name} {failure.message or ''}"
-    read = reading(text, MESSAGES, trace=[Thrown(text, failure.calls)])
+    read = interpret_unknown_error(text, LOG_RULES, trace=[ThrownException(text, failure.calls)])
     return read.said if read.is_placed else ()

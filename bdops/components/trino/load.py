@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 from bdops.components.trino.standing import Member, Standing, members, workers
 from bdops.components.trino.state import WAITING, Server, TrinoState
 from bdops.core.checks import WORTH_A_LOOK, with_step
-from bdops.core.units import format_duration, format_size, listed
+from bdops.core.units import format_duration, format_list, format_size
 
 BUSY_PERCENT, CALM_PERCENT, IDLE_PERCENT = 85, 40, 2
 """Of all cores."""
@@ -104,7 +104,7 @@ def _of_cpu(state: TrinoState, working: dict[str, Server]) -> Iterator[str]:
     others = [s.cpu_percent for name, s in working.items() if name not in busy and s.cpu_percent is not None]
     running = [q for q in state.queries or () if q.state not in WAITING]
     if busy and state.queries is not None and not state.hidden and not running:
-        said = f"no query runs, and Trino has lately had nearly all the CPU of {listed(busy, 3)}"
+        said = f"no query runs, and Trino has lately had nearly all the CPU of {format_list(busy, 3)}"
         yield with_step(said, f"look again. If it stays so, {ALONE_BUSY}")
     elif cpu_is_full(state):
         said = f"Trino has nearly all the CPU of {len(busy)} of {len(working)} workers"
@@ -113,13 +113,13 @@ def _of_cpu(state: TrinoState, working: dict[str, Server]) -> Iterator[str]:
             said += f"; of the {len(running)} running, {most.id} has had the most ({share:.0f} %)"
         yield with_step(said, SHARE_THE_CPU)
     elif busy and others and median(others) <= CALM_PERCENT:
-        said = f"Trino has nearly all the CPU of {listed(busy, 3)}, and {median(others):.0f} % on other workers"
+        said = f"Trino has nearly all the CPU of {format_list(busy, 3)}, and {median(others):.0f} % on other workers"
         yield with_step(said, ALONE_BUSY)
     told = {name: s.cpu_percent for name, s in working.items() if s.cpu_percent is not None}
     if (idle := [name for name, used in told.items() if used < IDLE_PERCENT]) and median(told.values()) > CALM_PERCENT:
-        yield with_step(f"most workers are busy, and not {listed(idle, 3)}", LEFT_OUT)
+        yield with_step(f"most workers are busy, and not {format_list(idle, 3)}", LEFT_OUT)
     if crowded := [name for name, server in working.items() if _has_neighbour(server)]:
-        yield with_step(f"other programs take the CPU of {listed(crowded, 3)}", NEIGHBOUR)
+        yield with_step(f"other programs take the CPU of {format_list(crowded, 3)}", NEIGHBOUR)
 
 
 def _of_strangers(state: TrinoState) -> Iterator[str]:
@@ -128,7 +128,7 @@ def _of_strangers(state: TrinoState) -> Iterator[str]:
     strangers = [m.short for m in pool if not m.expected and m.gets_work]
     if strangers and not state.workers and any(m.expected for m in pool) and all(m.node for m in pool):
         yield with_step(
-            f"work goes to {listed(strangers, 3)}, which the inventory does not have",
+            f"work goes to {format_list(strangers, 3)}, which the inventory does not have",
             "add it there, or say `workers: N`. If it is of another cluster, mend its `discovery.uri`, and give each "
             "cluster its own `node.environment`",
         )
@@ -139,7 +139,7 @@ def _of_addresses(state: TrinoState) -> Iterator[str]:
     local = [n.uri for n in nodes if re.fullmatch(r"localhost|127\.[\d.]+|::1", urlsplit(n.uri).hostname or "")]
     if 0 < len(local) < len(nodes):
         yield with_step(
-            f"a server announces {listed(local, 2)}, which no other host reaches",
+            f"a server announces {format_list(local, 2)}, which no other host reaches",
             "set its `node.internal-address`, or mend its host's name in /etc/hosts",
         )
 
@@ -164,4 +164,4 @@ def _below_most(sizes: dict[str, int]) -> tuple[str, int, int] | None:
     """Who has much less than is usual, the least, and the usual."""
     usual = median_high(sizes.values()) if sizes else 0
     small = {name: size for name, size in sizes.items() if size < SMALL_SHARE * usual}
-    return (listed(small, 3), min(small.values()), usual) if small else None
+    return (format_list(small, 3), min(small.values()), usual) if small else None

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from functools import partial
 
-from bdops.core.log_messages import LogMessages
-from bdops.readings.log_texts import build_matcher, read_parts, read_troubles
+from bdops.core.log_messages import LogRules
+from bdops.readings.log_texts import build_matcher, load_rules, load_subsystems
 
-MESSAGES = LogMessages(
-    troubles=partial(read_troubles, "trino"),
+LOG_RULES = LogRules(
+    troubles=partial(load_rules, "trino"),
     build_matcher=build_matcher,
     start="Java version: ",
-    parts=partial(read_parts, "trino"),
+    parts=partial(load_subsystems, "trino"),
 )

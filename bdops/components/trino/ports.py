@@ -6,15 +6,15 @@ from collections.abc import Sequence
 
 from bdops.components.trino import parse
 from bdops.components.trino.client import SOURCE, Trino
-from bdops.core.door import Door, Doors, Sign
+from bdops.core.door import Endpoint, Endpoints, Signature
 from bdops.core.model import Instance
 from bdops.errors import StateUnknown
 
 SYSTEM = "Trino's HTTP port"
-SIGNS = (Sign(system=SYSTEM, ask=b"GET /v1/info HTTP/1.0\r\nHost: bdops\r\n\r\n", answer=rb'"nodeVersion"\s*:'),)
+SIGNS = (Signature(system=SYSTEM, ask=b"GET /v1/info HTTP/1.0\r\nHost: bdops\r\n\r\n", answer=rb'"nodeVersion"\s*:'),)
 
 
-def ports(instance: Instance) -> Sequence[Door]:
+def ports(instance: Instance) -> Sequence[Endpoint]:
     """The one port. Its first page is public, so the coordinator is asked for one that needs the login."""
     s = instance.settings
 
@@ -28,18 +28,18 @@ def ports(instance: Instance) -> Sequence[Door]:
                 trino.get("/v1/query?state=FINISHING")
         return f"Trino {info['version']}, {'coordinator' if info['coordinator'] else 'worker'}"
 
-    door = Door(
+    door = Endpoint(
         name="HTTP",
-        enter=enter,
+        probe=enter,
         address=instance.host.address,
         port=s.port,
         usual_ports=(8080, 8443, 443),
         system=SYSTEM,
-        is_web=True,
+        is_http=True,
         login=s.user or (None if s.token or s.kerberos else SOURCE),
         tls=s.tls,
     )
     return [door]
 
 
-DOORS = Doors(of=ports, signs=SIGNS)
+DOORS = Endpoints(of=ports, signatures=SIGNS)

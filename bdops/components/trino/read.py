@@ -16,7 +16,7 @@ from urllib.parse import quote
 
 from bdops.components.trino import parse
 from bdops.components.trino.client import LAST_WORDS_S, Trino
-from bdops.components.trino.log_lines import MESSAGES
+from bdops.components.trino.log_lines import LOG_RULES
 from bdops.components.trino.state import (
     UNFINISHED,
     Catalog,
@@ -31,7 +31,7 @@ from bdops.components.trino.state import (
 from bdops.core.model import Deployment, Instance, is_ip
 from bdops.errors import BdopsError, StateUnknown
 from bdops.net.failures import NoConnection, TimedOut
-from bdops.readings.reading import addresses_of, read_all, why_unread
+from bdops.readings.reading import addresses_of, describe_error, read_all
 
 ALL = frozenset({"servers", "nodes", "queries", "ended", "memory", "catalogs", "logs"})
 NAMES_ONLY = "catalog names"
@@ -115,8 +115,8 @@ def read_server(instance: Instance, timeout_s: float) -> Server:
             return server
     except (BdopsError, KeyError, TypeError) as e:
         if isinstance(e, NoConnection) and isinstance(e.cause, ConnectionRefusedError):
-            return replace(server, failure="refused", error=why_unread(e))
-        return replace(server, failure="silent" if isinstance(e, TimedOut) else "unreachable", error=why_unread(e))
+            return replace(server, failure="refused", error=describe_error(e))
+        return replace(server, failure="silent" if isinstance(e, TimedOut) else "unreachable", error=describe_error(e))
 
 
 def serving_one(coordinators: Sequence[Instance], servers: Sequence[Server]) -> Instance | str:
@@ -144,7 +144,7 @@ def _of_coordinator(coordinator: Instance | str, wanted: Collection[str], until:
             with connect(0.5) as trino:
                 fields = _queries(trino, coordinator, window_s=_window_s(coordinator, wanted))
         except (BdopsError, KeyError, TypeError, ValueError) as e:
-            unread = dict.fromkeys(lists, why_unread(e))
+            unread = dict.fromkeys(lists, describe_error(e))
     tasks: dict[str, Callable[[], Any]] = {
         "nodes": partial(_nodes, connect),
         "memory": partial(_memory, connect),
@@ -266,7 +266,7 @@ def _catalogs(
                 # Not SHOW SCHEMAS: that sorts on a worker, and one that hangs would look like the catalog's fault.
                 result = trino.run(f"SELECT schema_name FROM {quoted}.information_schema.schemata")
         except BdopsError as e:
-            return replace(catalog, probe="unknown", error=why_unread(e))
+            return replace(catalog, probe="unknown", error=describe_error(e))
         if result.unfinished is not None and result.seconds < waited_s:
             return replace(catalog, probe="unknown", error=NO_TIME)
         return parse.probed(catalog, result)
@@ -288,7 +288,7 @@ def _with_logs(state: TrinoState, deployment: Deployment, timeout_s: float) -> T
 
     asked = [i for i in deployment.instances if i.name in draining and not i.host.ssh.none]
     with SshPool([i.host for i in deployment.instances]) as pool, ThreadPoolExecutor(1) as beside:
-        logs = beside.submit(read_logs, deployment, down, MESSAGES, timeout_s=timeout_s)
+        logs = beside.submit(read_logs, deployment, down, LOG_RULES, timeout_s=timeout_s)
         tails = read_all({i.name: partial(log_tail, pool, i, LOG_LINES) for i in asked}, timeout_s=timeout_s).values
     now = datetime.now(UTC)
     aged = (replace(s, draining_s=parse.draining_s(tails[s.name], now)) if s.name in tails else s for s in servers)

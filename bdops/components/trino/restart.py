@@ -10,7 +10,7 @@ from bdops.components.trino.standing import Member, Standing, members, workers
 from bdops.components.trino.state import TrinoState
 from bdops.core.actor import DONE, Progress, pending
 from bdops.core.plan import Target
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 DRAIN = "drain"
 NO_UPGRADE = (
@@ -72,7 +72,7 @@ def whole(state: TrinoState, name: str, before: Mapping[str, Any]) -> Progress:
         return pending(f"{one.short} to run a query: {state.unread.get('nodes', 'not read')}")
     pool = workers(everybody)
     if late := [m.short for m in pool if m.name in before["active"] and m.standing is Standing.OUTSIDE]:
-        return pending(f"{listed(late)} to join {one.short} again")
+        return pending(f"{format_list(late)} to join {one.short} again")
     others = sum(not m.expected and m.standing is Standing.ACTIVE for m in pool)
     if before["others"] and others < (wanted := must_stay(before["others"], state.keep_percent)):
         return pending(f"{plural(wanted, 'worker')} outside of the inventory to join again; {others} have")

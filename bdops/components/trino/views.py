@@ -14,7 +14,7 @@ from bdops.components.trino.state import WAITING, Query, TrinoState
 from bdops.core.checks import with_step
 from bdops.core.listing import Listing, Values
 from bdops.core.shell import command
-from bdops.core.traces import Traces, Traits
+from bdops.core.traces import Attributes, ChangeTracking
 from bdops.core.units import format_duration, format_size, plural
 from bdops.core.why import Work
 
@@ -42,12 +42,14 @@ LISTS: tuple[Listing[TrinoState], ...] = (
 )
 
 
-def _traits(state: TrinoState) -> Iterator[Traits]:
+def _traits(state: TrinoState) -> Iterator[Attributes]:
     if state.catalogs is not None:
-        yield Traits("catalog", "", {catalog.name: "" for catalog in state.catalogs})
+        yield Attributes("catalog", "", {catalog.name: "" for catalog in state.catalogs})
 
 
-TRACES: Traces[TrinoState] = Traces(traits=_traits, blind="bdops does not compare Trino's properties or rules")
+TRACES: ChangeTracking[TrinoState] = ChangeTracking(
+    traits=_traits, blind="bdops does not compare Trino's properties or rules"
+)
 
 
 def work(state: TrinoState, word: str) -> list[Work]:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import cache
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.yarn import containers, gates, killing, losses, restart, standing
 from bdops.components.yarn.draining import Drainer
 from bdops.components.yarn.exclude import files_of, of_others, with_excluded
@@ -18,27 +18,27 @@ from bdops.components.yarn.restart import COUNT, DRAIN, RECOUNT, UNDRAIN, Nodes
 from bdops.components.yarn.settings import MANAGER, NODE, YarnRules
 from bdops.components.yarn.state import NodeManager, YarnState
 from bdops.core.actor import (
-    Act,
-    ActTable,
-    BaseActor,
-    Borrowed,
-    KeptFile,
-    Leftover,
-    NextStart,
+    AccessFile,
+    Action,
+    ActionTable,
+    BaseDriver,
+    Override,
     Progress,
     RestartRules,
+    StaleSetting,
+    StartupCheck,
     Ticket,
 )
 from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Effect
 from bdops.core.model import Deployment
-from bdops.core.plan import Step, Target, left_out
+from bdops.core.plan import Step, Target, not_undone
 from bdops.core.shell import command
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import Refused
 from bdops.hadoop import doors
-from bdops.hadoop.start_files import next_starts
+from bdops.hadoop.start_files import check_startup
 from bdops.hosts.ssh import SshPool
 
 READ_LIMIT_S = 10.0
@@ -52,7 +52,7 @@ WAY_BACK: Mapping[str, str] = {
 }
 
 
-class YarnActor(BaseActor):
+class YarnActor(BaseDriver):
     """One cluster in a job: core.actor.Actor. YARN has no id that lasts over a restart, so its name stands for one."""
 
     component = "yarn"
@@ -67,10 +67,10 @@ class YarnActor(BaseActor):
         self._last: tuple[float, YarnState] | None = None
         self._count = containers.Count()
         self._drainer = Drainer(pool, deployment, self._fresh)
-        self._kept_files: Callable[[float], Sequence[KeptFile]] = lambda timeout_s: ()
+        self._kept_files: Callable[[float], Sequence[AccessFile]] = lambda timeout_s: ()
         self._of_others: dict[tuple[str, str], Mapping[str, Any]] = {}
 
-    def meet(self, kept_files: Callable[[float], Sequence[KeptFile]]) -> None:
+    def set_access_file_reader(self, kept_files: Callable[[float], Sequence[AccessFile]]) -> None:
         self._kept_files = cache(kept_files)
 
     def read(self, *, timeout_s: float) -> YarnState:
@@ -108,20 +108,20 @@ class YarnActor(BaseActor):
         return gates.restart_facts(state, self._numbers)
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
-        return gates.drain_reasons(self._fresh(), arguments_of(step, Nodes).nodes) if DRAIN in step.acts else ()
+        return gates.drain_reasons(self._fresh(), step_arguments(step, Nodes).nodes) if DRAIN in step.acts else ()
 
     def outdated(self, state: YarnState, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
         words = "{} was taken out of service, and its restart would take that back"
         return {s.id: [words.format(name) for name in restart.taken_back(state, s)] for s in steps if s.instance}
 
-    def taken_for_down(self, state: YarnState) -> Collection[str]:
-        return restart.taken_for_down(state)
+    def presumed_down(self, state: YarnState) -> Collection[str]:
+        return restart.presumed_down(state)
 
     def down(self, state: YarnState) -> Mapping[str, str]:
         return restart.down(state)
 
-    def next_starts(self, instances: Collection[str]) -> Mapping[str, NextStart]:
-        return next_starts(self._pool, [self._instances[name] for name in instances])
+    def check_startup(self, instances: Collection[str]) -> Mapping[str, StartupCheck]:
+        return check_startup(self._pool, [self._instances[name] for name in instances])
 
     def leads(self, state: YarnState, instance: str) -> bool | None:
         return any(m.instance == instance for m in standing.actives(state))
@@ -133,7 +133,7 @@ class YarnActor(BaseActor):
         busy = [w for w in standing.workers(state) if w.instance in killed and w.node and w.node.containers]
         if busy and (why := standing.why_no_drain(state)):
             raise Refused(
-                f"a restart would kill the containers of {listed(w.name for w in busy)}, and {why}",
+                f"a restart would kill the containers of {format_list(w.name for w in busy)}, and {why}",
                 hint=f"{killed[busy[0].blames[0]]}; or `bdops yarn stop --accept-risk {WORK_LOST}`, then `start`",
                 code="YARN_KILL_MODE",
             )
@@ -142,18 +142,18 @@ class YarnActor(BaseActor):
     def consequences(self, state: YarnState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return tuple(restart.consequences(state, instances, verb))
 
-    def back(self, state: YarnState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: YarnState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         whole = restart.manager_back if step.role == MANAGER else restart.node_back
         return whole(state, step.instance or "", baseline)
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         instances = self._deployment.instances
         return {
-            DRAIN: lambda: Act(self._drainer.drain),
-            UNDRAIN: lambda: Act(self._drainer.undrain),
-            COUNT: lambda: Act(lambda s, context: self._count.note(self._instances[s.name])),
-            RECOUNT: lambda: Act(lambda s, context: self._count.compare(self._instances[s.name], context)),
-            killing.KILL: lambda: Act(lambda s, context: killing.kill(instances, self._fresh(), s, context)),
+            DRAIN: lambda: Action(self._drainer.drain),
+            UNDRAIN: lambda: Action(self._drainer.undrain),
+            COUNT: lambda: Action(lambda s, context: self._count.note(self._instances[s.name])),
+            RECOUNT: lambda: Action(lambda s, context: self._count.compare(self._instances[s.name], context)),
+            killing.KILL: lambda: Action(lambda s, context: killing.kill(instances, self._fresh(), s, context)),
         }
 
     def effects(self) -> Mapping[str, Effect]:
@@ -167,14 +167,14 @@ class YarnActor(BaseActor):
     def reversal(self, state: YarnState, steps: Sequence[Step]) -> tuple[Target, ...]:
         """What a job has stopped is started, and with that undrained, before this is asked."""
         ours, older = restart.drained_by(state, steps)
-        left = left_out(older, "may have been drained before this job. `bdops yarn undrain` ends that")
+        left = not_undone(older, "may have been drained before this job. `bdops yarn undrain` ends that")
         return (*self.undrain(state, ours), *left)
 
-    def leftovers(self, state: YarnState) -> tuple[Leftover, ...]:
+    def stale_settings(self, state: YarnState) -> tuple[StaleSetting, ...]:
         """Entries of nodes that work. Somebody may be about to put one in force, so `doctor` only names them."""
         working = [w for w in standing.workers(state) if w.takes_work]
         return tuple(
-            Leftover(
+            StaleSetting(
                 component="yarn",
                 object=file.instance,
                 key="exclude entry",
@@ -187,8 +187,8 @@ class YarnActor(BaseActor):
             if w.spellings.intersection(file.names)
         )
 
-    def restore(self, borrowed: Borrowed) -> str | None:
-        return self._drainer.restore(borrowed)
+    def restore(self, override: Override) -> str | None:
+        return self._drainer.restore(override)
 
     def ticket(self) -> Ticket | None:
-        return doors.ticket_of(self._deployment.settings, timeout_s=request_timeout(READ_LIMIT_S))
+        return doors.kerberos_ticket(self._deployment.settings, timeout_s=request_timeout(READ_LIMIT_S))

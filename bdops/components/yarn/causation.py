@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.core.why import Causation, Tier, Used
+from bdops.core.why import Causation, ExternalDependency, Tier
 
 _NO_ROOM = ("YARN_NODES_LOST", "YARN_NODES_UNHEALTHY")
 
@@ -23,12 +23,12 @@ CAUSATION = Causation(
     same_object={"YARN_PENDING": ("YARN_APPS_WAITING",)},
     cluster_wide={"YARN_APPS_WAITING": _NO_ROOM, "YARN_APPS_STARVED": _NO_ROOM, "YARN_PENDING": _NO_ROOM},
     used={
-        "YARN_RM_ACTIVE": (Used(("ZK_QUORUM",)),),
-        "YARN_APPS_WAITING": (Used(("ZK_QUORUM",), sign="has not stored it"),),
+        "YARN_RM_ACTIVE": (ExternalDependency(("ZK_QUORUM",)),),
+        "YARN_APPS_WAITING": (ExternalDependency(("ZK_QUORUM",), sign="has not stored it"),),
         "YARN_APPS_FAILING": (
-            Used(("HDFS_SAFE_MODE",), sign="SafeModeException|safe mode"),
-            Used(("HDFS_MISSING_BLOCKS",), sign="BlockMissingException|Could not obtain block"),
-            Used(("HDFS_QUOTA",), sign="QuotaExceededException"),
+            ExternalDependency(("HDFS_SAFE_MODE",), sign="SafeModeException|safe mode"),
+            ExternalDependency(("HDFS_MISSING_BLOCKS",), sign="BlockMissingException|Could not obtain block"),
+            ExternalDependency(("HDFS_QUOTA",), sign="QuotaExceededException"),
         ),
     },
     unseen={

@@ -7,15 +7,15 @@ from typing import TYPE_CHECKING
 from bdops.components.yarn.causation import CAUSATION
 from bdops.components.yarn.checks import CHECKS
 from bdops.components.yarn.gates import READINGS, RULES, stop_facts
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.ports import DOORS
 from bdops.components.yarn.read import read_state
 from bdops.components.yarn.standing import serving
 from bdops.components.yarn.state import YarnState
 from bdops.components.yarn.views import LISTS, TRACES, work
-from bdops.core.actor import Actor
+from bdops.core.actor import Driver
 from bdops.core.component import Component
-from bdops.core.discovery import Discovery, Entrance
+from bdops.core.discovery import Discoverer, Discovery
 from bdops.core.model import Deployment, Instance
 from bdops.readings.check_texts import with_texts
 
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from bdops.hosts.ssh import SshPool
 
 
-def actor(deployment: Deployment, pool: SshPool) -> Actor[YarnState]:
+def driver(deployment: Deployment, pool: SshPool) -> Driver[YarnState]:
     """The side of a job; imported when there is one."""
     from bdops.components.yarn.actor import YarnActor
 
@@ -43,17 +43,17 @@ COMPONENT = Component(
     state=YarnState,
     checks=with_texts(CHECKS),
     causation=CAUSATION,
-    stands_on=("hdfs", "zk"),
+    depends_on=("hdfs", "zk"),
     read_state=read_state,
     serving=serving,
     gate=stop_facts,
     gate_rules=RULES,
     gate_readings=READINGS,
-    actor=actor,
-    messages=MESSAGES,
-    entrance=Entrance(ask=discover, port="http_port", role="resourcemanager"),
-    doors=DOORS,
+    driver=driver,
+    messages=LOG_RULES,
+    discoverer=Discoverer(ask=discover, port="http_port", role="resourcemanager"),
+    endpoints=DOORS,
     lists=LISTS,
-    traces=TRACES,
+    changes=TRACES,
     work=work,
 )

@@ -7,15 +7,15 @@ from functools import partial
 
 from bdops.components.yarn import client, parse
 from bdops.components.yarn.read import AT_ONCE, ODD, counters
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.model import Instance, Service
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import OperationFailed
 from bdops.hadoop import doors
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.stop_timeouts import supervisord_files, supervisord_program
-from bdops.readings.reading import read_all, why_unread
+from bdops.readings.reading import describe_error, read_all
 
 CALL_S = 20.0
 NOTICED_S = 3.0
@@ -75,7 +75,7 @@ class Count:
         except ODD:
             self._before[node.name] = frozenset()
 
-    def compare(self, node: Instance, context: ActContext) -> None:
+    def compare(self, node: Instance, context: ActionContext) -> None:
         """Say how many go on. Raises OperationFailed when the restart has ended them: the next node's would too."""
         before = self._before.pop(node.name, None)
         if before is None:
@@ -88,11 +88,11 @@ class Count:
             with doors.web(node, timeout_s=CALL_S) as web:
                 ended = counters(web) if gone else {}
         except ODD as e:
-            context.say(f"its containers cannot be compared: {why_unread(e)}")
+            context.say(f"its containers cannot be compared: {describe_error(e)}")
             return
         if is_loss(len(before), len(gone), ended):
             raise OperationFailed(
-                f"the restart has ended all {plural(len(gone), 'container')} there: {listed(sorted(gone), 3)}",
+                f"the restart has ended all {plural(len(gone), 'container')} there: {format_list(sorted(gone), 3)}",
                 where=node.name,
                 hint="its service manager must stop the NodeManager alone (systemd: KillMode=process; supervisord: "
                 "stopasgroup=false), and yarn.nodemanager.recovery.dir must last. A resume goes on with the next node",

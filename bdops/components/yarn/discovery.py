@@ -8,7 +8,7 @@ from dataclasses import replace
 from bdops.components.yarn import client, parse
 from bdops.components.yarn.settings import MANAGER, NODE
 from bdops.components.yarn.standing import REGISTERED, RM
-from bdops.core.discovery import Discovery, FoundServer, place_of
+from bdops.core.discovery import DiscoveredServer, Discovery, reachable_address
 from bdops.core.model import Instance
 from bdops.errors import BdopsError
 from bdops.hadoop import doors
@@ -41,7 +41,7 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
     return Discovery(servers=managers, settings=settings, notes=(note,))
 
 
-def _managers(conf: Mapping[str, str], asked: Instance) -> Iterator[FoundServer]:
+def _managers(conf: Mapping[str, str], asked: Instance) -> Iterator[DiscoveredServer]:
     named = conf.get(f"{RM}.ha.rm-ids", "") if conf.get(f"{RM}.ha.enabled", "").lower() == "true" else ""
     web, usual = ("webapp.https.address", 8090) if asked.settings.tls else ("webapp.address", 8088)
     ids = [f".{id.strip()}" for id in named.split(",") if id.strip()]
@@ -50,19 +50,19 @@ def _managers(conf: Mapping[str, str], asked: Instance) -> Iterator[FoundServer]
         host, port = _place(conf.get(f"{RM}.{web}{id}", ""), usual)
         admin_host, admin_port = _place(conf.get(f"{RM}.admin.address{id}", ""), 8033)
         told = (conf.get(f"{RM}.hostname{id}", ""), host, admin_host)
-        yield FoundServer(
-            address=place_of((name for name in told if "${" not in name), asked.host.address),
+        yield DiscoveredServer(
+            address=reachable_address((name for name in told if "${" not in name), asked.host.address),
             roles=(MANAGER,),
             settings={"http_port": port if ids else asked.settings.http_port, "admin_port": admin_port},
         )
 
 
-def _nodes(told: Sequence[parse.Json], asked: Instance) -> Iterator[FoundServer]:
+def _nodes(told: Sequence[parse.Json], asked: Instance) -> Iterator[DiscoveredServer]:
     for node in (node for node in told if node["state"] in REGISTERED):
         host, port = _place(node["nodeHTTPAddress"], 8042)
         rack = node.get("rack", "").strip("/")
-        yield FoundServer(
-            address=place_of((host,), asked.host.address),
+        yield DiscoveredServer(
+            address=reachable_address((host,), asked.host.address),
             roles=(NODE,),
             settings={"http_port": port},
             rack=None if rack in ("", "default-rack") else rack,
@@ -74,6 +74,6 @@ def _place(text: str, usual: int) -> tuple[str, int]:
     return (host.strip("[]"), int(port)) if host and port.isdigit() else (text.strip(), usual)
 
 
-def _as_instance(manager: FoundServer, asked: Instance) -> Instance:
+def _as_instance(manager: DiscoveredServer, asked: Instance) -> Instance:
     settings = replace(asked.settings, server_name=None, **manager.settings)
     return replace(asked, host=replace(asked.host, address=manager.address), settings=settings)

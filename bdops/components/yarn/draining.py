@@ -8,21 +8,21 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.yarn import client, gates, standing
 from bdops.components.yarn.containers import is_idle
 from bdops.components.yarn.exclude import CALL_S, files_of, names_in
 from bdops.components.yarn.restart import UNDRAIN, Nodes, taken_back
 from bdops.components.yarn.standing import DRAINING, REGISTERED, Worker
 from bdops.components.yarn.state import ExcludeFile, YarnState
-from bdops.core.actor import ActContext, Borrowed
+from bdops.core.actor import ActionContext, Override
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
-from bdops.drain import Left, await_drained
+from bdops.core.units import format_list, plural
+from bdops.drain import RemainingWork, wait_until_drained
 from bdops.errors import BdopsError, OperationFailed, StateUnknown
-from bdops.hadoop.hosts_text import with_out, without_out
+from bdops.hadoop.hosts_text import add_exclusions, remove_exclusions
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.texts import change_text, read_text
 
@@ -46,17 +46,17 @@ class Drainer:
     turn: threading.Lock = field(default_factory=threading.Lock)
     """The steps of a wave change the files by turns: an entry that is not yet in force looks like somebody else's."""
 
-    def drain(self, step: Step, context: ActContext) -> None:
+    def drain(self, step: Step, context: ActionContext) -> None:
         """Returns when the nodes are out and their NodeManagers have ended. The drain holds while the job is paused."""
-        instances = arguments_of(step, Nodes).nodes
+        instances = step_arguments(step, Nodes).nodes
         with self.turn:
             state = self.read()
             self._spare_other_drains(state, step, context)
             workers = self._begin(state, instances, step, context)
         if not workers:
             return
-        name, rules = listed(w.name for w in workers), self.deployment.settings.restart
-        wait = partial(await_drained, timeout_s=rules.drain_timeout_s, interval_s=rules.interval_s)
+        name, rules = format_list(w.name for w in workers), self.deployment.settings.restart
+        wait = partial(wait_until_drained, timeout_s=rules.drain_timeout_s, interval_s=rules.interval_s)
         if not wait(context, name, partial(self._left, instances, context)):
             self._force(instances)
         self._await(context, instances, lambda w: w.state in REGISTERED, "does not leave")
@@ -65,7 +65,7 @@ class Drainer:
         # Let in again before it has ended, it would take containers that the stop then kills.
         self._await(context, instances, lambda w: w.own is not None and w.own.error is None, None)
 
-    def _left(self, instances: Collection[str], context: ActContext) -> Left:
+    def _left(self, instances: Collection[str], context: ActionContext) -> RemainingWork:
         """Also ends a drain that waits for nothing.
 
         After a NodeManager's restart, the ResourceManager may count applications there long after they have ended
@@ -84,17 +84,17 @@ class Drainer:
                     state = self.read()
         return left(state, instances)
 
-    def _spare_other_drains(self, state: YarnState, step: Step, context: ActContext) -> None:
+    def _spare_other_drains(self, state: YarnState, step: Step, context: ActionContext) -> None:
         """A drain for a restart is taken back at its end. So it must be this job's own."""
-        is_ours = any(context.has_set(_where(step, manager), KEY) for manager in self.deployment.instances)
+        is_ours = any(context.has_override(_where(step, manager), KEY) for manager in self.deployment.instances)
         if not is_ours and (out := taken_back(state, step)) and not context.accepts(gates.DRAIN_RUNS):
             raise OperationFailed(
-                f"somebody else has taken {listed(out)} out of service, and its restart would take that back",
+                f"somebody else has taken {format_list(out)} out of service, and its restart would take that back",
                 hint=f"`bdops jobs abort`, and restart the others; or resume with --accept-risk {gates.DRAIN_RUNS}",
                 code="YARN_DRAIN_RUNS",
             )
 
-    def _begin(self, state: YarnState, instances: Collection[str], step: Step, context: ActContext) -> list[Worker]:
+    def _begin(self, state: YarnState, instances: Collection[str], step: Step, context: ActionContext) -> list[Worker]:
         """Returns those that drain now."""
         chosen = _workers(state, instances)
         workers = [w for w in chosen if w.node and w.state in REGISTERED]
@@ -103,14 +103,14 @@ class Drainer:
                 raise StateUnknown(f"the nodes are not known: {state.unread.get('nodes')}", hint="bdops yarn status")
             # So it is just after a failover.
             if new := [w.name for w in chosen if w.node is None and w.own and w.own.error is None]:
-                raise StateUnknown(f"{listed(new)} runs, and has not registered", hint="bdops yarn nodes")
+                raise StateUnknown(f"{format_list(new)} runs, and has not registered", hint="bdops yarn nodes")
         if why := standing.why_no_drain(state):
             if any(w.node and w.node.containers != 0 for w in workers) and not context.accepts(gates.WORK_LOST):
                 raise OperationFailed(f"it cannot be drained: {why}", hint="bdops yarn status", code="YARN_NO_DRAIN")
             context.say(f"not drained: {why}")
             return []
         if away := [w.name for w in chosen if w.state not in (*REGISTERED, standing.DRAINED)]:
-            context.say(f"not drained: {listed(away)} is not registered, and may take work when it comes back")
+            context.say(f"not drained: {format_list(away)} is not registered, and may take work when it comes back")
         if not workers:
             return []
         if not context.accepts(gates.EXCLUDE_DIFFERS):
@@ -123,7 +123,7 @@ class Drainer:
         self._await(context, instances, lambda w: w.state in ("RUNNING", "UNHEALTHY"), "does not begin to drain")
         return workers
 
-    def _exclude(self, state: YarnState, workers: Sequence[Worker], step: Step, context: ActContext) -> None:
+    def _exclude(self, state: YarnState, workers: Sequence[Worker], step: Step, context: ActionContext) -> None:
         """Write them into all files, by the name that YARN has for them. It minds capitals."""
         ours = []
         for manager, path in self._reachable(state, context):
@@ -133,10 +133,12 @@ class Drainer:
         # An entry in the ledger for each file: a resume that finds one file written must not forget that one.
         for manager, path, new in ours:
             where, value = _where(step, manager), {manager.name: (path, [n.lower() for n in new])}
-            context.borrow(where, KEY, previous=None, value=json.dumps(value))
+            context.record_override(where, KEY, previous=None, value=json.dumps(value))
             context.keep(where, KEY)
         for manager, path, new in ours:
-            change_text(self.pool, manager, path, partial(with_out, datanodes=new, combined=False), timeout_s=CALL_S)
+            change_text(
+                self.pool, manager, path, partial(add_exclusions, datanodes=new, combined=False), timeout_s=CALL_S
+            )
 
     def _force(self, instances: Collection[str]) -> None:
         state = self.read()
@@ -148,12 +150,12 @@ class Drainer:
             )
         self._refresh(state, 0)
 
-    def undrain(self, step: Step, context: ActContext) -> None:
+    def undrain(self, step: Step, context: ActionContext) -> None:
         """Take the nodes out of all files, whoever has put them there."""
         with self.turn:
-            self._undrain(self.read(), arguments_of(step, Nodes).nodes, context)
+            self._undrain(self.read(), step_arguments(step, Nodes).nodes, context)
 
-    def _undrain(self, state: YarnState, instances: Collection[str], context: ActContext) -> None:
+    def _undrain(self, state: YarnState, instances: Collection[str], context: ActionContext) -> None:
         if state.nodes is None and standing.actives(state):
             raise StateUnknown(f"the nodes are not known: {state.unread.get('nodes')}", hint="bdops yarn status")
         workers = _workers(state, instances)
@@ -176,27 +178,27 @@ class Drainer:
             if error := _include_error(state):
                 context.say(f"the include file is read too, and was not looked at: {error}")
         for manager, path in self._reachable(state, context):
-            change_text(self.pool, manager, path, partial(without_out, names=names), timeout_s=CALL_S)
+            change_text(self.pool, manager, path, partial(remove_exclusions, names=names), timeout_s=CALL_S)
         # The file is read whole: not where no node needs that.
         if is_out:
             self._refresh(state, NEVER)
             self._await(context, instances, lambda w: w.state == DRAINING, "goes on draining")
 
-    def restore(self, borrowed: Borrowed) -> str | None:
+    def restore(self, override: Override) -> str | None:
         """Take out what a job has put into the files, and nothing else."""
         known = {i.name: i for i in self.deployment.instances}
-        entries = json.loads(borrowed.value or "{}")
+        entries = json.loads(override.value or "{}")
         for name in entries.keys() & known.keys():
             path, ours = entries[name]
-            change_text(self.pool, known[name], path, partial(without_out, names=ours), timeout_s=CALL_S)
+            change_text(self.pool, known[name], path, partial(remove_exclusions, names=ours), timeout_s=CALL_S)
         # One that becomes active reads its file.
         added = {name for _, ours in entries.values() for name in ours}
         if standing.actives(state := self.read()) and _is_read_again(state, added):
             self._refresh(state, NEVER)
         gone = sorted(entries.keys() - known.keys())
-        return f"{listed(gone)} is not in the inventory any more" if gone else None
+        return f"{format_list(gone)} is not in the inventory any more" if gone else None
 
-    def _reachable(self, state: YarnState, context: ActContext) -> Iterable[tuple[Instance, str]]:
+    def _reachable(self, state: YarnState, context: ActionContext) -> Iterable[tuple[Instance, str]]:
         """The files, less those on the dead host of a ResourceManager that is down."""
         down = {m.instance for m in state.managers or () if m.error}
         lost = {f.instance: f.error for f in state.excluded or () if f.error and f.instance in down}
@@ -216,7 +218,7 @@ class Drainer:
             raise
 
     def _await(
-        self, context: ActContext, instances: Collection[str], still: Callable[[Worker], bool], failure: str | None
+        self, context: ActionContext, instances: Collection[str], still: Callable[[Worker], bool], failure: str | None
     ) -> None:
         """Wait a little until none of the nodes is `still` so. Raises OperationFailed where there is a `failure`."""
         until_s = context.since_s + TAKEN_S
@@ -231,7 +233,8 @@ class Drainer:
                 return
             else:
                 raise OperationFailed(
-                    f"{listed(w.name for w in those)} {failure}, though the ResourceManager has read its exclude file",
+                    f"{format_list(w.name for w in those)} {failure}, though the ResourceManager has read "
+                    f"its exclude file",
                     hint="its log says which file it has read. Does that have the node by another name?",
                     code="YARN_EXCLUDE_FILE",
                 )
@@ -284,7 +287,7 @@ def _require_included(state: YarnState, workers: Sequence[Worker], harm: str) ->
     if lacking := [w.node.host for w in standing.not_included(state, workers) if w.node]:
         path = standing.include_paths(state).get(standing.actives(state)[0].instance) or "that file"
         raise OperationFailed(
-            f"the include file lacks {listed(lacking)}, which {harm}. Nothing was changed",
+            f"the include file lacks {format_list(lacking)}, which {harm}. Nothing was changed",
             hint=f"add that to {path} on each ResourceManager, spelt just so, then `bdops jobs resume`.\nIf it is "
             f"there by an address that bdops does not know, resume with --accept-risk {gates.EXCLUDE_DIFFERS}",
             code="YARN_EXCLUDE_FILE",
@@ -294,7 +297,7 @@ def _require_included(state: YarnState, workers: Sequence[Worker], harm: str) ->
 def _spare_bystanders(state: YarnState, instances: Collection[str]) -> None:
     if others := [w.name for w in _excluded(state, _others_at_work(state, instances))]:
         raise OperationFailed(
-            f"the exclude file also has {listed(others)}, which would leave when it is read. Nothing was changed",
+            f"the exclude file also has {format_list(others)}, which would leave when it is read. Nothing was changed",
             hint=f"remove that entry, or `{command('bdops yarn undrain', *others[:3])}`",
             code="YARN_EXCLUDE_FILE",
         )
@@ -306,7 +309,8 @@ def _is_read_again(state: YarnState, added: Collection[str]) -> bool:
     others = bystanders(state, [w.instance for w in ours if w.instance])
     if others and any(may_be_shut_out(w, was_listed=True) for w in ours):
         raise OperationFailed(
-            f"{listed(w.name for w in ours)} stays out: {listed(others)} would leave if the ResourceManager read its "
+            f"{format_list(w.name for w in ours)} stays out: {format_list(others)} would leave if the "
+            f"ResourceManager read its "
             "exclude and include files now",
             hint="mend these files on each ResourceManager, then run this command again",
             code="YARN_EXCLUDE_FILE",
@@ -326,7 +330,7 @@ def why_not_forced(state: YarnState, instances: Collection[str]) -> str | None:
         return f"the include file is not known ({error})"
     others = [w.name for w in standing.workers(state) if w.state == DRAINING and w.instance not in instances]
     others += bystanders(state, instances)
-    return f"it would kill the containers of {listed(others)} too" if others else None
+    return f"it would kill the containers of {format_list(others)} too" if others else None
 
 
 def empty_drains(state: YarnState) -> list[str]:
@@ -336,16 +340,16 @@ def empty_drains(state: YarnState) -> list[str]:
     return [] if why_not_forced(state, empty) else empty
 
 
-def left(state: YarnState, instances: Collection[str]) -> Left:
+def left(state: YarnState, instances: Collection[str]) -> RemainingWork:
     """What keeps these nodes from leaving. Pure."""
     if state.nodes is None:
-        return Left(None, state.unread.get("nodes", "not read"))
+        return RemainingWork(None, state.unread.get("nodes", "not read"))
     workers = _workers(state, instances)
     if unknown := [w.name for w in workers if w.node is None and not w.ended]:
-        return Left(None, f"the ResourceManager does not know {listed(unknown)}")
+        return RemainingWork(None, f"the ResourceManager does not know {format_list(unknown)}")
     if back := [w.name for w in workers if w.state == "RUNNING"]:
-        return Left(None, f"{listed(back)} works again: somebody has changed the exclude file")
+        return RemainingWork(None, f"{format_list(back)} works again: somebody has changed the exclude file")
     nodes = [w.node for w in workers if w.node and w.state in REGISTERED]
     containers = sum(node.containers or 0 for node in nodes)
     words = plural(containers, "container") if containers else "files of applications that ran there and go on"
-    return Left(containers + len(nodes), words)
+    return RemainingWork(containers + len(nodes), words)

@@ -11,11 +11,11 @@ from itertools import takewhile
 
 from bdops.components.yarn.standing import exclude_paths, include_paths
 from bdops.components.yarn.state import ExcludeFile, IncludeFile, YarnState
-from bdops.core.actor import KeptFile
+from bdops.core.actor import AccessFile
 from bdops.core.model import Deployment, Instance, is_ip
 from bdops.errors import BdopsError
-from bdops.hadoop.hosts_text import out_of_service
-from bdops.hosts.lookups import addresses_by_dns
+from bdops.hadoop.hosts_text import parse_exclusions
+from bdops.hosts.lookups import resolve_addresses
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.texts import is_one_file, read_text
 from bdops.readings.reading import read_all
@@ -33,7 +33,7 @@ def files_of(deployment: Deployment, state: YarnState) -> Iterator[tuple[Instanc
 def names_in(text: str) -> tuple[str, ...]:
     """Of a plain file, or one in XML (HostsFileReader). Pure."""
     if not text.lstrip().startswith("<"):
-        return tuple(out_of_service(text, 0))
+        return tuple(parse_exclusions(text, 0))
     lists = re.findall(r"<name>(.*?)</name>", re.sub(r"<!--.*?-->", "", text, flags=re.DOTALL), re.DOTALL)
     return tuple(name.strip().lower() for names in lists for name in names.split(","))
 
@@ -69,13 +69,13 @@ def with_excluded(pool: SshPool, deployment: Deployment, state: YarnState, *, ti
     names = [name for file in excluded for name in file.names] + [name for file in included for name in file.names]
     if not state.nodes or not any(map(is_ip, names)):
         return state
-    lookups = {node.host: partial(addresses_by_dns, node.host) for node in state.nodes}
+    lookups = {node.host: partial(resolve_addresses, node.host) for node in state.nodes}
     at = read_all(lookups, timeout_s=max(0.0, until - time.monotonic()), at_once=LOOKUPS_AT_ONCE).values
     nodes = tuple(replace(node, addresses=tuple(sorted(at.get(node.host, ())))) for node in state.nodes)
     return replace(state, nodes=nodes)
 
 
-def of_others(pool: SshPool, manager: Instance, path: str, kept: Sequence[KeptFile]) -> dict[str, str]:
+def of_others(pool: SshPool, manager: Instance, path: str, kept: Sequence[AccessFile]) -> dict[str, str]:
     """The fields of an ExcludeFile that say whether another system goes by it too. Never raises."""
     doubt = None
     for file in kept:

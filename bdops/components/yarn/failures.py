@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import re
 
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.running import NOBODY, STRANGER
 from bdops.components.yarn.state import App
-from bdops.core.log_messages import Trouble, reading, trouble_of
+from bdops.core.log_messages import LogRule, interpret_unknown_error, match_entry
 from bdops.core.shell import quote
 
 LOGS = "`yarn logs -applicationId ID`"
@@ -82,7 +82,7 @@ _NO_LOGS = {
 
 def advice_for(app: App) -> str:
     """The next step for an application that failed or was killed."""
-    known = trouble_of(app.diagnostics, MESSAGES)
+    known = match_entry(app.diagnostics, LOG_RULES)
     advice = known.hint if known and not known.wraps else _by_evidence(app, known)
     if app.user == NOBODY:
         advice = f"{STRANGER}\nIf it is yours: {advice}"
@@ -91,10 +91,10 @@ def advice_for(app: App) -> str:
     return advice.replace(" ID`", f" {quote(app.id)}`")
 
 
-def _by_evidence(app: App, wrapper: Trouble | None) -> str:
+def _by_evidence(app: App, wrapper: LogRule | None) -> str:
     if not app.diagnostics:
         return f"YARN was told no reason. {LOGS} has what its master wrote"
-    read = reading(_NOISE.sub("", app.diagnostics), MESSAGES)
+    read = interpret_unknown_error(_NOISE.sub("", app.diagnostics), LOG_RULES)
     if wrapper:
         return "\n".join((wrapper.hint, *read.said))
     if read.has_lead:

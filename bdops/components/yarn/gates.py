@@ -22,10 +22,10 @@ from bdops.core.gate import (
     Permission,
     Pool,
     Reason,
-    judge,
+    evaluate,
 )
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 UNREAD, NO_STANDBY, DRAIN_RUNS = "YARN_UNREAD", "YARN_NO_STANDBY", "YARN_DRAIN_RUNS"
 EXCLUDE_DIFFERS, WORK_LOST, ROOM, WAVE = "YARN_EXCLUDE_DIFFERS", "YARN_WORK_LOST", "YARN_ROOM", "YARN_WAVE"
@@ -128,7 +128,7 @@ def _of_failover(state: YarnState, workers: Sequence[Worker]) -> dict[str, str]:
     out = [w for w in workers if w.state == DRAINED and any(w.spellings & files.get(m.instance, set()) for m in active)]
     for heir in (m.instance for m in heirs if m.instance in files):
         if back := [w.name for w in out if not w.spellings & files[heir]]:
-            notes.append(f"the exclude file of {short(heir)} lacks {listed(back, 3)}, which could then join again")
+            notes.append(f"the exclude file of {short(heir)} lacks {format_list(back, 3)}, which could then join again")
     return {m.instance: ". ".join(notes) for m in active if notes}
 
 
@@ -141,7 +141,7 @@ def _drain_first(worker: Worker, masters: Sequence[str], long_runs: str) -> str:
     if worker.state == DRAINING:
         note = "it is draining: wait for the end of that, or its containers end with its host"
     if masters:
-        note += f". Without a drain, {listed(masters, 3)} would lose its master, and begin anew or fail"
+        note += f". Without a drain, {format_list(masters, 3)} would lose its master, and begin anew or fail"
     note += long_runs
     lacking = standing.lacks(worker.own)
     return f"{note}. A restart ends them too, as it lacks {', '.join(lacking)}" if lacking else note
@@ -182,7 +182,7 @@ def drain_reasons(state: YarnState, instances: Collection[str]) -> tuple[Reason,
         others = [w for w in workers if w.instance not in instances]
         obstacles += _differing(state, others, standing.actives(state)[0].instance, None)
     facts = GateFacts(names=frozenset(instances), pools=tuple(_room(workers, workers)), obstacles=tuple(obstacles))
-    return judge(facts, instances).reasons
+    return evaluate(facts, instances).reasons
 
 
 def _of_role(state: YarnState, role: str) -> frozenset[str]:
@@ -239,7 +239,7 @@ def _differing(
     working = [w for w in workers if w.state in ("RUNNING", "UNHEALTHY")]
     if lacking := [w.node.host for w in working if w.node and w.is_lacking_in(included)]:
         path = standing.include_paths(state).get(manager) or "it"
-        harm = f"it lacks {listed(lacking)}, which would be thrown out: add that to {path}, spelt just so"
+        harm = f"it lacks {format_list(lacking)}, which would be thrown out: add that to {path}, spelt just so"
         yield Obstacle(EXCLUDE_DIFFERS, name, harm, REFUSE, held, acceptable=True)
     if not standing.exclude_paths(state).get(manager):
         return
@@ -251,11 +251,11 @@ def _differing(
     names = set(file.names)
     if out := [w.name for w in working if w.spellings & names]:
         undrain = command("bdops yarn undrain", *out[:3])
-        harm = f"it has {listed(out)}, which would be thrown out: `{undrain}` removes that"
+        harm = f"it has {format_list(out)}, which would be thrown out: `{undrain}` removes that"
         yield Obstacle(EXCLUDE_DIFFERS, name, harm, REFUSE, held, acceptable=True)
     draining = [w for w in workers if w.state == DRAINING and not w.is_lacking_in(included)]
     if back := [w.name for w in draining if not w.spellings & names]:
-        harm = f"it lacks {listed(back)}, whose drain would be taken back"
+        harm = f"it lacks {format_list(back)}, whose drain would be taken back"
         yield Obstacle(EXCLUDE_DIFFERS, name, harm, REFUSE, held, acceptable=True)
 
 
@@ -305,5 +305,5 @@ def _room(workers: Sequence[Worker], emptied: Sequence[Worker]) -> Iterator[Pool
             member = Member(capacity=used + free, load=used) if w.name in moving else Member(capacity=max(1, free))
         pools.setdefault(w.node.labels, {})[w.instance or w.node.id] = member
     for labels, members in pools.items():
-        name = f"nodes with the label {listed(labels)}" if labels else "nodes"
+        name = f"nodes with the label {format_list(labels)}" if labels else "nodes"
         yield Pool(rule=ROOM, name=name, members=members, unit="MB", acceptable=True)

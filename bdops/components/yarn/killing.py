@@ -6,12 +6,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from urllib.parse import quote
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.yarn import client, standing
 from bdops.components.yarn.running import how_far, lost_with
 from bdops.components.yarn.state import YarnState
 from bdops.components.yarn.waiting import memory
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.model import Instance
 from bdops.core.plan import Step, Target
 from bdops.core.units import format_duration, plural
@@ -53,9 +53,9 @@ def targets(state: YarnState, ids: Sequence[str], reason: str) -> Iterator[Targe
         )
 
 
-def kill(managers: Sequence[Instance], state: YarnState, step: Step, context: ActContext) -> None:
+def kill(managers: Sequence[Instance], state: YarnState, step: Step, context: ActionContext) -> None:
     """Ask until it has ended: the answer tells its state, and to ask again does no harm."""
-    wish = arguments_of(step, Killing)
+    wish = step_arguments(step, Killing)
     if state.apps is not None and all(app.id != wish.application for app in state.apps):
         # A ResourceManager answers 404 once it has forgotten an application.
         context.say(f"{wish.application} has ended already")

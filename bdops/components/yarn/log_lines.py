@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from functools import partial
 
-from bdops.core.log_messages import LogMessages
-from bdops.readings.log_texts import build_matcher, read_parts, read_troubles
+from bdops.core.log_messages import LogRules
+from bdops.readings.log_texts import build_matcher, load_rules, load_subsystems
 
-MESSAGES = LogMessages(
-    troubles=partial(read_troubles, "yarn"),
+LOG_RULES = LogRules(
+    troubles=partial(load_rules, "yarn"),
     build_matcher=build_matcher,
     start="STARTUP_MSG: Starting",
     joined="Registered with ResourceManager as",
     stopped="RECEIVED SIGNAL 15",
     # Those of clients and masters. To a ResourceManager a failed application is no error of its own.
     failed=r".*(?:with state FAILED|Status : FAILED|Final app status: FAILED)",
-    parts=partial(read_parts, "yarn"),
+    parts=partial(load_subsystems, "yarn"),
 )

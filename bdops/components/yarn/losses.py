@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator, Mapping
 from functools import partial
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.yarn import standing
 from bdops.components.yarn.gates import WORK_LOST
 from bdops.components.yarn.killing import KILL, Killing
@@ -38,13 +38,13 @@ def _drained(read: ReadState, query: LossQuery) -> Iterator[Loss]:
         return
     state = read()
     if standing.why_no_drain(state) is None:
-        for worker in _workers(state, arguments_of(query.step, Nodes).nodes):
+        for worker in _workers(state, step_arguments(query.step, Nodes).nodes):
             yield from _containers(state, worker, DRAIN_DEADLINE)
 
 
 def _killed(read: ReadState, query: LossQuery) -> Iterator[Loss]:
     """The unit is the application: its number of containers changes all the time, and the step's note has it."""
-    application = arguments_of(query.step, Killing).application
+    application = step_arguments(query.step, Killing).application
     apps = read().apps
     if apps is None or any(app.id == application for app in apps):
         yield Loss(object=application, kind="terminated", amount=1, unit="applications", announced_by=("kill",))

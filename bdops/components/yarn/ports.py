@@ -7,7 +7,7 @@ from functools import partial
 
 from bdops.components.yarn import client, parse
 from bdops.components.yarn.settings import MANAGER, NODE, Settings
-from bdops.core.door import Door, Doors
+from bdops.core.door import Endpoint, Endpoints
 from bdops.core.model import Instance
 from bdops.errors import Unreachable
 from bdops.hadoop import doors
@@ -16,40 +16,40 @@ TITLES = {MANAGER: "ResourceManager", NODE: "NodeManager"}
 USUAL_PORTS = {MANAGER: (8088, 8090), NODE: (8042, 8044)}
 
 
-def ports(instance: Instance) -> Sequence[Door]:
+def ports(instance: Instance) -> Sequence[Endpoint]:
     """The web server, the admin port of a ResourceManager, and the KDC."""
-    from bdops.hosts.kerberos import kdc_door
+    from bdops.hosts.kerberos import kdc_endpoint
 
     s: Settings = instance.settings
     (role,) = instance.roles
     found = [
-        Door(
+        Endpoint(
             name="HTTP",
-            enter=partial(_info, instance),
+            probe=partial(_info, instance),
             address=instance.host.address,
             port=s.http_port,
             port_key="http_port",
             usual_ports=USUAL_PORTS[role],
             system=doors.web_sign(TITLES[role]).system,
-            is_web=True,
-            login=doors.login_words(s),
+            is_http=True,
+            login=doors.describe_login(s),
             tls=s.tls,
         )
     ]
     if role == MANAGER:
-        admin = Door(
+        admin = Endpoint(
             name="admin RPC",
-            enter=partial(_admin, instance),
+            probe=partial(_admin, instance),
             address=instance.host.address,
             port=s.admin_port,
             port_key="admin_port",
             usual_ports=(8033, 8141),
             system=doors.RPC_SIGN.system,
-            login=doors.login_words(s),
-            mend=doors.other_login,
+            login=doors.describe_login(s),
+            suggest_fix=doors.suggest_security_setting,
         )
         found.append(admin)
-    return [*found, kdc_door(s.kerberos)] if s.security == "kerberos" else found
+    return [*found, kdc_endpoint(s.kerberos)] if s.security == "kerberos" else found
 
 
 def _info(instance: Instance, timeout_s: float) -> str:
@@ -72,4 +72,4 @@ def _admin(instance: Instance, timeout_s: float) -> str:
     return "answers"
 
 
-DOORS = Doors(of=ports, signs=(doors.RPC_SIGN, *map(doors.web_sign, TITLES.values())))
+DOORS = Endpoints(of=ports, signatures=(doors.RPC_SIGN, *map(doors.web_sign, TITLES.values())))

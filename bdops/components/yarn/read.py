@@ -13,7 +13,7 @@ from typing import Any, TypeVar
 
 from bdops.components.yarn import client, parse, standing
 from bdops.components.yarn.client import CLUSTER, answer
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.running import LOGS_LOST
 from bdops.components.yarn.settings import MANAGER, NODE
 from bdops.components.yarn.state import App, Ended, ErrorKind, Expected, Manager, NodeManager, Server, Totals, YarnState
@@ -22,9 +22,9 @@ from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, NotAuthorised
 from bdops.hadoop import doors
 from bdops.hadoop.http import HttpServer
-from bdops.hosts.lookups import addresses_by_dns
+from bdops.hosts.lookups import resolve_addresses
 from bdops.net.failures import NO_NAME, NoConnection, TimedOut
-from bdops.readings.reading import read_all, why_unread
+from bdops.readings.reading import describe_error, read_all
 
 S = TypeVar("S", bound=Server)
 
@@ -111,7 +111,7 @@ def read_state(
     if "logs" in wanted and (idle := down + standing.left_out(state)):
         from bdops.readings.server_logs import read_logs
 
-        state = replace(state, logs=read_logs(deployment, idle, MESSAGES, timeout_s=_left_s(until)))
+        state = replace(state, logs=read_logs(deployment, idle, LOG_RULES, timeout_s=_left_s(until)))
     return state
 
 
@@ -152,7 +152,9 @@ def _with_instances(state: YarnState, until: float) -> YarnState:
     if not lacking or not hosts:
         return state
     names = {name for name in (*hosts, *(e.names[-1] for e in lacking)) if not is_ip(name)}
-    found = read_all({n: partial(addresses_by_dns, n) for n in names}, timeout_s=_left_s(until), at_once=AT_ONCE).values
+    found = read_all(
+        {n: partial(resolve_addresses, n) for n in names}, timeout_s=_left_s(until), at_once=AT_ONCE
+    ).values
     at = {ip: e.instance for e in lacking for ip in found.get(e.names[-1], e.names[-1:])}
     whose = {host: at[ip] for host in hosts for ip in found.get(host, (host,)) if ip in at}
     return replace(state, nodes=tuple(replace(n, instance=whose.get(n.host)) for n in state.nodes or ()))
@@ -164,7 +166,7 @@ def _failed(kind: type[Server], instance: Instance, error: Exception) -> _Told:
         how = "not_running"
     elif isinstance(error, NoConnection | TimedOut) and error.code != NO_NAME:
         how = "silent"
-    return _Told(kind(instance=instance.name, error=why_unread(error), error_kind=how))
+    return _Told(kind(instance=instance.name, error=describe_error(error), error_kind=how))
 
 
 def _manager(instance: Instance, door: Callable[[Instance], HttpServer], wanted: Collection[str]) -> _Told:
@@ -185,7 +187,7 @@ def _manager(instance: Instance, door: Callable[[Instance], HttpServer], wanted:
             try:
                 told.readings[name] = readers[name]()
             except ODD as e:
-                told.unread[name] = why_unread(e)
+                told.unread[name] = describe_error(e)
             if name == "apps" and told.readings.get(name) and web.is_overloaded:
                 told.unread[YarnState.APP_DETAILS] = "the ResourceManager is overloaded"
         if SETTINGS in wanted:
@@ -214,7 +216,7 @@ def _with(server: S, more: Callable[[], Mapping[str, Any]]) -> S:
     try:
         return replace(server, **more())
     except ODD as e:
-        return replace(server, untold=why_unread(e))
+        return replace(server, untold=describe_error(e))
 
 
 def _settings(web: HttpServer, keys: Sequence[str]) -> Mapping[str, Any]:

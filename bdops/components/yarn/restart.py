@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.yarn import standing
 from bdops.components.yarn.settings import MANAGER, NODE
 from bdops.components.yarn.standing import DRAINED, DRAINING, REGISTERED, Worker, host_of, short
@@ -15,7 +15,7 @@ from bdops.components.yarn.waiting import RECOVERED, Reasons, memory, waiting
 from bdops.core.actor import DONE, Progress, pending
 from bdops.core.plan import GATE, Step, Target
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import Refused, UsageError
 
 DRAIN, UNDRAIN, COUNT, RECOUNT = "drain", "undrain", "count-containers", "compare-containers"
@@ -71,7 +71,7 @@ def drain_targets(state: YarnState, instances: Collection[str]) -> tuple[Target,
     names = tuple(name for w in workers for name in w.blames)
     in_vain = standing.long_runs(state, workers)
     target = Target(
-        name=f"drain {listed(w.name for w in workers)}",
+        name=f"drain {format_list(w.name for w in workers)}",
         acts=(GATE, DRAIN),
         role=DRAIN,
         note=f"{_work(workers)} now; it waits for the end of their applications{in_vain}{_doubt(state)}",
@@ -90,7 +90,7 @@ def _out(state: YarnState, instances: Collection[str]) -> tuple[str, ...]:
 def drained_by(state: YarnState, steps: Sequence[Step]) -> tuple[set[str], set[str]]:
     """Of the NodeManagers that these steps drain and do not stop: those that they took out, and those that an older
     drain still keeps out."""
-    drains = [arguments_of(step, Nodes) for step in steps if DRAIN in step.acts]
+    drains = [step_arguments(step, Nodes) for step in steps if DRAIN in step.acts]
     nodes = {name for one in drains for name in one.nodes} - {step.instance for step in steps if "stop" in step.acts}
     older = nodes & {name for one in drains for name in one.already}
     return nodes - older, set(_out(state, older))
@@ -99,7 +99,7 @@ def drained_by(state: YarnState, steps: Sequence[Step]) -> tuple[set[str], set[s
 def undrain_targets(names: Sequence[str]) -> tuple[Target, ...]:
     """One for these NodeManagers; none for none."""
     target = Target(
-        name=f"undrain {listed(map(host_of, names))}",
+        name=f"undrain {format_list(map(host_of, names))}",
         acts=(UNDRAIN,),
         rank=1,
         role=UNDRAIN,
@@ -183,11 +183,11 @@ def _restart(state: YarnState, worker: Worker, killed_along: Mapping[str, str]) 
 
 def taken_back(state: YarnState, step: Step) -> list[str]:
     """The nodes that are out or on their way out, and that this step, a drain for a restart, would let in again."""
-    nodes = arguments_of(step, Nodes).nodes if DRAIN in step.acts and UNDRAIN in step.acts else ()
+    nodes = step_arguments(step, Nodes).nodes if DRAIN in step.acts and UNDRAIN in step.acts else ()
     return [w.name for w in _chosen(state, nodes) if w.state in (DRAINING, DRAINED)]
 
 
-def taken_for_down(state: YarnState) -> list[str]:
+def presumed_down(state: YarnState) -> list[str]:
     """Those that need no heir and no drain only as their port refuses. A drained node shuts it long before it ends."""
     managers = [m.instance for m in state.managers or () if m.error_kind == "not_running"]
     return managers + [name for w in standing.workers(state) if w.ended and w.state == "RUNNING" for name in w.blames]
@@ -206,11 +206,11 @@ def consequences(state: YarnState, instances: Collection[str], verb: str) -> Ite
             else "no application or container starts while the ResourceManager is away"
         )
     if verb == "restart" and (out := [w.name for w in workers if w.state == DRAINED]):
-        yield f"left out, as YARN would not let them in: {listed(out)} (drained; see `bdops yarn undrain`)"
+        yield f"left out, as YARN would not let them in: {format_list(out)} (drained; see `bdops yarn undrain`)"
     if workers and verb == "restart":
         yield "while a NodeManager is away, no container starts there and its shuffle service does not answer"
     elif workers:
-        yield f"{listed(w.name for w in workers)}: out of service until `bdops yarn start`"
+        yield f"{format_list(w.name for w in workers)}: out of service until `bdops yarn start`"
 
 
 def down(state: YarnState) -> dict[str, str]:
@@ -240,10 +240,10 @@ def manager_back(state: YarnState, instance: str, before: Mapping[str, Any]) -> 
         return pending(f"an active ResourceManager: {state.unread.get('nodes') or state.unread.get('apps')}")
     expected = [w for w in _chosen(state, before.get("working", ())) if not w.ended and w.state != DRAINED]
     if away := [w.name for w in expected if w.state not in REGISTERED]:
-        return pending(f"{listed(away)} to register with {short(standing.actives(state)[0].instance)}")
+        return pending(f"{format_list(away)} to register with {short(standing.actives(state)[0].instance)}")
     reasons, waited = Reasons(state), set(before.get("waiting", ()))
     if late := [a.id for a in waiting(state) if reasons.of(a) is RECOVERED and a.id not in waited]:
-        return pending(f"{plural(len(late), 'application')} to come back: {listed(late, 2)}")
+        return pending(f"{plural(len(late), 'application')} to come back: {format_list(late, 2)}")
     return DONE
 
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from bdops.components.yarn.settings import NODE
 from bdops.components.yarn.state import Expected, IncludeFile, Manager, Node, NodeManager, Server, YarnState
 from bdops.core.model import is_ip
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.hadoop.hosts_text import CLOUDERA
 
 RM, NM = "yarn.resourcemanager", "yarn.nodemanager"
@@ -153,11 +153,11 @@ def long_runs(state: YarnState, among: Iterable[Worker]) -> str:
     hosts = {w.node.host for w in among if w.node}
     old = [a for a in state.apps or () if a.state == "RUNNING" and (a.age_s or 0) >= LONG_RUN_S]
     if ids := [a.id for a in old if a.node in hosts]:
-        return f"; the master of {listed(ids, 3)} is there, which has run for hours and may never end by itself"
+        return f"; the master of {format_list(ids, 3)} is there, which has run for hours and may never end by itself"
     ids = [a.id for a in old if a.containers != 1]
     if not ids or not hosts:
         return ""
-    return f"; {listed(ids, 3)} has run for hours, and holds the drain to its end if it has had a container there"
+    return f"; {format_list(ids, 3)} has run for hours, and holds the drain to its end if it has had a container there"
 
 
 def left_out(state: YarnState) -> list[str]:

@@ -14,7 +14,7 @@ from bdops.components.yarn.state import App, Queue, YarnState
 from bdops.components.yarn.waiting import Reasons, waiting
 from bdops.core.listing import Listing, Values
 from bdops.core.shell import command
-from bdops.core.traces import PROCESS, SETTING, Dated, Traces, Traits
+from bdops.core.traces import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
 from bdops.core.units import format_duration, plural
 from bdops.core.why import Work
 
@@ -41,24 +41,24 @@ LISTS: tuple[Listing[YarnState], ...] = (
 )
 
 
-def _traits(state: YarnState) -> Iterator[Traits]:
+def _traits(state: YarnState) -> Iterator[Attributes]:
     if len(active := standing.actives(state)) == 1:
-        yield Traits("failover", "", {"active": standing.short(active[0].instance)})
+        yield Attributes("failover", "", {"active": standing.short(active[0].instance)})
     if state.nodes is not None:
-        yield Traits("node", "", {w.name: w.state for w in standing.workers(state) if w.state})
+        yield Attributes("node", "", {w.name: w.state for w in standing.workers(state) if w.state})
     if state.queues is not None:
-        yield Traits("queue", "", {q.path: q.state or "" for q in state.queues})
+        yield Attributes("queue", "", {q.path: q.state or "" for q in state.queues})
     for server in standing.servers(state):
         if server.settings is not None:
-            yield Traits(SETTING, standing.short(server.instance), server.settings)
+            yield Attributes(SETTING, standing.short(server.instance), server.settings)
 
 
-def _dated(state: YarnState) -> Iterator[Dated]:
+def _dated(state: YarnState) -> Iterator[StartTime]:
     # A ResourceManager's own time begins anew when it becomes a standby.
-    return (Dated(PROCESS, n.instance, n.started_at) for n in state.nodemanagers or () if n.started_at)
+    return (StartTime(PROCESS, n.instance, n.started_at) for n in state.nodemanagers or () if n.started_at)
 
 
-TRACES: Traces[YarnState] = Traces(
+TRACES: ChangeTracking[YarnState] = ChangeTracking(
     traits=_traits, dated=_dated, blind="bdops does not compare the limits of queues, and only a few of yarn-site.xml"
 )
 

@@ -18,7 +18,7 @@ from bdops.components.yarn.standing import DRAINING
 from bdops.components.yarn.state import App, Node, Queue, Want, YarnState
 from bdops.core.indexes import group_by, per_state
 from bdops.core.shell import quote
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 _KEY = "yarn.scheduler.capacity.{queue}"
 _MORE_MASTERS = f"raise {_KEY}.maximum-am-resource-percent (fair scheduler: maxAMShare)"
@@ -419,7 +419,7 @@ class Reasons:
                 "from yarn.node-labels.am.default-node-label-expression"
             )
         elif others:
-            labels = listed(sorted(filter(None, others)), 3)
+            labels = format_list(sorted(filter(None, others)), 3)
             yield f"Nodes with the label {labels} could take it: let it ask for that, if its queue may use them"
 
     def _evidence(self, why: Why, app: App, queue: Queue | None) -> Iterator[str]:
@@ -469,7 +469,7 @@ class Reasons:
     @cached_property
     def _above_share(self) -> str:
         paths = [q.path for q in self._state.queues or () if (q.used_percent or 0) > (q.share_percent or 0) + 1]
-        return listed(paths, 3) if paths else ""
+        return format_list(paths, 3) if paths else ""
 
     @cached_property
     def _largest(self) -> list[App]:
@@ -496,7 +496,7 @@ class Reasons:
         if why not in (FULL, NO_ROOM, TOO_LARGE) or not nodes:
             return
         if leaving := [n.host for n in self._nodes or () if n.state == DRAINING]:
-            yield f"Draining nodes take no work: {listed(leaving, 3)}. `bdops yarn undrain` brings them back"
+            yield f"Draining nodes take no work: {format_list(leaving, 3)}. `bdops yarn undrain` brings them back"
         if {n.size_mb for n in nodes} == {DEFAULT_NODE_MB}:
             yield "Each node offers 8 GiB, the default of yarn.nodemanager.resource.memory-mb. Do the hosts have more?"
         free = [n.free_mb or 0 for n in nodes]
@@ -538,7 +538,7 @@ def _has_less(app: App, want: Want | None) -> bool:
 
 def _named(apps: Sequence[App]) -> str:
     oldest = sorted(apps, key=lambda a: -(a.age_s or 0))
-    return listed((f"{a.id} ({a.name or a.user}, {format_duration(a.age_s or 0)})" for a in oldest), 2)
+    return format_list((f"{a.id} ({a.name or a.user}, {format_duration(a.age_s or 0)})" for a in oldest), 2)
 
 
 def _lack_of_nodes(known: Sequence[Node], want: Want) -> Why | None:

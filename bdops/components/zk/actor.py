@@ -9,7 +9,7 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.zk import ensemble, members, purge, restart
 from bdops.components.zk.client.probe import delete_probe, read_probes, verify_write
 from bdops.components.zk.client.session import LOGIN_FAILED, ensemble_config
@@ -20,18 +20,18 @@ from bdops.components.zk.read import read_state
 from bdops.components.zk.settings import Settings, ZkRestartRules
 from bdops.components.zk.state import ServerFiles, ZkState
 from bdops.core.actor import (
-    Act,
-    ActContext,
-    ActTable,
-    BaseActor,
+    Action,
+    ActionContext,
+    ActionTable,
+    BaseDriver,
     GateTable,
-    Leftover,
     Progress,
     RestartRules,
+    StaleSetting,
     Ticket,
-    gate_of,
+    find_gate,
 )
-from bdops.core.board import Board
+from bdops.core.board import JobMarker
 from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Effect
 from bdops.core.model import Deployment, Kerberos
@@ -39,14 +39,14 @@ from bdops.core.plan import Step, Target
 from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, Unreachable
 from bdops.hosts.ssh import SshPool
-from bdops.net.notices import NoticeBoard
-from bdops.snapshots.arguments import OfSnapshot
-from bdops.snapshots.record import SNAPSHOT_ACTS
+from bdops.net.notices import NoteJobMarker
+from bdops.snapshots.arguments import SnapshotArgs
+from bdops.snapshots.record import SNAPSHOT_ACTIONS
 
 if TYPE_CHECKING:
     from bdops.components.zk.reconfigure import Reconfigurer
     from bdops.components.zk.snapshots.vault import ZkVault
-    from bdops.snapshots.planning import Occasion, Proposal
+    from bdops.snapshots.planning import Proposal, RequestInfo
 
 WRITE_ATTEMPTS = 3
 """A session may be cut by an election once or twice; one that is cut again and again is no hiccup."""
@@ -61,7 +61,7 @@ WAY_BACK: Mapping[str, str] = {
 }
 
 
-class ZkActor(BaseActor):
+class ZkActor(BaseDriver):
     """One ensemble. Nothing is borrowed from ZooKeeper: its probes are ephemeral, and go with their session."""
 
     component = "zk"
@@ -86,13 +86,13 @@ class ZkActor(BaseActor):
             self._folders, self._folders_at = folders.result(), time.monotonic()
         return replace(state, files=self._folders)
 
-    def board(self) -> Board | None:
+    def job_marker(self) -> JobMarker | None:
         """Only where no host can keep the lease: a tree has nothing in it that its applications do not know."""
         if any(not i.host.ssh.none for i in self._deployment.instances):
             return None
         from bdops.components.zk.board import znodes
 
-        return NoticeBoard(lambda: znodes(self._deployment.instances, self._rules.probe_under))
+        return NoteJobMarker(lambda: znodes(self._deployment.instances, self._rules.probe_under))
 
     def identity(self, state: ZkState) -> str | None:
         """The voters by id and address: ZooKeeper gives its ensembles no id of their own."""
@@ -138,29 +138,29 @@ class ZkActor(BaseActor):
     def consequences(self, state: ZkState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return restart.consequences(state, instances, verb)
 
-    def back(self, state: ZkState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: ZkState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
         return restart.whole(state, step.instance)
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         return {
-            restart.VERIFY_WRITE: lambda: Act(self._verify_write),
+            restart.VERIFY_WRITE: lambda: Action(self._verify_write),
             members.RECONFIGURE: lambda: self._reconfigurer().act(),
-            purge.PURGE: lambda: Act(purge.Purger(self._pool, self._instances[step.name]).perform),
+            purge.PURGE: lambda: Action(purge.Purger(self._pool, self._instances[step.name]).perform),
             **{name: partial(self._rebuild_act, step, name) for name in restart.REBUILD_ACTS},
-            **{name: partial(self._snapshot_act, step, name) for name in SNAPSHOT_ACTS},
+            **{name: partial(self._snapshot_act, step, name) for name in SNAPSHOT_ACTIONS},
         }
 
     def effects(self) -> Mapping[str, Effect]:
         return ZkLosses(self._deployment, self._pool).effects()
 
-    def _snapshot_act(self, step: Step, name: str) -> Act:
-        return self.vault(arguments_of(step, OfSnapshot).destination).act(step, name)
+    def _snapshot_act(self, step: Step, name: str) -> Action:
+        return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
 
-    def _rebuild_act(self, step: Step, name: str) -> Act:
+    def _rebuild_act(self, step: Step, name: str) -> Action:
         from bdops.components.zk.snapshots.rebuild import Rebuild, Rebuilding
 
-        args = arguments_of(step, Rebuilding)
+        args = step_arguments(step, Rebuilding)
         vault = self.vault(args.destination)
         return Rebuild(self._deployment, self._pool, self.rules, args).act(name, lambda: vault.file(args.id))
 
@@ -173,7 +173,7 @@ class ZkActor(BaseActor):
     def reversal(self, state: ZkState, steps: Sequence[Step]) -> tuple[Target, ...]:
         return members.way_back(state, steps)
 
-    def _verify_write(self, step: Step, context: ActContext) -> None:
+    def _verify_write(self, step: Step, context: ActionContext) -> None:
         """Write on the restarted server itself. Raises what `client.probe.verify_write` does."""
         assert step.instance is not None
         instance = self._instances[step.instance]
@@ -194,13 +194,13 @@ class ZkActor(BaseActor):
 
         return ZkVault.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
 
-    def rebuilding(self, destination: str | None, snapshot: str, asked: Occasion) -> Proposal:
+    def rebuilding(self, destination: str | None, snapshot: str, asked: RequestInfo) -> Proposal:
         """What makes an ensemble again that has lost its data. Raises what keeps it from that."""
         from bdops.components.zk.snapshots.planning import rebuilding
 
         return rebuilding(self.vault(destination), self._pool, snapshot, asked)
 
-    def replacing(self, destination: str | None, snapshot: str, state: ZkState, asked: Occasion) -> Proposal:
+    def replacing(self, destination: str | None, snapshot: str, state: ZkState, asked: RequestInfo) -> Proposal:
         """What puts a snapshot in place of the tree of an ensemble that serves. Raises UsageError, OperationFailed."""
         from bdops.components.zk.snapshots.planning import replacing
         from bdops.snapshots.targets import find_good
@@ -217,20 +217,20 @@ class ZkActor(BaseActor):
             members.RECONFIGURE: lambda: self._reconfigurer().obstacles(step),
             **dict.fromkeys(restart.REBUILD_ACTS, lambda: self._against_rebuild(step)),
         }
-        gate = gate_of(step, gates)
+        gate = find_gate(step, gates)
         return gate() if gate else self._against_restore(step)
 
     def _against_rebuild(self, step: Step) -> tuple[Reason, ...]:
         from bdops.components.zk.snapshots import rebuild
 
-        return rebuild.obstacles(self._deployment, self._pool, arguments_of(step, rebuild.Rebuilding))
+        return rebuild.obstacles(self._deployment, self._pool, step_arguments(step, rebuild.Rebuilding))
 
     def _against_restore(self, step: Step) -> tuple[Reason, ...]:
         from bdops.components.zk.snapshots.restore import Restored, obstacles
 
-        return obstacles(self._deployment, arguments_of(step, Restored).restored_zxid)
+        return obstacles(self._deployment, step_arguments(step, Restored).restored_zxid)
 
-    def leftovers(self, state: ZkState) -> tuple[Leftover, ...]:
+    def stale_settings(self, state: ZkState) -> tuple[StaleSetting, ...]:
         """Probes whose session has not ended yet. It asks the ensemble, once: no state has them."""
         try:
             found = read_probes(
@@ -240,7 +240,7 @@ class ZkActor(BaseActor):
             )
         except BdopsError as e:
             return (
-                Leftover(
+                StaleSetting(
                     component=self.component,
                     object=self._rules.probe_under,
                     key="probes",
@@ -250,7 +250,7 @@ class ZkActor(BaseActor):
                 ),
             )
         return tuple(
-            Leftover(
+            StaleSetting(
                 component=self.component,
                 object=path,
                 key="znode",
@@ -260,5 +260,5 @@ class ZkActor(BaseActor):
             for path, owner in found.items()
         )
 
-    def clear(self, leftover: Leftover) -> None:
+    def clear(self, leftover: StaleSetting) -> None:
         delete_probe(self._deployment.instances, leftover.object, timeout_s=request_timeout(LEFTOVERS_TIMEOUT_S))

@@ -10,7 +10,7 @@ from bdops.components.zk.standing import NEW_TREE, in_step, server_of
 from bdops.components.zk.state import Server, ZkState
 from bdops.core.quorum import majority
 from bdops.core.shell import command
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 KEEP_TREES = (
     "copy the dataDir of each server that stands alone before you correct its zoo.cfg: each has data of its own, and "
@@ -201,7 +201,8 @@ def same_id(state: ZkState) -> str | None:
         names = [ensemble.short(s.name) for s in told if s.myid == server.myid]
         if len(names) > 1 and server.serving is False:
             return (
-                f"{listed(names)} have the same id, {server.myid}. Write the N of its own `server.N` line to `myid` in "
+                f"{format_list(names)} have the same id, {server.myid}. Write the N of its own `server.N` "
+                f"line to `myid` in "
                 "the dataDir of each, and restart those whose number changed. Delete nothing"
             )
     return None

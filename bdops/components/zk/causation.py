@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bdops.components.zk.state import ZkState
-from bdops.core.conclusion import Silence
+from bdops.core.conclusion import Outage
 from bdops.core.why import Causation, Tier
 
 _NOT_REACHED = {"ZK_REFUSED", "ZK_CONNECT_TIMEOUT", "ZK_NO_ROUTE", "ZK_NO_NAME", "ZK_NO_POD", "ZK_SILENT"}
@@ -57,7 +57,7 @@ CAUSATION = Causation(
 )
 
 
-def silence(state: ZkState) -> Silence | None:
+def silence(state: ZkState) -> Outage | None:
     """That no server is reached, which explains all else; None when one is."""
     errors = {s.name: s.error if s.error_code in _NOT_REACHED else None for s in state.servers or ()}
-    return Silence.of(errors, "ZK_SERVER_DOWN", "ZK_QUORUM", "ZK_LEADER")
+    return Outage.of(errors, "ZK_SERVER_DOWN", "ZK_QUORUM", "ZK_LEADER")

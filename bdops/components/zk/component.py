@@ -13,7 +13,7 @@ from bdops.components.zk.checks import CHECKS
 from bdops.components.zk.ensemble import servers
 from bdops.components.zk.gates import RULES, gate_facts
 from bdops.components.zk.host_files import read_files
-from bdops.components.zk.log_lines import MESSAGES
+from bdops.components.zk.log_lines import LOG_RULES
 from bdops.components.zk.members import RULES as MEMBER_RULES
 from bdops.components.zk.ports import DOORS
 from bdops.components.zk.read import read_state
@@ -23,9 +23,9 @@ from bdops.components.zk.snapshot_marks import read_snapshot_marks
 from bdops.components.zk.snapshots.risks import RULES as LOSS_RULES
 from bdops.components.zk.state import ZkState
 from bdops.components.zk.views import LISTS, TRACES
-from bdops.core.actor import Actor
+from bdops.core.actor import Driver
 from bdops.core.component import Component
-from bdops.core.discovery import Discovery, Entrance
+from bdops.core.discovery import Discoverer, Discovery
 from bdops.core.model import Deployment, Instance
 from bdops.readings.check_texts import with_texts
 from bdops.snapshots.resuming import NOT_SAVED_RULE
@@ -65,7 +65,7 @@ def read_all(deployment: Deployment, *, timeout_s: float, readings: frozenset[st
     return replace(state, backups=read_snapshots(deployment, timeout_s=timeout_s)) if wanted("backups") else state
 
 
-def actor(deployment: Deployment, pool: SshPool) -> Actor[ZkState]:
+def driver(deployment: Deployment, pool: SshPool) -> Driver[ZkState]:
     """The ensemble's side of a job."""
     from bdops.components.zk.actor import ZkActor
 
@@ -91,11 +91,11 @@ COMPONENT = Component(
     gate=gate_facts,
     gate_rules={**RULES, **MEMBER_RULES, **LOSS_RULES, **NOT_SAVED_RULE},
     gate_readings=frozenset({"servers", "files"}),
-    actor=actor,
-    messages=MESSAGES,
-    entrance=Entrance(ask=discover, port="client_port"),
-    doors=DOORS,
+    driver=driver,
+    messages=LOG_RULES,
+    discoverer=Discoverer(ask=discover, port="client_port"),
+    endpoints=DOORS,
     lists=LISTS,
-    traces=TRACES,
-    missing_right=missing_right,
+    changes=TRACES,
+    missing_permission=missing_right,
 )

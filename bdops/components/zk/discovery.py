@@ -5,7 +5,7 @@ from __future__ import annotations
 from bdops.components.zk.client.session import ensemble_config
 from bdops.components.zk.parse import conf_fields
 from bdops.components.zk.state import Member
-from bdops.core.discovery import Discovery, FoundServer, place_of
+from bdops.core.discovery import DiscoveredServer, Discovery, reachable_address
 from bdops.core.model import Instance
 
 
@@ -14,7 +14,7 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
     text, _ = ensemble_config(instance, timeout_s=timeout_s)
     members: tuple[Member, ...] = conf_fields(text).get("members", ())
     if not members:
-        alone = FoundServer(
+        alone = DiscoveredServer(
             address=instance.host.address,
             roles=("participant",),
             settings={"client_port": instance.settings.client_port},
@@ -23,16 +23,16 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
     return Discovery(servers=[found(m, instance) for m in members])
 
 
-def found(member: Member, asked: Instance) -> FoundServer:
+def found(member: Member, asked: Instance) -> DiscoveredServer:
     """One member. The server that was `asked` has the client port of those that do not tell theirs. Pure."""
     quorum = (member.address or "").split("|")[0]
     host, peer, election = quorum.rsplit(":", 2)
     own, _, port = (member.client or "").rpartition(":")
     if asked.settings.tls:
         port = ""  # they tell the port without TLS
-    return FoundServer(
+    return DiscoveredServer(
         # A server may have itself as 0.0.0.0 among the members.
-        address=place_of((own.strip("[]"), host.strip("[]")), asked.host.address),
+        address=reachable_address((own.strip("[]"), host.strip("[]")), asked.host.address),
         roles=(member.role,),
         settings={
             "myid": member.id,

@@ -16,17 +16,17 @@ from typing import Any
 
 from bdops.components.zk.ensemble import ANY_ADDRESS, by_proxy
 from bdops.components.zk.host_logs import FUNCTIONS, said
-from bdops.components.zk.log_lines import MESSAGES, marks
+from bdops.components.zk.log_lines import LOG_RULES, marks
 from bdops.components.zk.parse import conf_fields
 from bdops.components.zk.settings import Settings
 from bdops.components.zk.state import DataFolder, Listens, Member, ServerFiles
 from bdops.components.zk.zoo_cfg import settings_of
-from bdops.core.log_messages import telling, why_ended
+from bdops.core.log_messages import find_exit_cause, relevant_log_lines
 from bdops.core.model import Deployment, Instance, is_ip
 from bdops.errors import BdopsError
 from bdops.hosts.service_acts import own_log
 from bdops.hosts.ssh import SshPool
-from bdops.readings.reading import read_all, why_unread
+from bdops.readings.reading import describe_error, read_all
 from bdops.readings.server_logs import JVM_LINES, LINES
 
 SCRIPT = (
@@ -380,7 +380,7 @@ def files_of(
     except LookupError as e:
         return ServerFiles(name=instance.name, error=str(e), log=_why_ended(pool, instance))
     except BdopsError as e:
-        return ServerFiles(name=instance.name, error=why_unread(e))
+        return ServerFiles(name=instance.name, error=describe_error(e))
     if not running.text:
         return ServerFiles(
             name=instance.name, error=f"{running.path} may not be read", config=running.path, log=running.log
@@ -402,7 +402,7 @@ def _why_ended(pool: SshPool, instance: Instance) -> tuple[str, ...] | None:
     to find it by."""
     with suppress(BdopsError):
         if lines := own_log(pool, instance, LINES, more=JVM_LINES):
-            ended = why_ended(telling(lines, MESSAGES), MESSAGES)
+            ended = find_exit_cause(relevant_log_lines(lines, LOG_RULES), LOG_RULES)
             return (ended[1],) if ended else ()
     return None
 

@@ -10,7 +10,7 @@ from bdops.components.zk.client.tree import Znode
 from bdops.components.zk.gates import gate_facts
 from bdops.components.zk.standing import in_step
 from bdops.components.zk.state import Member, Server, ZkState
-from bdops.core.gate import Permission, describe, judge
+from bdops.core.gate import Permission, describe, evaluate
 from bdops.core.quorum import majority
 from bdops.core.result import Column, Report, Status, Table
 from bdops.core.units import plural
@@ -79,7 +79,7 @@ def may_stop(state: ZkState) -> tuple[int | None, str | None]:
     if votes is None:
         return None, "the voters are not known"
     facts, up = gate_facts(state), votes.voters & in_step(state)
-    answers = [judge(facts, [name]) for name in sorted(up)]
+    answers = [evaluate(facts, [name]) for name in sorted(up)]
     worst = max(answers, key=lambda a: a.verdict.rank, default=None)
     if worst and worst.reasons:
         return None if worst.verdict is Permission.UNKNOWN else 0, describe(worst.reasons[0])

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from functools import partial
 
-from bdops.core.log_messages import LogMessages
-from bdops.readings.log_texts import build_matcher, read_troubles
+from bdops.core.log_messages import LogRules
+from bdops.readings.log_texts import build_matcher, load_rules
 
-MESSAGES = LogMessages(
-    troubles=partial(read_troubles, "zk"),
+LOG_RULES = LogRules(
+    troubles=partial(load_rules, "zk"),
     build_matcher=build_matcher,
     start="Reading configuration from",
     script=r": line \d+: |^(mkdir|chown|cat|rm|grep): ",
@@ -21,6 +21,6 @@ FEW = 3
 
 def marks() -> tuple[str, ...]:
     """What a host looks for in the logs."""
-    known = MESSAGES.troubles()
+    known = LOG_RULES.troubles()
     troubles = (*known["ends"], *known["not_joining"], *known["refusing"])
     return tuple(dict.fromkeys(mark for t in troubles if t.times <= FEW for mark in t.marks))

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.zk import members, purge, restart
 from bdops.components.zk.read import read_state
 from bdops.components.zk.snapshots.risks import IMPORT_NOT_SAVED
@@ -14,10 +14,10 @@ from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment
 from bdops.core.timeouts import request_timeout
 from bdops.hosts.ssh import SshPool
-from bdops.snapshots.arguments import Creation, OfSnapshot
+from bdops.snapshots.arguments import CreateArgs, SnapshotArgs
 from bdops.snapshots.effects import SNAPSHOT_EFFECTS
 from bdops.snapshots.record import CREATE, RESTORE
-from bdops.snapshots.resuming import saved_for
+from bdops.snapshots.resuming import pre_restore_reason
 
 READ_S = 20.0
 
@@ -46,7 +46,7 @@ class ZkLosses:
 
     def _purged_files(self, query: LossQuery) -> Iterator[Loss]:
         instance = next(i for i in self.deployment.instances if i.name == query.step.name)
-        if files := purge.Purger(self.pool, instance).obsolete_files(arguments_of(query.step, purge.Purging)):
+        if files := purge.Purger(self.pool, instance).obsolete_files(step_arguments(query.step, purge.Purging)):
             yield Loss(
                 object=f"old snapshots and transaction logs of {instance.name}",
                 kind="deleted",
@@ -74,7 +74,7 @@ class ZkLosses:
         from bdops.components.zk.snapshots.logical import count_overwritten
         from bdops.components.zk.snapshots.vault import Import
 
-        args = arguments_of(query.step, Import)
+        args = step_arguments(query.step, Import)
         if not args.overwrite or not (count := count_overwritten(self.deployment, Path(args.export), args.under)):
             return
         saved = snapshot_before(query)
@@ -92,7 +92,7 @@ class ZkLosses:
         from bdops.components.zk.snapshots import data_folders
         from bdops.components.zk.snapshots.rebuild import Rebuilding
 
-        args = arguments_of(query.step, Rebuilding)
+        args = step_arguments(query.step, Rebuilding)
         for instance in self.deployment.instances:
             directories = data_folders.look(self.pool, instance, args.folders[instance.name], args.stamp)
             if replaced := [directory for directory in directories if directory.files and not directory.placed]:
@@ -108,7 +108,7 @@ class ZkLosses:
 
 def removed_members(query: LossQuery) -> Iterator[Loss]:
     """Yield the members that leave. Their processes and files are not touched."""
-    for member in arguments_of(query.step, members.Change).leaving:
+    for member in step_arguments(query.step, members.Change).leaving:
         yield Loss(
             object=f"member {members.line(member)}",
             kind="deleted",
@@ -121,6 +121,8 @@ def removed_members(query: LossQuery) -> Iterator[Loss]:
 
 def snapshot_before(query: LossQuery) -> str | None:
     """Return the name of the snapshot that the job takes before this restore or import, if it takes one."""
-    reason = saved_for(arguments_of(query.step, OfSnapshot).id)
-    creations = (arguments_of(step, Creation) for step in query.job if step.component == "zk" and CREATE in step.acts)
+    reason = pre_restore_reason(step_arguments(query.step, SnapshotArgs).id)
+    creations = (
+        step_arguments(step, CreateArgs) for step in query.job if step.component == "zk" and CREATE in step.acts
+    )
     return next((creation.id for creation in creations if creation.reason == reason), None)

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.zk import ensemble
 from bdops.components.zk.ensemble import short
 from bdops.components.zk.standing import LOST_PERCENT, in_step, server_of, why_not_in_step, znodes_missing
@@ -21,7 +21,7 @@ from bdops.core.gate import Permission, Reason
 from bdops.core.model import Instance
 from bdops.core.plan import GATE, TAKEN_DOWN, Step, Target
 from bdops.core.shell import command
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import ConfigError, Refused, StateUnknown, UsageError
 
 RECONFIGURE = "reconfigure"
@@ -104,7 +104,7 @@ def member_named(state: ZkState, text: str) -> Member:
         name = names.get(member.id, "")
         if text in (str(member.id), f"server.{member.id}") or (name and text in (name, short(name))):
             return member
-    known = listed((f"{m.id} ({short(names.get(m.id, 'not in the inventory'))})" for m in members), 9)
+    known = format_list((f"{m.id} ({short(names.get(m.id, 'not in the inventory'))})" for m in members), 9)
     raise UsageError(f"{text} is no member of the ensemble", hint=f"the members: {known}")
 
 
@@ -172,7 +172,7 @@ def way_back(state: ZkState, steps: Sequence[Step]) -> tuple[Target, ...]:
     """The members as they were, unless the change was never made."""
     for step in steps:
         if RECONFIGURE in step.acts:
-            change = arguments_of(step, Change)
+            change = step_arguments(step, Change)
             if members_of(state) != change.before:
                 return targets(state, Change(before=change.after, after=change.before))
     return ()
@@ -182,7 +182,7 @@ def against(state: ZkState, change: Change) -> Iterator[Reason]:
     """Why the change must not be made now. Nothing speaks against one that was made already."""
     first, up, names = ensemble.leader(state), in_step(state), ensemble.ids(state)
     if first is None or first.members is None or first.config_version is None or len(ensemble.leaders(state)) > 1:
-        leading = listed(f"{short(s.name)} ({s.mode})" for s in ensemble.leaders(state)) or "none"
+        leading = format_list(f"{short(s.name)} ({s.mode})" for s in ensemble.leaders(state)) or "none"
         harm = f"exactly one has to lead and to tell its members; leading: {leading}"
         yield reason("ZK_MEMBERS_UNREAD", "the leader", harm, Permission.WAIT)
         return
@@ -245,6 +245,6 @@ def arrived(state: ZkState, change: Change, were_up: frozenset[str]) -> Progress
     for name in sorted(were_up.intersection(names.get(m.id, "") for m in change.after) - up):
         return pending(f"{short(name)} to be in step: {why_not_in_step(state, name)}")
     if late := _with_another_version(state, change.after):
-        return pending(f"{listed(sorted(map(short, late)))} to have version {first.config_version}")
+        return pending(f"{format_list(sorted(map(short, late)))} to have version {first.config_version}")
     votes = _votes(state, change.after)
     return DONE if votes.quorum(up) else pending(f"a quorum: {votes.describe(up)}")

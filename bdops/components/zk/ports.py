@@ -11,14 +11,14 @@ from bdops.components.zk.client.wire import tls_context
 from bdops.components.zk.parse import short_version
 from bdops.components.zk.read import admin_server, by_words
 from bdops.components.zk.settings import Settings
-from bdops.core.door import Door, Doors, Sign
+from bdops.core.door import Endpoint, Endpoints, Signature
 from bdops.core.model import Instance, Tls
 from bdops.errors import BdopsError
 
 CLIENT_PORT, ADMIN_SERVER = "ZooKeeper's client port", "ZooKeeper's AdminServer"
 SIGNS = (
-    Sign(system=CLIENT_PORT, ask=b"srvr", answer=rb"Zookeeper version|in the whitelist|not currently serving"),
-    Sign(
+    Signature(system=CLIENT_PORT, ask=b"srvr", answer=rb"Zookeeper version|in the whitelist|not currently serving"),
+    Signature(
         system=ADMIN_SERVER,
         ask=b"GET /commands/ruok HTTP/1.0\r\nHost: bdops\r\n\r\n",
         answer=rb'"command"\s*:\s*"ruok"',
@@ -26,12 +26,12 @@ SIGNS = (
 )
 
 
-def ports(instance: Instance) -> Sequence[Door]:
+def ports(instance: Instance) -> Sequence[Endpoint]:
     """The client port, by a session and by its words, and the AdminServer."""
     s: Settings = instance.settings
-    client = Door(
+    client = Endpoint(
         name="clients",
-        enter=partial(_session, instance),
+        probe=partial(_session, instance),
         address=instance.host.address,
         port=s.client_port,
         port_key="client_port",
@@ -55,7 +55,7 @@ def _session(instance: Instance, timeout_s: float) -> str:
     return "gives sessions"
 
 
-def _words(instance: Instance, client: Door) -> Door:
+def _words(instance: Instance, client: Endpoint) -> Endpoint:
     """The words of the client port. Where some are not whitelisted, the AdminServer tells as much."""
 
     def enter(timeout_s: float) -> str:
@@ -66,14 +66,14 @@ def _words(instance: Instance, client: Door) -> Door:
             raise error
         return error.message if error else f"ZooKeeper {fields.get('version')}"
 
-    return replace(client, name="four-letter words", enter=enter, login=None, mend=_unlisted)
+    return replace(client, name="four-letter words", probe=enter, login=None, suggest_fix=_unlisted)
 
 
 def _unlisted(code: str, tls: bool, timeout_s: float) -> str | None:
     return "four_letter_words: false" if code == "ZK_WORD_NOT_WHITELISTED" else None
 
 
-def _admin(instance: Instance, port: int) -> Door:
+def _admin(instance: Instance, port: int) -> Endpoint:
     s: Settings = instance.settings
 
     def enter(timeout_s: float) -> str:
@@ -87,20 +87,20 @@ def _admin(instance: Instance, port: int) -> Door:
                 raise
             return e.message
 
-    return Door(
+    return Endpoint(
         name="AdminServer",
-        enter=enter,
+        probe=enter,
         address=instance.host.address,
         port=port,
         port_key="admin_port",
-        is_web=True,
+        is_http=True,
         usual_ports=(8080,),
         system=ADMIN_SERVER,
         tls=(s.tls or Tls()) if s.admin_tls else None,
         with_tls="admin_tls: true",
         without_tls="admin_tls: false",
-        no_such_door="admin_port: null",
+        disable_setting="admin_port: null",
     )
 
 
-DOORS = Doors(of=ports, signs=SIGNS)
+DOORS = Endpoints(of=ports, signatures=SIGNS)

@@ -10,10 +10,10 @@ import re
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.zk.snapshots.data_folders import VERSION, data_folders, script_argv
 from bdops.components.zk.snapshots.server_files import WHOLE, DataFile
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.model import Instance
 from bdops.core.plan import INDEPENDENT, Step, Target
 from bdops.core.units import format_size, plural
@@ -123,9 +123,9 @@ class Purger:
         told = as_json(replace(args, before_zxid=oldest.zxid)) | {INDEPENDENT: name}
         return Target(name=name, acts=(PURGE,), note=note, args=told)
 
-    def perform(self, step: Step, context: ActContext) -> None:
+    def perform(self, step: Step, context: ActionContext) -> None:
         """Looks again: it removes no more than was planned, and nothing that is needed by now."""
-        old = self.obsolete_files(arguments_of(step, Purging))
+        old = self.obsolete_files(step_arguments(step, Purging))
         for start in range(0, len(old), AT_ONCE):
             context.pause_if_due()
             self._run(_REMOVE, [f.path for f in old[start : start + AT_ONCE]])

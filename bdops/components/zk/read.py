@@ -28,7 +28,7 @@ from bdops.components.zk.state import ExpectedServer, Server, ZkState, Zxid
 from bdops.core.model import Deployment, Instance, Tls
 from bdops.errors import BdopsError
 from bdops.hosts.ssh import SshPool
-from bdops.readings.reading import Readings, read_all, why_unread
+from bdops.readings.reading import Collected, describe_error, read_all
 
 # Of a hung AdminServer's time, so that the words still get theirs.
 _ADMIN_SHARE = 0.5
@@ -103,7 +103,7 @@ def read_server(instance: Instance, *, timeout_s: float) -> Server:
     try:
         tls = tls_context(settings.tls) if settings.tls else None
     except BdopsError as e:
-        return Server(name=instance.name, error=why_unread(e), error_code=e.code)
+        return Server(name=instance.name, error=describe_error(e), error_code=e.code)
     admin: dict[str, Any] = {}
     admin_error: BdopsError | None = None
     if settings.admin_port is not None:
@@ -160,7 +160,7 @@ def _session_fields(instance: Instance, *, timeout_s: float) -> dict[str, Any]:
         # One that was cut had been given: that proves neither that writes are committed now, nor that they are not.
         if e.code in ("ZK_SESSION_LOST", "ZK_LOGIN_CUT"):
             return {}
-        return {"session": True, "session_error": why_unread(e)} if e.code in _SESSION_HAD else {"session": False}
+        return {"session": True, "session_error": describe_error(e)} if e.code in _SESSION_HAD else {"session": False}
     told = parse.conf_fields(text)
     if "members" in told:
         told["observers_known"] = True
@@ -210,8 +210,8 @@ def _server(
         words_error = None  # It leads, and serves no clients on purpose: leaderServes=no.
     server = Server(
         name=instance.name,
-        admin_error=why_unread(admin_error) if admin_error else None,
-        words_error=why_unread(words_error) if words_error else None,
+        admin_error=describe_error(admin_error) if admin_error else None,
+        words_error=describe_error(words_error) if words_error else None,
         **fields,
     )
     if "mode" in fields:
@@ -219,7 +219,7 @@ def _server(
     # The client port's own words count more: that is where clients go.
     telling = words_error or admin_error
     serving = False if telling and telling.code in _NOT_SERVING else None
-    why, code = (why_unread(telling), telling.code) if telling else ("no answer told its mode", None)
+    why, code = (describe_error(telling), telling.code) if telling else ("no answer told its mode", None)
     return replace(server, serving=serving, error=why, error_code=code)
 
 
@@ -401,7 +401,7 @@ def _expected(instance: Instance) -> ExpectedServer:
     )
 
 
-def _unread(instance: Instance, read: Readings) -> Server:
+def _unread(instance: Instance, read: Collected) -> Server:
     """One that did not answer in time, which is its fault, or that we could not read, which need not be."""
     why = read.unread[instance.name]
     if instance.name in read.late:

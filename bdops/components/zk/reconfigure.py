@@ -11,14 +11,14 @@ from typing import TYPE_CHECKING
 from kazoo import exceptions as zk
 from kazoo.handlers.threading import KazooTimeoutError
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.zk import ensemble, members
 from bdops.components.zk.client.session import CONFIG_NODE, LOGIN_FAILED, session
 from bdops.components.zk.members import Change, line, reason
 from bdops.components.zk.removed import record_removed
 from bdops.components.zk.standing import in_step
 from bdops.components.zk.state import ZkState
-from bdops.core.actor import Act, ActContext, RestartRules
+from bdops.core.actor import Action, ActionContext, RestartRules
 from bdops.core.gate import Permission, Reason, describe
 from bdops.core.model import Deployment
 from bdops.core.plan import Step
@@ -51,13 +51,13 @@ class Reconfigurer:
     read: Callable[[], ZkState]
     rules: RestartRules
 
-    def act(self) -> Act:
-        return Act(self._change)
+    def act(self) -> Action:
+        return Action(self._change)
 
     def obstacles(self, step: Step) -> tuple[Reason, ...]:
         """By a fresh reading, and by the ensemble's own word."""
         state = self.read()
-        found = tuple(members.against(state, arguments_of(step, Change)))
+        found = tuple(members.against(state, step_arguments(step, Change)))
         if ensemble.leader(state) is None:
             return found
         try:
@@ -78,8 +78,8 @@ class Reconfigurer:
         ) as client:
             yield client
 
-    def _change(self, step: Step, context: ActContext) -> None:
-        change, state = arguments_of(step, Change), self.read()
+    def _change(self, step: Step, context: ActionContext) -> None:
+        change, state = step_arguments(step, Change), self.read()
         if no := next((r for r in members.against(state, change) if not r.acceptable), None):
             raise OperationFailed(f"the members were not changed: {describe(no)}", code=no.rule)
         first = ensemble.leader(state)

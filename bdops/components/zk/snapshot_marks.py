@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bdops.components.zk.state import SnapshotMark
 from bdops.core.model import Deployment
 from bdops.readings.reading import read_all
-from bdops.snapshots.resuming import saved_for
+from bdops.snapshots.resuming import pre_restore_reason
 
 if TYPE_CHECKING:
     from bdops.snapshots.record import SnapshotRecord
@@ -25,9 +25,9 @@ def read_snapshot_marks(deployment: Deployment, *, timeout_s: float) -> tuple[Sn
 
 
 def _marks(deployment: Deployment) -> tuple[SnapshotMark, ...]:
-    from bdops.snapshots.file_vault import FileVault
+    from bdops.snapshots.file_vault import FileRepository
 
-    records = FileVault.of(deployment.settings.snapshot_dir, deployment).records()
+    records = FileRepository.of(deployment.settings.snapshot_dir, deployment).records()
     return marks_of([record for record in records if record.good and {"zxid", "znodes"} <= record.state.keys()])
 
 
@@ -50,7 +50,7 @@ def marks_of(records: Sequence[SnapshotRecord]) -> tuple[SnapshotMark, ...]:
 
 def _since_last_restore(records: Sequence[SnapshotRecord]) -> Sequence[SnapshotRecord]:
     """A restore goes back on purpose, so only the restored snapshot and later ones describe the ensemble."""
-    restored = {saved_for(record.id): record for record in records}
+    restored = {pre_restore_reason(record.id): record for record in records}
     saves = [record for record in records if record.reason in restored]
     if not saves:
         return records

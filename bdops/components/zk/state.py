@@ -12,7 +12,7 @@ from datetime import datetime
 from typing import ClassVar, Literal
 
 from bdops.components.zk.settings import MAX_BEHIND
-from bdops.snapshots.standing import SnapshotStanding
+from bdops.snapshots.standing import SnapshotStatus
 
 Role = Literal["participant", "observer"]
 Mode = Literal["leader", "follower", "observer", "standalone", "read-only"]
@@ -237,7 +237,7 @@ class ZkState:
     servers: tuple[Server, ...] | None = None
     files: tuple[ServerFiles, ...] | None = None
     max_behind: int = MAX_BEHIND
-    backups: SnapshotStanding | None = None
+    backups: SnapshotStatus | None = None
     snapshot_marks: tuple[SnapshotMark, ...] | None = None
     removed: tuple[str, ...] = ()
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bdops.components.zk import ensemble, lists
 from bdops.components.zk.state import ZkState
 from bdops.core.listing import Listing, Values
-from bdops.core.traces import Traces, Traits
+from bdops.core.traces import Attributes, ChangeTracking
 
 
 def _server(state: ZkState, row: Values) -> list[str]:
@@ -20,14 +20,14 @@ LISTS: tuple[Listing[ZkState], ...] = (
 )
 
 
-def _traits(state: ZkState) -> Iterator[Traits]:
+def _traits(state: ZkState) -> Iterator[Attributes]:
     copy = ensemble.reference(state)
     if copy and copy.members is not None:
         # Not every server tells its observers.
         voters = (member for member in copy.members if member.role == "participant")
-        yield Traits("voter", "", {f"server.{member.id}": "" for member in voters})
+        yield Attributes("voter", "", {f"server.{member.id}": "" for member in voters})
     if len(leaders := ensemble.leaders(state)) == 1:
-        yield Traits("failover", "", {"leader": ensemble.short(leaders[0].name)})
+        yield Attributes("failover", "", {"leader": ensemble.short(leaders[0].name)})
 
 
-TRACES: Traces[ZkState] = Traces(traits=_traits, blind="bdops does not compare znodes or zoo.cfg")
+TRACES: ChangeTracking[ZkState] = ChangeTracking(traits=_traits, blind="bdops does not compare znodes or zoo.cfg")

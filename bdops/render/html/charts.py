@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from bdops.core.result import Column
-from bdops.core.review import Sheet
+from bdops.core.review import SavedTable
 from bdops.render.report import format_cell
 
 ALL_BARS = 24
@@ -45,7 +45,7 @@ class Chart:
     profiles: tuple[Profile, ...] = ()
 
 
-def charts_of(sheet: Sheet) -> list[Chart]:
+def charts_of(sheet: SavedTable) -> list[Chart]:
     """A chart for each pair of columns `X_before` and `X_after` that has a number other than 0."""
     return [
         _chart(sheet, column, rows)
@@ -68,7 +68,7 @@ def _pairs(columns: Sequence[Column]) -> Iterator[tuple[Column, str]]:
             yield column, after
 
 
-def _chart(sheet: Sheet, column: Column, rows: Sequence[tuple[Mapping[str, Any], float, float]]) -> Chart:
+def _chart(sheet: SavedTable, column: Column, rows: Sequence[tuple[Mapping[str, Any], float, float]]) -> Chart:
     # Every scale begins at 0, so that a bar of twice the length is twice as much.
     scale = max(100 if column.unit == "%" else 0, *(max(before, after) for _, before, after in rows)) or 1
     many = len(rows) > ALL_BARS
@@ -89,7 +89,7 @@ def _chart(sheet: Sheet, column: Column, rows: Sequence[tuple[Mapping[str, Any],
     return Chart(title=column.title or column.key, count=len(rows), bars=bars, profiles=profiles)
 
 
-def _name(sheet: Sheet, row: Mapping[str, Any]) -> str:
+def _name(sheet: SavedTable, row: Mapping[str, Any]) -> str:
     """`broker 3 · r1`: the first column, and the second where that is a word."""
     first, second = (row[c.key] for c in sheet.columns[:2])
     name = f"{sheet.columns[0].key} {first}" if isinstance(first, int) else str(first)

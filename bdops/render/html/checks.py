@@ -10,8 +10,8 @@ from typing import Any
 
 from bdops.core.checks import CheckResult, Severity, worst
 from bdops.core.conclusion import Survey
-from bdops.core.units import listed, plural
-from bdops.core.why import Explained, host_of
+from bdops.core.units import format_list, plural
+from bdops.core.why import Explanation, host_of
 
 ORDER = (Severity.CRITICAL, Severity.WARNING, Severity.UNKNOWN, Severity.OK)
 """What is known to be wrong comes first."""
@@ -36,7 +36,7 @@ class Rack:
     hosts: tuple[Tile, ...]
 
 
-def check_view(survey: Survey, explained: Sequence[Explained], target: str | None = None) -> dict[str, Any]:
+def check_view(survey: Survey, explained: Sequence[Explanation], target: str | None = None) -> dict[str, Any]:
     """The values of the template `check`. With a `target`, `explained` and the verdict are about that alone."""
     subjects: dict[str, list[CheckResult]] = defaultdict(list)
     for result in sorted(survey.results, key=lambda r: ORDER.index(r.severity)):
@@ -58,7 +58,7 @@ def check_view(survey: Survey, explained: Sequence[Explained], target: str | Non
     }
 
 
-def verdict(survey: Survey, explained: Sequence[Explained]) -> str:
+def verdict(survey: Survey, explained: Sequence[Explanation]) -> str:
     """One sentence: how many checks are not ok, and the likely cause."""
     counts = Counter(r.severity for r in survey.results)
     wrong, unknown = counts[Severity.CRITICAL] + counts[Severity.WARNING], counts[Severity.UNKNOWN]
@@ -80,7 +80,7 @@ def verdict(survey: Survey, explained: Sequence[Explained]) -> str:
     return f"{found}; {_first(explained)}." if explained else f"{found}."
 
 
-def _about(target: str, survey: Survey, explained: Sequence[Explained]) -> tuple[Severity, str]:
+def _about(target: str, survey: Survey, explained: Sequence[Explanation]) -> tuple[Severity, str]:
     if explained:
         return worst(e.severity for e in explained), f"{target} has a problem; {_first(explained)}."
     if unknown := sum(r.severity is Severity.UNKNOWN for r in survey.results):
@@ -88,12 +88,12 @@ def _about(target: str, survey: Survey, explained: Sequence[Explained]) -> tuple
     return Severity.OK, f"No check blames {target}."
 
 
-def _first(explained: Sequence[Explained]) -> str:
+def _first(explained: Sequence[Explanation]) -> str:
     """The worst symptom's last cause."""
     last = first = explained[0]
     while last.because:
         last = last.because[0]
-    words = f"{last.code} of {listed(last.objects, 2)}"
+    words = f"{last.code} of {format_list(last.objects, 2)}"
     if last is first:
         return f"the worst is {words}" if len(explained) > 1 else f"it is {words}"
     return f"the last known cause{' of the worst' if len(explained) > 1 else ''} is {words}"

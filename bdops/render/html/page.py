@@ -8,8 +8,8 @@ from typing import Any
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
-from bdops.core.shown import shown
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.shown import sanitize
+from bdops.core.units import format_duration, format_list, plural
 from bdops.render.html.charts import charts_of, heading
 from bdops.render.report import format_cell
 
@@ -22,7 +22,7 @@ def page(template: str, **values: Any) -> str:
 
     @lru_cache(maxsize=4096)
     def cleaned_text(text: str) -> str:
-        text = shown(text, lines=True)
+        text = sanitize(text, lines=True)
         return text if len(text) <= MAX_TEXT else f"{text[:MAX_TEXT]}... ({len(text)} characters)"
 
     def cleaned(value: Any) -> Any:
@@ -43,7 +43,7 @@ def page(template: str, **values: Any) -> str:
         "cleaned": cleaned,
         "duration": format_duration,
         "heading": heading,
-        "listed": listed,
+        "listed": format_list,
         "moment": _moment,
         "plural": plural,
         "sentence": lambda text: text[:1].upper() + text[1:],

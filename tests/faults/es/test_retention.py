@@ -16,7 +16,7 @@ from bdops.components.es.snapshots import vault
 from bdops.components.es.snapshots.census import CLOCK_LAG
 from bdops.components.es.snapshots.parse import is_mark
 from bdops.lab.lab import Lab
-from bdops.snapshots.record import DRILL
+from bdops.snapshots.record import RESTORE_TEST
 from tests.conftest import Bdops
 from tests.faults import jobs
 from tests.faults.retention import Snapshots
@@ -119,7 +119,7 @@ def test_a_prune_finds_a_missing_data_file_and_restores_no_unchanged_index(lab: 
     snapshots.create("first", "intact", options=ONLY)
     snapshots.prune()
     assert names(node) == {"intact"}
-    assert not [event for event in jobs.newest_events(lab) if event.get("act") == DRILL]
+    assert not [event for event in jobs.newest_events(lab) if event.get("act") == RESTORE_TEST]
 
     shared = set(folder.rglob("__*"))
     write(node, range(30, 60))

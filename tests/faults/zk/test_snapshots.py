@@ -27,7 +27,7 @@ from bdops.core.plan import Step, Target
 from bdops.errors import OperationFailed
 from bdops.jobs.store import Job
 from bdops.lab.lab import Lab
-from bdops.snapshots.planning import Occasion
+from bdops.snapshots.planning import RequestInfo
 from bdops.snapshots.record import CREATE
 from tests.conftest import Bdops
 from tests.contract.cli import Ran
@@ -503,7 +503,7 @@ def test_an_import_overwrites_only_what_its_safety_snapshot_has(lab: Lab, folder
     deployment, file = lab.deployment("zk"), tmp_path / "export.json"
     vault, former = ZkVault.of(folder, deployment), dict[str, Step]()
     context: Any = SimpleNamespace(
-        say=print, waiting=print, wait=time.sleep, accepts=lambda rule: False, former_step=former.get, attempt=1
+        say=print, waiting=print, wait=time.sleep, accepts=lambda rule: False, previous_step=former.get, attempt=1
     )
 
     def run(target: Target) -> Step:
@@ -514,7 +514,7 @@ def test_an_import_overwrites_only_what_its_safety_snapshot_has(lab: Lab, folder
     put(lab, quiet="old", written="old", guarded="old")
     planning.export(vault, None, TREE, file)
     put(lab, quiet="new", written="new", guarded="new")
-    before = planning.snapshot_before_import(vault, file, Occasion("anna", None, datetime.now(UTC)))
+    before = planning.snapshot_before_import(vault, file, RequestInfo("anna", None, datetime.now(UTC)))
     save, overwrite = planning.importing(file, None, overwrite=True, before=before).targets
     saved = run(save)
     with session(deployment.instances, timeout_s=30) as client:

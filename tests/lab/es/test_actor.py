@@ -18,8 +18,8 @@ from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node
 from bdops.components.es.lab.servers import is_settled
 from bdops.components.es.leftovers import ENABLE
-from bdops.core.actor import Borrowed
-from bdops.core.gate import Permission, judge
+from bdops.core.actor import Override
+from bdops.core.gate import Permission, evaluate
 from bdops.core.plan import Step
 from bdops.lab.lab import Lab
 
@@ -34,7 +34,7 @@ class Ledger:
     """What the engine's ledger does, in memory: the first `previous` is kept, the last holder's return restores."""
 
     actor: EsActor
-    loans: dict[str, tuple[Borrowed, set[str]]] = field(default_factory=dict)
+    loans: dict[str, tuple[Override, set[str]]] = field(default_factory=dict)
     said: list[str] = field(default_factory=list)
 
     def step(self, lab: Lab, host: str) -> tuple[Step, Context]:
@@ -50,21 +50,21 @@ class Context:
     ledger: Ledger
     holder: str
     timeout_s: float = CALL_S
-    act_id: str = "test"
+    action_id: str = "test"
 
     def say(self, text: str) -> None:
         self.ledger.said.append(text)
 
-    def borrow(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
-        new = Borrowed(component="es", object=object, key=key, previous=previous, value=value), set()
+    def record_override(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
+        new = Override(component="es", object=object, key=key, previous=previous, value=value), set()
         self.ledger.loans.setdefault(key, new)[1].add(self.holder)
 
-    def borrowed(self, object: str, key: str) -> Borrowed | None:
+    def override(self, object: str, key: str) -> Override | None:
         return self.ledger.loans[key][0] if key in self.ledger.loans else None
 
     def pause_if_due(self) -> None: ...
 
-    def give_back(self, object: str, key: str) -> None:
+    def release_override(self, object: str, key: str) -> None:
         borrowed, holders = self.ledger.loans[key]
         holders.discard(self.holder)
         if not holders:
@@ -127,7 +127,7 @@ def test_a_job_that_was_killed_after_it_wrote_down_what_it_borrows_sets_it_then(
     lab: Lab, actor: EsActor, ledger: Ledger
 ) -> None:
     step, context = ledger.step(lab, "node1")
-    context.borrow("cluster", PERSISTENT, previous=None, value="primaries")
+    context.record_override("cluster", PERSISTENT, previous=None, value="primaries")
     actor.act(step, "allocation-primaries").perform(step, context)
     assert settings(lab) == {"persistent": {ENABLE: "primaries"}}
     actor.act(step, "allocation-primaries").perform(step, context)
@@ -173,11 +173,11 @@ def test_leftovers_of_every_kind_are_found_and_cleared(
         *("index.routing.allocation.enable", "voting_config_exclusions"),
     }
     try:
-        found = actor.leftovers(actor.read(timeout_s=10))
+        found = actor.stale_settings(actor.read(timeout_s=10))
         assert {x.key for x in found} == wanted
         for leftover in found:
             actor.clear(leftover)
-        assert actor.leftovers(actor.read(timeout_s=10)) == ()
+        assert actor.stale_settings(actor.read(timeout_s=10)) == ()
         assert settings(lab) == {}
     finally:
         node.put("customers/_settings", {"index.routing.allocation.enable": None}, timeout_s=CALL_S)
@@ -231,7 +231,7 @@ def test_a_snapshot_that_is_being_written_makes_its_nodes_wait(
         (writer,) = state.running_snapshots[0].writing
         facts = gate_facts(state)
         for host in es.HOSTS:
-            answer = judge(facts, [f"{lab.name}/es/{host}"])
+            answer = evaluate(facts, [f"{lab.name}/es/{host}"])
             rules = {r.rule for r in answer.reasons}
             assert (answer.verdict is Permission.WAIT) == (host == writer), (host, writer, answer.reasons)
             assert rules == ({"ES_SNAPSHOT"} if host == writer else set())

@@ -13,7 +13,7 @@ from bdops.components.es.gates import gate_facts
 from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node
 from bdops.components.es.state import EsState
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.lab.lab import Lab
 
 pytestmark = pytest.mark.lab("es")
@@ -68,7 +68,7 @@ def settled(actor: EsActor, before: EsState | None = None) -> EsState:
 
 def foreseen(lab: Lab, state: EsState) -> set[str]:
     """The indices that could not come back to node1, by the gate."""
-    answer = judge(gate_facts(state), [f"{lab.name}/es/node1"])
+    answer = evaluate(gate_facts(state), [f"{lab.name}/es/node1"])
     return {o.partition("[")[0] for r in answer.reasons if r.rule == "ES_INDEX_ALLOCATION" for o in r.objects}
 
 

@@ -70,7 +70,7 @@ def test_an_api_key_does_for_a_check_and_a_snapshot(secured: Secured) -> None:
 
 def other_authority(folder: Path) -> Path:
     file = folder / "other-ca.crt"
-    file.write_bytes(security.Authority.make("somebody else").pem)
+    file.write_bytes(security.CertificateAuthority.make("somebody else").pem)
     return file
 
 

@@ -66,7 +66,7 @@ class OnYarn:
         lab, conf = self.lab, self.shared(f"conf-{name}")
         own = jars.resolve("flink-yarn", [FLINK_YARN], cache=lab.cache, say=lab.say) / "flink-yarn-2.3.0.jar"
         hadoop = yarn.conf_dir(lab, "node1")
-        class_path = [f"{lab.jars_of('flink')}/*", str(hadoop), f"{lab.jars_of('yarn')}/*"]
+        class_path = [f"{lab.jar_directory('flink')}/*", str(hadoop), f"{lab.jar_directory('yarn')}/*"]
         options = [
             f"-Djdk.net.hosts.file={hadoop / 'hosts'}",
             *(f"--add-opens=java.base/{package}=ALL-UNNAMED" for package in flink.OPENED),

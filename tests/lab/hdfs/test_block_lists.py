@@ -19,7 +19,7 @@ from bdops.components.hdfs.read import candidate_readings, read_state
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.source import active_namenode
 from bdops.components.hdfs.web_files import WebFiles
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.core.model import Deployment
 from bdops.hadoop.rpc import Connection
 from bdops.inventory.load import load_inventory
@@ -83,7 +83,7 @@ def focused_reasons(inventory: Path, hosts: list[str]) -> tuple[dict[str, set[st
     with counted_calls() as methods:
         state = read_state(deployment, timeout_s=60, readings=READINGS | candidate_readings(names))
     objects: dict[str, set[str]] = {}
-    for reason in (r for name in names for r in judge(gate_facts(state), [name]).reasons):
+    for reason in (r for name in names for r in evaluate(gate_facts(state), [name]).reasons):
         objects.setdefault(reason.rule, set()).update(reason.objects)
     return objects, methods
 

@@ -21,7 +21,7 @@ from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab.faults import active, active_host, heal_exclude
 from bdops.components.hdfs.read import read_state
 from bdops.components.hdfs.servers import DataNodeServer
-from bdops.core.actor import Borrowed
+from bdops.core.actor import Override
 from bdops.hadoop import doors
 from bdops.hadoop.server_files import xml
 from bdops.lab.lab import Lab
@@ -215,7 +215,7 @@ def test_an_undo_does_not_end_the_decommission_of_another_job(lab: Lab, bdops: B
 def test_a_bandwidth_that_was_set_by_hand_outlasts_the_job(lab: Lab) -> None:
     bandwidth = Bandwidth(lab.deployment("hdfs"))
     usual = bandwidth.now()
-    loan = Borrowed(component="hdfs", object="datanodes", key="", previous=str(usual[0]), value="5000")
+    loan = Override(component="hdfs", object="datanodes", key="", previous=str(usual[0]), value="5000")
     active(lab, lambda n: n.set_balancer_bandwidth(7000))
     lab.wait("the new bandwidth", lambda: bandwidth.now() == (7000, True), 60)
     assert "stays" in str(bandwidth.restore(loan))

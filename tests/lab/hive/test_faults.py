@@ -33,7 +33,7 @@ def test_a_fault_is_found_and_named(fault: Fault, optional_lab: Lab, optional_bd
 
     assert fault.shows[0] not in codes(why())
     try:
-        fault.break_it(optional_lab, None)
+        fault.inject(optional_lab, None)
         found = why()
     finally:
         fault.heal(optional_lab, None)

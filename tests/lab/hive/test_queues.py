@@ -22,7 +22,7 @@ from bdops.components.hive.sessions import free_server
 from bdops.components.hive.settings import SERVER
 from bdops.components.hive.state import HiveState
 from bdops.core.checks import Severity
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.errors import BdopsError, Unreachable
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
@@ -106,8 +106,8 @@ def test_one_statement_that_compiles_holds_up_all(optional_lab: Lab, optional_bd
     assert "one statement at a time" in (found.hint or "")
     jammed, free = (servers.instance(optional_lab, SERVER, host).name for host in (HOST, "node3"))
     facts = gate_facts(later(state, 300))
-    assert [one.rule for one in judge(facts, {free}).reasons] == ["HIVE_OTHERS_JAMMED"]
-    assert not judge(facts, {jammed}).reasons
+    assert [one.rule for one in evaluate(facts, {free}).reasons] == ["HIVE_OTHERS_JAMMED"]
+    assert not evaluate(facts, {jammed}).reasons
     is_hive_2 = optional_lab.release("hive").name == "2.3"
     with pytest.raises(BdopsError, match="has no KILL QUERY" if is_hive_2 else "KILL QUERY would wait"):
         kills.kill_targets(later(state, 300), [rows[0]["query"]])

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.hive import chores, waits
 from bdops.components.hive.client.metastore import Metastore
 from bdops.components.hive.client.server import Server
@@ -21,7 +21,7 @@ from bdops.components.hive.read import read_state
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState
 from bdops.components.hive.tables import mend
-from bdops.errors import OperationFailed, StillGoing
+from bdops.errors import OperationFailed, StillRunning
 from tests.conftest import Bdops
 from tests.faults.jobs import newest_plan
 from tests.lab.hive.test_advice import Owner, owner
@@ -230,7 +230,7 @@ def test_a_table_that_was_altered_after_the_plan_is_not_compacted(
     assert (done.returncode, "altered or replaced" in done.stderr) == (5, True), done.stderr
     resumed: Any = SimpleNamespace()
     with pytest.raises(OperationFailed, match="altered or replaced"):
-        chores.compact(deployment, arguments_of(target, chores.Compact), resumed)
+        chores.compact(deployment, step_arguments(target, chores.Compact), resumed)
     owner.run("ALTER TABLE cut CHANGE s s string")
     assert fetched(owner, "cut") == [("abcdef",)] * 2
 
@@ -272,7 +272,7 @@ def test_a_compaction_in_a_pool_without_workers_is_not_waited_for(
     monkeypatch.setattr(chores, "UNTAKEN_S", 0.0)
     looks = iter(range(5))
     context: Any = SimpleNamespace(say=print, waiting=print, pause_if_due=lambda: None, wait=lambda _: next(looks))
-    with pytest.raises(StillGoing, match="no worker has taken") as failed:
+    with pytest.raises(StillRunning, match="no worker has taken") as failed:
         chores.compact(owner.lab.deployment("hive"), chores.Compact(table="shop.pooled"), context)
     assert "worker.nobody.threads" in str(failed.value.hint)
 

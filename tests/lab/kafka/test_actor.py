@@ -17,7 +17,7 @@ from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import servers as kafka
 from bdops.components.kafka.reassign.delay import MOST_S, led_by, replication_delay_s
 from bdops.components.kafka.state import Partition
-from bdops.core.actor import Borrowed
+from bdops.core.actor import Override
 from bdops.core.plan import Step
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
@@ -27,7 +27,7 @@ CALL_S = 30.0
 TOPIC = "borrowed"
 LISTS = [[4, 1, 2], [4, 2, 1], [1, 4, 3], [1, 4, 2], [3, 2, 4]]
 
-Ledger = dict[tuple[str, str], tuple[Borrowed, set[str]]]
+Ledger = dict[tuple[str, str], tuple[Override, set[str]]]
 
 
 @dataclass
@@ -38,22 +38,22 @@ class Context:
     ledger: Ledger
     holder: str
     timeout_s: float = CALL_S
-    act_id: str = "test"
+    action_id: str = "test"
     said: list[str] = field(default_factory=list)
 
     def say(self, text: str) -> None:
         self.said.append(text)
 
-    def borrow(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
-        new = Borrowed(component="kafka", object=object, key=key, previous=previous, value=value)
+    def record_override(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
+        new = Override(component="kafka", object=object, key=key, previous=previous, value=value)
         self.ledger.setdefault((object, key), (new, set()))[1].add(self.holder)
 
-    def borrowed(self, object: str, key: str) -> Borrowed | None:
+    def override(self, object: str, key: str) -> Override | None:
         return self.ledger[object, key][0] if (object, key) in self.ledger else None
 
     def pause_if_due(self) -> None: ...
 
-    def give_back(self, object: str, key: str) -> None:
+    def release_override(self, object: str, key: str) -> None:
         borrowed, holders = self.ledger[object, key]
         holders.discard(self.holder)
         if not holders:
@@ -115,7 +115,7 @@ def test_leaderships_leave_a_broker_and_come_back_with_the_order_of_replicas(
     assert len(ledger) == 1
     # Another process takes over.
     other = KafkaActor(lab.deployment("kafka"))
-    assert other.act(one, restart.ELECT_PREFERRED).each_run, "a state does not tell that elections were held"
+    assert other.act(one, restart.ELECT_PREFERRED).once_per_run, "a state does not tell that elections were held"
     other.act(one, restart.ELECT_PREFERRED).perform(one, Context(other, ledger, one.id))
     eventually(lambda: done(other, one, restart.ELECT_PREFERRED), 10)
     assert ledger == {}
@@ -147,7 +147,7 @@ def test_what_somebody_moved_or_deleted_meanwhile_is_left_alone(lab: Lab, actor:
     kafka_client.reassign(lab, {f"{topic}-0": [4, 1, 3]})
     kafka_client.wait_state(lab, "it to be moved", ["reassignments"], lambda s: s.reassignments == ())
     orders = {f"{topic}-0": LISTS[0], f"{topic}-1": [1, 2, 4], "gone-0": [1, 2, 3]}
-    borrowed = Borrowed(component="kafka", object="x", key="replicas/0", previous=json.dumps(orders), value="{}")
+    borrowed = Override(component="kafka", object="x", key="replicas/0", previous=json.dumps(orders), value="{}")
     actor.restore(borrowed)
     actor.restore(borrowed)
     found = partitions(lab)
@@ -184,7 +184,7 @@ def test_a_broker_gives_all_its_leaderships_away_for_good(
     finally:
         orders = {n: [*replicas] for n, (replicas, _) in before.items()}
         KafkaActor(lab.deployment("kafka")).restore(
-            Borrowed(component="kafka", object="x", key="replicas/0", previous=json.dumps(orders), value=None)
+            Override(component="kafka", object="x", key="replicas/0", previous=json.dumps(orders), value=None)
         )
         kafka_client.elect_preferred(lab)
     eventually(lambda: layout(lab) == before, 15)
@@ -195,12 +195,12 @@ def test_throttles_that_somebody_left_are_found_and_removed(lab: Lab, actor: Kaf
     kafka_client.set_configs(lab, "broker", "4", {rate: "1000000"})
     kafka_client.set_configs(lab, "topic", "orders", {replicas: "*"})
     try:
-        found = {(x.object, x.key): x for x in actor.leftovers(actor.read(timeout_s=CALL_S))}
+        found = {(x.object, x.key): x for x in actor.stale_settings(actor.read(timeout_s=CALL_S))}
         assert set(found) == {("broker 4 (node4)", rate), ("topic orders", replicas)}
         assert all(x.fixable for x in found.values())
         for leftover in found.values():
             actor.clear(leftover)
-        assert actor.leftovers(actor.read(timeout_s=CALL_S)) == ()
+        assert actor.stale_settings(actor.read(timeout_s=CALL_S)) == ()
     finally:
         kafka_client.set_configs(lab, "broker", "4", {rate: None})
         kafka_client.set_configs(lab, "topic", "orders", {replicas: None})

@@ -210,7 +210,7 @@ def tls_of(secured: Secured, **more: str) -> dict[str, Any]:
 
 def other_authority(folder: Path) -> Path:
     file = folder / "other-ca.crt"
-    file.write_bytes(security.Authority.make("somebody else").pem)
+    file.write_bytes(security.CertificateAuthority.make("somebody else").pem)
     return file
 
 

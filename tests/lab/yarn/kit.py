@@ -8,7 +8,7 @@ from pathlib import Path
 from bdops.components.yarn.lab import applications, config, servers
 from bdops.core.model import Instance
 from bdops.lab.lab import Lab
-from bdops.lab.processes import marked
+from bdops.lab.processes import lab_processes
 from tests.conftest import Bdops
 
 JOB_S = 600
@@ -17,7 +17,7 @@ JOB_S = 600
 def containers(lab: Lab) -> dict[str, set[int]]:
     """The processes of each running container, by its working folder: `node3/container_..._000002`."""
     found: dict[str, set[int]] = {}
-    for process in marked(lab.folder):
+    for process in lab_processes(lab.folder):
         with suppress(OSError):
             folder = Path(f"/proc/{process.pid}/cwd").readlink()
             if folder.name.startswith("container_") and b"sleep 1000000" in _argv(process.pid):

@@ -36,12 +36,12 @@ def impatient(lab, folder: Path) -> str:
 
 def test_all_doors_are_open_and_a_check_is_quick(optional_lab, optional_bdops, loaded) -> None:
     from bdops.components.yarn.component import COMPONENT
-    from bdops.core.checks import needed_readings, run_checks
+    from bdops.core.checks import required_fields, run_checks
 
     doors = optional_bdops("doctor", "connect", f"{optional_lab.name}/yarn")
     assert doors.returncode == 0, doors.stdout
     assert kit.not_ok(optional_bdops) == {}
-    deployment, readings = optional_lab.deployment("yarn"), needed_readings(COMPONENT.checks, {})
+    deployment, readings = optional_lab.deployment("yarn"), required_fields(COMPONENT.checks, {})
     began = time.process_time()
     run_checks(COMPONENT.checks, COMPONENT.read_state(deployment, timeout_s=20, readings=readings), component="yarn")
     print(f"own time of a check: {time.process_time() - began:.3f} s")

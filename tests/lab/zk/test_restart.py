@@ -78,20 +78,20 @@ class TestLeftovers:
     def test_a_probe_of_a_live_session_is_found_and_can_be_removed(self, deployment: Deployment) -> None:
         actor = ZkActor(deployment, SshPool())
         state = actor.read(timeout_s=10)
-        assert actor.leftovers(state) == ()
+        assert actor.stale_settings(state) == ()
         with session(deployment.instances, timeout_s=10) as client:
             client.create(f"/{PREFIX}left", b"", ephemeral=True)
             owner = f"{client.client_id[0]:#x}"
-            (found,) = actor.leftovers(state)
+            (found,) = actor.stale_settings(state)
             assert (found.object, found.value, found.fixable) == (f"/{PREFIX}left", f"session {owner}", True)
             actor.clear(found)
-            assert actor.leftovers(state) == ()
+            assert actor.stale_settings(state) == ()
             actor.clear(found)
 
     def test_what_cannot_be_read_is_told_and_not_taken_for_nothing(self, deployment: Deployment) -> None:
         settings = replace(deployment.settings.restart, probe_under="/no/such")
         actor = ZkActor(with_settings(deployment, restart=settings), SshPool())
-        (found,) = actor.leftovers(actor.read(timeout_s=10))
+        (found,) = actor.stale_settings(actor.read(timeout_s=10))
         assert (found.value, found.fixable) == ("unknown", False)
         assert "/no/such" in found.harm
 

@@ -121,12 +121,12 @@ def without_certificate(secured: Secured) -> Path:
 
 def other_authority(secured: Secured) -> Path:
     file = secured.scratch / "other-ca.crt"
-    file.write_bytes(security.Authority.make("somebody else").pem)
+    file.write_bytes(security.CertificateAuthority.make("somebody else").pem)
     return secured.inventory(lambda zk, hosts: zk["tls"].update(ca=str(file)))
 
 
 def certificate_of_another(secured: Secured) -> Path:
-    own = security.Authority.make("somebody else").issue(secured.scratch, "stranger", ("stranger",))
+    own = security.CertificateAuthority.make("somebody else").issue(secured.scratch, "stranger", ("stranger",))
     return secured.inventory(lambda zk, hosts: zk["tls"].update(cert=str(own.certificate), key=str(own.key)))
 
 

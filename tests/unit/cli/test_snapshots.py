@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from bdops.cli.snapshots import Snapshots
-from bdops.cli.throwaway import server_for
+from bdops.cli.throwaway import temp_server_factory
 from bdops.errors import ConfigError, OperationFailed
 from bdops.snapshots.record import SnapshotRecord, Status
 from bdops.snapshots.reports import records_report, verified_report
@@ -66,10 +66,10 @@ def test_a_drill_runs_the_jars_of_an_unpacked_server(
     monkeypatch.setenv("JAVA_HOME", str(tmp_path))
     monkeypatch.setenv("BDOPS_STATE_DIR", str(tmp_path / "state"))
     with pytest.raises(ConfigError, match="no jars"):
-        server_for("kafka", str(tmp_path))(record("one"))
+        temp_server_factory("kafka", str(tmp_path))(record("one"))
     (tmp_path / folder).mkdir(exist_ok=True)
     (tmp_path / folder / "server.jar").touch()
-    args = server_for("kafka", str(tmp_path))(record("one"))
+    args = temp_server_factory("kafka", str(tmp_path))(record("one"))
     assert args.class_path == f"{tmp_path / folder}/*"
     assert args.java == str(java)
     assert Path(args.folder).parent == tmp_path / "state" / "drills"

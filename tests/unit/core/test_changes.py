@@ -7,8 +7,8 @@ from hypothesis import strategies as st
 
 from bdops.core.changes import FLAPS, MAX_OBJECTS, Sample, Series, changes, episodes, flaps, is_news, sample_of
 from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.conclusion import conclude
-from bdops.core.past import firsts
+from bdops.core.conclusion import summarize_results
+from bdops.core.past import first_occurrences
 
 START = datetime(2026, 3, 1, tzinfo=UTC)
 OK, WARNING, UNKNOWN, CRITICAL = Severity
@@ -135,6 +135,6 @@ def test_what_was_never_recorded_and_is_not_ok_is_new() -> None:
     at = START + timedelta(minutes=10)
     bad, fine = (CheckResult(code="X", severity=s, subject="new/zk", summary="") for s in (CRITICAL, OK))
     known = CheckResult(code="KAFKA_X", severity=CRITICAL, subject="prod/kafka", summary="")
-    found = firsts([series(OK)], conclude([bad, known], {}, at))
+    found = first_occurrences([series(OK)], summarize_results([bad, known], {}, at))
     assert [(c.subject, c.before, c.after, c.since) for c in found] == [("new/zk", OK, CRITICAL, at)]
-    assert firsts([series(OK)], conclude([fine, known], {}, at)) == ()
+    assert first_occurrences([series(OK)], summarize_results([fine, known], {}, at)) == ()

@@ -14,7 +14,7 @@ from bdops.core.checks import (
     Threshold,
     Verdict,
     first_advice,
-    needed_readings,
+    required_fields,
     run_checks,
     worst,
 )
@@ -118,9 +118,9 @@ def test_the_inventory_moves_limits_and_switches_checks_off() -> None:
 
 
 def test_a_check_that_is_off_needs_no_readings() -> None:
-    assert needed_readings([DISK], {}) == {"used_percent"}
-    assert needed_readings([replace(DISK, uses=("inodes",))], {}) == {"used_percent", "inodes"}
-    assert needed_readings([DISK], {"DISK_USE": CheckOverride(enabled=False)}) == frozenset()
+    assert required_fields([DISK], {}) == {"used_percent"}
+    assert required_fields([replace(DISK, uses=("inodes",))], {}) == {"used_percent", "inodes"}
+    assert required_fields([DISK], {"DISK_USE": CheckOverride(enabled=False)}) == frozenset()
 
 
 class TestMutes:

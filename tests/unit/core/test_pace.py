@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bdops.core import pace
-from bdops.core.pace import Pace
+from bdops.core.pace import Rate
 
 
 @pytest.fixture
@@ -16,20 +16,20 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> list[float]:
 
 
 def test_the_time_left_is_counted_from_when_most_was_left(clock: list[float]) -> None:
-    drain = Pace(60)
+    drain = Rate(60)
     for at, left in ((100, 0), (110, 40), (120, 30)):
         clock[0] = at
-        assert not drain.stands_still(left)
+        assert not drain.is_stalled(left)
     assert drain.words == ", about 30 s left"
 
 
 def test_it_stands_still_when_nothing_gets_less_and_nobody_is_at_work(clock: list[float]) -> None:
-    drain = Pace(60)
-    assert not drain.stands_still(5)
+    drain = Rate(60)
+    assert not drain.is_stalled(5)
     clock[0] += 61
-    assert not drain.stands_still(5, at_work=True)
+    assert not drain.is_stalled(5, at_work=True)
     clock[0] += 59
-    assert not drain.stands_still(5)
+    assert not drain.is_stalled(5)
     clock[0] += 2
-    assert drain.stands_still(5)
+    assert drain.is_stalled(5)
     assert drain.words == ""

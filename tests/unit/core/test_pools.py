@@ -7,7 +7,7 @@ from typing import Any
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.core.gate import GateFacts, Member, Permission, Pool, judge
+from bdops.core.gate import GateFacts, Member, Permission, Pool, evaluate
 from bdops.core.waves import Candidate, largest_safe_set, plan_waves
 
 
@@ -17,7 +17,7 @@ def facts(members: dict[str, Member], **more: Any) -> GateFacts:
 
 
 def said(found: GateFacts, *going: str, **more: Any) -> tuple[Permission, str]:
-    answer = judge(found, going, **more)
+    answer = evaluate(found, going, **more)
     return answer.verdict, "; ".join(reason.harm for reason in answer.reasons)
 
 

@@ -12,10 +12,10 @@ from typing import Any
 from bdops.core.changes import Sample, Series
 from bdops.core.checks import CheckResult, Severity
 from bdops.core.plan import Plan, Step
-from bdops.core.timeline import Timeline, longest_gap, merged, of_checks, of_dated, of_difference
-from bdops.core.traces import PROCESS, Dated, Difference
+from bdops.core.timeline import Timeline, check_events, dated_events, difference_events, longest_gap, merge_events
+from bdops.core.traces import PROCESS, Difference, StartTime
 from bdops.history.store import History
-from bdops.jobs.happenings import of_job
+from bdops.jobs.happenings import job_events
 from bdops.registry import component
 from bdops.render.timeline import timeline_lines
 from tests.unit.kafka import kit
@@ -35,8 +35,8 @@ def kafka(retention: str, **partitions: int) -> Any:
 
 def recorded(history: History, *states: Any) -> list[tuple[str, tuple[str, ...], str, datetime | None, datetime]]:
     for number, state in enumerate(states):
-        history.record([RESULT], at(5 * number), {"prod/kafka": component("kafka").traces.traits(state)})
-    found = merged((), (), (of_difference("prod/kafka", d) for d in history.differences("prod/kafka", at(0))))
+        history.record([RESULT], at(5 * number), {"prod/kafka": component("kafka").changes.traits(state)})
+    found = merge_events((), (), (difference_events("prod/kafka", d) for d in history.differences("prod/kafka", at(0))))
     return [(h.kind, h.objects, h.what, h.not_before, h.at) for h in found]
 
 
@@ -69,7 +69,7 @@ def job(*events: tuple[float, str, dict[str, Any]], is_running: bool = False) ->
     step = Step(id="1", component="kafka", name=NODE, instance=NODE, acts=("restart",))
     plan = Plan(command="kafka restart", cluster="prod", waves=((step,),), made_at="", by="", reason="OPS-7")
     journal = [{"at": at(minute).isoformat(), "event": kind, **more} for minute, kind, more in events]
-    return list(of_job("j1", plan, journal, is_running=is_running))
+    return list(job_events("j1", plan, journal, is_running=is_running))
 
 
 BEGAN = (1, "started", {"by": "anna@admin1 (pid 7)"})
@@ -79,8 +79,8 @@ RESTART = {"step": "1", "act": "restart"}
 def test_a_restart_that_a_job_a_host_and_two_runs_know_of_is_one_entry_with_who_it_was() -> None:
     by_job = job(BEGAN, (2, "act_announced", RESTART), (4, "verified", RESTART), (4, "done", {}))
     noticed = [Difference(PROCESS, NODE, NODE, "10", "11", at(first), at(first + 5)) for first in (0, 20, 40)]
-    last_start = of_dated("prod/kafka", Dated(PROCESS, NODE, at(42)))
-    found = merged(by_job, [last_start], (of_difference("prod/host", d) for d in noticed))
+    last_start = dated_events("prod/kafka", StartTime(PROCESS, NODE, at(42)))
+    found = merge_events(by_job, [last_start], (difference_events("prod/host", d) for d in noticed))
     assert [(h.at, h.subject, h.what, h.by) for h in found] == [
         (at(1), "prod", "began: OPS-7", "anna@admin1"),
         (at(4), "prod/kafka", "restarted", "anna@admin1"),
@@ -95,7 +95,7 @@ def test_a_job_without_an_end_was_killed_and_what_it_set_is_still_there() -> Non
         return {"component": "kafka", "object": f"broker {broker}", "key": "rate", "previous": None, "value": "9"}
 
     events = (BEGAN, *((2 + n, "borrowed", lent(n)) for n in (1, 2, 3)), (6, "restored", lent(1)))
-    assert [(h.objects, h.what) for h in merged(job(*events), (), ())][1:] == [
+    assert [(h.objects, h.what) for h in merge_events(job(*events), (), ())][1:] == [
         (("broker 1",), "rate: set for the job, and put back"),
         (("broker 2", "broker 3"), "rate: set, and not put back yet"),
         (("kafka restart",), "was killed after this: bdops jobs resume j1"),
@@ -106,7 +106,7 @@ def test_a_job_without_an_end_was_killed_and_what_it_set_is_still_there() -> Non
 def test_a_check_that_came_and_went_is_there_twice_and_fits_80_columns() -> None:
     said = [(Severity.OK, ""), (Severity.CRITICAL, "3 of 4 servers answer \x1b[2J" * 4), (Severity.OK, "")]
     samples = tuple(Sample(at(60 * n), severity, {}, words) for n, (severity, words) in enumerate(said))
-    found = tuple(of_checks([Series("prod/kafka", "KAFKA_SERVER_UNREACHABLE", samples)]))
+    found = tuple(check_events([Series("prod/kafka", "KAFKA_SERVER_UNREACHABLE", samples)]))
     lines = list(timeline_lines(Timeline(since=at(0), happenings=found, unknown=("who",)), width=80, verbose=0))
     text = " ".join(" ".join(lines).split())
     assert "ok -> critical: 3 of 4" in text

@@ -10,9 +10,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bdops.core.checks import CheckResult, Severity
-from bdops.core.conclusion import conclude
+from bdops.core.conclusion import summarize_results
 from bdops.core.uses import causes_elsewhere, unread_notes, used_by
-from bdops.core.why import Causation, Causes, Problem, Tier, Used, all_causation
+from bdops.core.why import Causation, CauseGraph, ExternalDependency, Problem, Tier, merge_causation
 from bdops.registry import COMPONENTS, component
 from tests.unit.core.test_why import CAUSATION, CODES, DISK, chain, result
 
@@ -20,12 +20,15 @@ ENGINE = Causation(
     tiers={Tier.SERVER: ("ENGINE_DOWN",), Tier.LEADER: ("ENGINE_LEADER",), Tier.CLIENTS: ("ENGINE_JOB",)},
     same_object={"ENGINE_JOB": ("ENGINE_LEADER", "ENGINE_DOWN")},
     used={
-        "ENGINE_JOB": (Used(("KAFKA_OFFLINE_PARTITIONS",), named=True), Used(("HDFS_SAFE_MODE",), sign="safe ?mode")),
-        "ENGINE_LEADER": (Used(("ZK_QUORUM",)),),
-        "ENGINE_DOWN": (Used(("ZK_QUORUM",)),),
+        "ENGINE_JOB": (
+            ExternalDependency(("KAFKA_OFFLINE_PARTITIONS",), named=True),
+            ExternalDependency(("HDFS_SAFE_MODE",), sign="safe ?mode"),
+        ),
+        "ENGINE_LEADER": (ExternalDependency(("ZK_QUORUM",)),),
+        "ENGINE_DOWN": (ExternalDependency(("ZK_QUORUM",)),),
     },
 )
-RULES = all_causation([CAUSATION, ENGINE])
+RULES = merge_causation([CAUSATION, ENGINE])
 USES = {"stream": ("prod",), "prod": ("stream",)}
 NODE3 = ("prod/kafka/node3",)
 OFFLINE = result("KAFKA_OFFLINE_PARTITIONS", *((name, "no leader", NODE3) for name in ("orders-0", "orders-1", "a-0")))
@@ -37,8 +40,8 @@ def job(exception: str) -> CheckResult:
     return result("ENGINE_JOB", ("billing", f"restarts: {exception}", ()), cluster="stream")
 
 
-def causes(*results: CheckResult, uses: Mapping[str, tuple[str, ...]] = USES) -> Causes:
-    return Causes.in_survey(replace(conclude(results, {}, datetime.now(UTC)), uses=uses), RULES)
+def causes(*results: CheckResult, uses: Mapping[str, tuple[str, ...]] = USES) -> CauseGraph:
+    return CauseGraph.in_survey(replace(summarize_results(results, {}, datetime.now(UTC)), uses=uses), RULES)
 
 
 def because(*results: CheckResult, uses: Mapping[str, tuple[str, ...]] = USES) -> list[str]:
@@ -118,7 +121,7 @@ def test_a_component_is_explained_only_by_its_own_checks_and_those_of_what_it_st
         for symptom, rules in component(name).causation.used.items():
             for code in (code for rule in rules for code in rule.codes):
                 assert {symptom, code} <= set(CODES)
-                assert code.partition("_")[0].lower() in (name, *component(name).stands_on), (symptom, code)
+                assert code.partition("_")[0].lower() in (name, *component(name).depends_on), (symptom, code)
 
 
 @st.composite
@@ -131,7 +134,7 @@ def problems(draw: st.DrawFn) -> Problem:
 
 @given(st.lists(problems(), min_size=1, max_size=12, unique=True))
 def test_explanations_end_where_clusters_use_each_other(found: list[Problem]) -> None:
-    known = Causes(found, RULES, USES)
+    known = CauseGraph(found, RULES, USES)
     assert known.explain(found)
     assert known.symptoms()
 

@@ -10,15 +10,15 @@ from hypothesis import strategies as st
 
 from bdops.core.constraints import Constraints
 from bdops.core.gate import (
-    Answer,
     Budget,
     GateFacts,
+    GateResult,
     Member,
     Obstacle,
     OneDomain,
     Permission,
     Pool,
-    judge,
+    evaluate,
     worst_verdict,
 )
 from bdops.core.waves import Candidate, largest_safe_set, plan_waves
@@ -89,7 +89,7 @@ def test_waves_hold_every_candidate_once_ranks_in_order_and_only_what_may_go_tog
     rank = {c.name: c.rank for c in chosen}
     assert [rank[n] for n in flat] == sorted(rank[n] for n in flat)
     for wave in waves:
-        assert len(wave) == 1 or judge(found, wave).verdict is Permission.OK
+        assert len(wave) == 1 or evaluate(found, wave).verdict is Permission.OK
         assert len(wave) <= (1 if mode == "serial" else limit or len(chosen))
         assert mode != "rack" or len({c.rack for c in chosen if c.name in wave}) == 1
     if canary and waves:
@@ -112,17 +112,17 @@ def test_without_conflicts_the_concurrency_asked_for_is_reached(count: int, limi
 def test_the_largest_safe_set_is_safe_and_none_larger_exists(found: GateFacts, names: list[str]) -> None:
     best = largest_safe_set(names, found)
     assert best.proved
-    assert judge(found, best.names).verdict is Permission.OK
+    assert evaluate(found, best.names).verdict is Permission.OK
     larger = combinations(names, len(best.names) + 1)
-    assert all(judge(found, each).verdict is not Permission.OK for each in larger)
+    assert all(evaluate(found, each).verdict is not Permission.OK for each in larger)
 
 
 @given(facts(), st.frozensets(st.sampled_from(NAMES)), st.sampled_from(NAMES))
 def test_what_is_not_safe_does_not_become_safe_with_one_more(
     found: GateFacts, names: frozenset[str], more: str
 ) -> None:
-    if names and judge(found, names).verdict is not Permission.OK:
-        assert judge(found, names | {more}).verdict is not Permission.OK
+    if names and evaluate(found, names).verdict is not Permission.OK:
+        assert evaluate(found, names | {more}).verdict is not Permission.OK
 
 
 def quorum(spare: int) -> GateFacts:
@@ -130,13 +130,13 @@ def quorum(spare: int) -> GateFacts:
     return GateFacts(names=frozenset(NAMES), budgets=(budget,))
 
 
-def rules(answer: Answer) -> list[str]:
+def rules(answer: GateResult) -> list[str]:
     return [r.rule for r in answer.reasons]
 
 
 def test_a_quorum_with_one_to_spare_goes_one_by_one() -> None:
-    assert judge(quorum(1), NAMES[:1]).verdict is Permission.OK
-    assert judge(quorum(1), NAMES[:2]).verdict is Permission.REFUSE
+    assert evaluate(quorum(1), NAMES[:1]).verdict is Permission.OK
+    assert evaluate(quorum(1), NAMES[:2]).verdict is Permission.REFUSE
     assert plan_waves([Candidate(name=n) for n in NAMES[:3]], quorum(1)) == tuple((n,) for n in NAMES[:3])
 
 
@@ -155,18 +155,18 @@ def test_each_rank_goes_rack_by_rack_and_who_may_not_go_alone_has_a_wave_of_its_
 
 
 def test_an_overdrawn_budget_refuses_its_members_and_nobody_else() -> None:
-    assert judge(quorum(0), NAMES[:1]).verdict is Permission.REFUSE
-    assert judge(quorum(-1), NAMES[3:]).verdict is Permission.OK
+    assert evaluate(quorum(0), NAMES[:1]).verdict is Permission.REFUSE
+    assert evaluate(quorum(-1), NAMES[3:]).verdict is Permission.OK
 
 
 def test_only_acceptable_rules_can_be_accepted_and_stay_listed() -> None:
     hard = Budget(rule="HARD", members=frozenset(NAMES), spare=0, objects=("o",), harm="x")
     soft = Budget(rule="SOFT", members=frozenset(NAMES), spare=0, objects=("o",), harm="x", acceptable=True)
     found = GateFacts(names=frozenset(NAMES), budgets=(hard, soft))
-    answer = judge(found, NAMES[:1], accepted=("HARD", "SOFT"))
+    answer = evaluate(found, NAMES[:1], accepted=("HARD", "SOFT"))
     assert rules(answer) == ["HARD"]
     assert [r.rule for r in answer.accepted] == ["SOFT"]
-    assert [r.override for r in judge(found, NAMES[:1]).reasons] == [None, "--accept-risk SOFT"]
+    assert [r.override for r in evaluate(found, NAMES[:1]).reasons] == [None, "--accept-risk SOFT"]
 
 
 def test_those_down_already_keep_other_domains_up() -> None:
@@ -174,8 +174,8 @@ def test_those_down_already_keep_other_domains_up() -> None:
     found = GateFacts(
         names=frozenset(NAMES), domains=(OneDomain(rule="R", domain_of=racks, down=frozenset({NAMES[2]}), harm="x"),)
     )
-    assert judge(found, NAMES[:1]).verdict is Permission.REFUSE
-    assert judge(found, (NAMES[3],)).verdict is Permission.OK
+    assert evaluate(found, NAMES[:1]).verdict is Permission.REFUSE
+    assert evaluate(found, (NAMES[3],)).verdict is Permission.OK
 
 
 def test_what_is_being_restarted_may_be_silent_without_being_in_the_way_and_still_counts_as_down() -> None:
@@ -188,14 +188,14 @@ def test_what_is_being_restarted_may_be_silent_without_being_in_the_way_and_stil
         about=NAMES[0],
     )
     found = GateFacts(names=frozenset(NAMES), obstacles=(silent,))
-    assert judge(found, NAMES[:2]).verdict is Permission.UNKNOWN
-    assert judge(found, NAMES[:2], in_flight=NAMES[:1]).verdict is Permission.OK
+    assert evaluate(found, NAMES[:2]).verdict is Permission.UNKNOWN
+    assert evaluate(found, NAMES[:2], in_flight=NAMES[:1]).verdict is Permission.OK
     tight = GateFacts(names=frozenset(NAMES), obstacles=(silent,), budgets=quorum(1).budgets)
-    assert judge(tight, NAMES[:2], in_flight=NAMES[:1]).verdict is Permission.REFUSE
+    assert evaluate(tight, NAMES[:2], in_flight=NAMES[:1]).verdict is Permission.REFUSE
 
 
 def test_an_instance_that_the_state_does_not_know_is_unknown() -> None:
-    assert judge(GateFacts(names=frozenset()), NAMES[:1]).verdict is Permission.UNKNOWN
+    assert evaluate(GateFacts(names=frozenset()), NAMES[:1]).verdict is Permission.UNKNOWN
 
 
 def test_what_is_not_known_is_worse_than_a_refusal_and_never_ok() -> None:
@@ -232,7 +232,7 @@ def test_the_planner_allows_exactly_what_the_gate_allows(
     constraints = Constraints(found, names, accepted)
     selection = constraints.empty
     for name in names:
-        is_safe = judge(found, (*constraints.names_in(selection), name), accepted).verdict is Permission.OK
+        is_safe = evaluate(found, (*constraints.names_in(selection), name), accepted).verdict is Permission.OK
         assert constraints.allows(selection, name) == is_safe
         if is_safe:
             selection = constraints.add(selection, name)
@@ -252,7 +252,7 @@ def test_the_largest_set_of_a_large_pool_is_its_least_loaded_members() -> None:
     best = largest_safe_set(list(members), found)
     # 30,000 are free. All 1,000 small members take 10,000 of them, and each large one takes 30.
     assert (len(best.names), best.proved) == (1666, True)
-    assert judge(found, best.names).verdict is Permission.OK
+    assert evaluate(found, best.names).verdict is Permission.OK
 
 
 def test_a_whole_rack_is_proved_to_be_the_largest_set_of_brokers() -> None:

@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.why import Causes, Explained, Problem, host_of, matching, problems_of
+from bdops.core.why import CauseGraph, Explanation, Problem, find_problems, host_of, matching
 from bdops.registry import COMPONENTS, causation, component
 
 CAUSATION = causation()
@@ -41,12 +41,12 @@ DISK = result("HOST_DISK_USE", ("node3:/data", "100 % full", ("prod/node3",)))
 OTHER_DISK = result("HOST_DISK_USE", ("node4:/data", "100 % full", ("prod/node4",)))
 
 
-def why(target: str, *results: CheckResult) -> tuple[Explained, ...]:
-    problems = problems_of(results)
-    return Causes(problems, CAUSATION).explain(matching(problems, target))
+def why(target: str, *results: CheckResult) -> tuple[Explanation, ...]:
+    problems = find_problems(results)
+    return CauseGraph(problems, CAUSATION).explain(matching(problems, target))
 
 
-def chain(one: Explained) -> list[str]:
+def chain(one: Explanation) -> list[str]:
     """The codes from the symptom to the last cause, where there is but one way."""
     assert len(one.because) <= 1
     return [one.code, *(chain(one.because[0]) if one.because else [])]
@@ -139,11 +139,11 @@ def test_unknown_is_no_cause_and_no_symptom() -> None:
     ],
 )
 def test_what_a_word_means(target: str, codes: set[str]) -> None:
-    assert {p.code for p in matching(problems_of([DISK, SERVICE, FENCED]), target)} == codes
+    assert {p.code for p in matching(find_problems([DISK, SERVICE, FENCED]), target)} == codes
 
 
 def test_the_symptoms_of_a_cluster_are_what_explains_nothing_else() -> None:
-    causes = Causes(problems_of([LAG, UNDER, FENCED, DOWN, DISK]), CAUSATION)
+    causes = CauseGraph(find_problems([LAG, UNDER, FENCED, DOWN, DISK]), CAUSATION)
     assert {(p.code, p.object) for p in causes.symptoms()} == {
         ("KAFKA_GROUP_LAGGING", "billing"),
         ("KAFKA_UNDER_REPLICATED", "orders-0"),
@@ -182,7 +182,7 @@ problems = st.lists(
 
 @given(problems)
 def test_explanations_end_and_nobody_explains_himself(found: list[Problem]) -> None:
-    causes = Causes(found, CAUSATION)
+    causes = CauseGraph(found, CAUSATION)
     for problem in found:
         for link in causes.of(problem):
             assert link.by in ("named", "uses") or CAUSATION.tier_of[link.cause.code] < CAUSATION.tier_of[problem.code]

@@ -9,7 +9,7 @@ import pytest
 
 from bdops.core.changes import Series, sample_of
 from bdops.core.checks import CheckResult, Severity
-from bdops.core.why import Causes, matching, problems_of
+from bdops.core.why import CauseGraph, find_problems, matching
 from tests.answers import checks_of
 from tests.unit.core.test_why import CAUSATION, DISK, DOWN, SERVICE, chain, result
 from tests.unit.host.test_checks import data_dir, host, state
@@ -20,8 +20,8 @@ BUSY = result("HOST_PRESSURE", ("node3", "programs waited", ("prod/node3",)), se
 
 
 def causes_of(symptom: CheckResult, *others: CheckResult, history: tuple[Series, ...] = ()) -> list[str]:
-    problems = problems_of((symptom, *others), history)
-    (explained,) = Causes(problems, CAUSATION).explain(matching(problems, symptom.code))
+    problems = find_problems((symptom, *others), history)
+    (explained,) = CauseGraph(problems, CAUSATION).explain(matching(problems, symptom.code))
     return chain(explained)[1:]
 
 

@@ -14,8 +14,8 @@ from bdops.components.doris.component import COMPONENT
 from bdops.components.doris.gates import gate_facts
 from bdops.components.doris.state import DorisState
 from bdops.core.checks import CheckResult, Severity, run_checks
-from bdops.core.gate import judge
-from bdops.core.why import Causes, problems_of
+from bdops.core.gate import evaluate
+from bdops.core.why import CauseGraph, find_problems
 from bdops.readings.state_file import load_state, save_state
 from tests import servers
 from tests.unit.doris.answers import RELEASES, Be, Cluster, Fe
@@ -271,7 +271,7 @@ def test_an_fe_that_hangs_after_the_login_is_no_spare(tmp_path: Path, master: st
     with served(cluster, tmp_path) as doris:
         state = doris.state(timeout_s=8)
     assert "FE_DOWN" in wrong(state)
-    assert judge(gate_facts(state), ["prod/doris/fe3/fe"]).verdict.value == "refuse"
+    assert evaluate(gate_facts(state), ["prod/doris/fe3/fe"]).verdict.value == "refuse"
     (quorum,) = (r for r in run_checks(COMPONENT.checks, state, component="doris") if r.code == "DORIS_FE_QUORUM")
     assert ("restart that FE alone" in (quorum.hint or "")) == (master == "fe1")
 
@@ -283,7 +283,7 @@ def test_a_master_that_is_slow_at_one_list_is_not_down(tmp_path: Path) -> None:
         state = doris.state(timeout_s=8)
     assert wrong(state)["FE_DOWN"] == "unknown"
     assert "no answer to SHOW FRONTENDS" in words(state)
-    assert judge(gate_facts(state), ["prod/doris/fe3/fe"]).verdict.value == "unknown"
+    assert evaluate(gate_facts(state), ["prod/doris/fe3/fe"]).verdict.value == "unknown"
 
 
 def test_no_restart_is_advised_for_a_master_that_was_not_asked(tmp_path: Path) -> None:
@@ -336,8 +336,8 @@ CHAINS: dict[str, tuple[Change, ...]] = {
 
 @pytest.mark.parametrize("chain", CHAINS)
 def test_why_follows_a_symptom_to_its_cause(chain: str, tmp_path: Path) -> None:
-    problems = problems_of(judged(seen(tmp_path, *CHAINS[chain])).values())
-    causes = Causes(problems, COMPONENT.causation)
+    problems = find_problems(judged(seen(tmp_path, *CHAINS[chain])).values())
+    causes = CauseGraph(problems, COMPONENT.causation)
     found = [next(p for p in problems if p.code == f"DORIS_{chain.split()[0]}")]
     while links := causes.of(found[-1]):
         found.append(links[0].cause)

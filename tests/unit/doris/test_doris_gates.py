@@ -13,14 +13,14 @@ from bdops.components.doris.lists import remains, status
 from bdops.components.doris.read import read_state
 from bdops.components.doris.state import DorisState
 from bdops.core.checks import Severity, run_checks
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from tests.unit.doris.answers import Cluster
 from tests.unit.doris.stand_in import READER, served
 from tests.unit.doris.test_doris_checks import MISSING, NEW_AND_OLD, Change, seen, set_
 
 
 def against(state: DorisState, hosts: str, *accepted: str) -> str:
-    answer = judge(gate_facts(state), [f"prod/doris/{host}/{host[:2]}" for host in hosts.split()], accepted)
+    answer = evaluate(gate_facts(state), [f"prod/doris/{host}/{host[:2]}" for host in hosts.split()], accepted)
     assert {reason.rule for reason in answer.reasons} <= RULES.keys()
     return " ".join((answer.verdict.value, *sorted({reason.rule.removeprefix("DORIS_") for reason in answer.reasons})))
 

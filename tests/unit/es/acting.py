@@ -9,8 +9,8 @@ from typing import Any
 def context(said: list[str]) -> Any:
     """What an act is handed; what it says goes to `said`."""
     return SimpleNamespace(
-        borrowed=lambda *key: None,
-        borrow=lambda *key, **values: None,
+        override=lambda *key: None,
+        record_override=lambda *key, **values: None,
         keep=lambda *key: None,
         waiting=lambda text: None,
         wait=lambda seconds: None,

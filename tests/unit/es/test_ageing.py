@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.ageing import steps
 from bdops.components.es.ageing.choice import NONE, NOT_KNOWN, Aged, Wish, aged, choose, usage
 from bdops.components.es.ageing.dates import checked_format, end_of_period
@@ -218,7 +218,7 @@ def test_a_snapshot_from_before_the_rollover_does_not_count() -> None:
 def test_the_gate_wants_as_new_a_snapshot_as_the_plan(taken: int, rules: list[str]) -> None:
     planned = one("a-2026.12.10", 11)
     target = steps.target(steps.DELETE, planned, Wish(patterns=("*",), only_in_snapshot=True), NOW)
-    found = steps.against(with_snapshot(target.name, taken), arguments_of(target, steps.OfIndex), planned.facts, None)
+    found = steps.against(with_snapshot(target.name, taken), step_arguments(target, steps.OfIndex), planned.facts, None)
     assert [r.rule for r in found] == rules
 
 

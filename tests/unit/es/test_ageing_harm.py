@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.ageing import dates, room, steps
 from bdops.components.es.ageing.choice import Wish, aged, choose
 from bdops.components.es.ageing.facts import IndexFacts
@@ -44,7 +44,7 @@ def planned(wish: Wish, *indices: str | IndexFacts, state: EsState | None = None
     if wish.over_percent:
         wish = room.room_of(state, found, wish).limiting(wish)
     targets = steps.targets(steps.DELETE, choose(found, wish, NOW)[0], wish, NOW)
-    return {t.name: arguments_of(t, steps.OfIndex) for t in targets}
+    return {t.name: step_arguments(t, steps.OfIndex) for t in targets}
 
 
 def against(args: steps.OfIndex, facts: IndexFacts, days: int = 0, **more: Any) -> list[str]:

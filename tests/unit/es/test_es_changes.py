@@ -28,12 +28,12 @@ from bdops.components.es.settings import Settings
 from bdops.components.es.snapshots import drill, repository, restore
 from bdops.components.es.snapshots.parse import create_body
 from bdops.components.es.snapshots.vault import EsVault
-from bdops.core.actor import Borrowed, Leftover
-from bdops.core.board import Owner
+from bdops.core.actor import Override, StaleSetting
+from bdops.core.board import LeaseOwner
 from bdops.core.model import Deployment, Host, Instance
 from bdops.core.plan import Step
 from bdops.errors import OperationFailed
-from bdops.net.notices import NoticeBoard
+from bdops.net.notices import NoteJobMarker
 from bdops.snapshots.record import CLEAN_UP, CREATE
 
 Sent = tuple[str, str, dict[str, str], Any]
@@ -136,7 +136,7 @@ def acting(server: Server) -> EsActor:
 
 
 CONTEXT: Any = SimpleNamespace(
-    say=lambda text: None, waiting=lambda text: None, borrow=lambda *args, **more: None, timeout_s=5.0
+    say=lambda text: None, waiting=lambda text: None, record_override=lambda *args, **more: None, timeout_s=5.0
 )
 
 
@@ -184,8 +184,8 @@ SETTINGS: dict[str, tuple[Callable[[EsActor], object], list[Sent]]] = {
 }
 
 
-def left(object: str, key: str) -> Leftover:
-    return Leftover(component="es", object=object, key=key, value="", harm="")
+def left(object: str, key: str) -> StaleSetting:
+    return StaleSetting(component="es", object=object, key=key, value="", harm="")
 
 
 @pytest.mark.parametrize("name", SETTINGS)
@@ -202,7 +202,7 @@ def test_the_ledger_has_the_former_value_before_allocation_is_changed(server: Se
     def borrow(object: str, key: str, *, previous: str | None, value: str | None) -> None:
         noted.append((object, key, previous, value, list(server.sent)))
 
-    context: Any = SimpleNamespace(say=CONTEXT.say, borrow=borrow, borrowed=lambda *loan: None, timeout_s=5.0)
+    context: Any = SimpleNamespace(say=CONTEXT.say, record_override=borrow, override=lambda *loan: None, timeout_s=5.0)
     acting.act(step(), ALLOCATION_PRIMARIES).perform(replace(step(), instance="prod/es/node1"), context)
     assert noted == [("cluster", f"persistent/{ENABLE}", None, "primaries", [])]
     assert [body for *_, body in server.sent] == [{"persistent": {ENABLE: "primaries"}}]
@@ -214,7 +214,7 @@ def test_a_setting_is_put_back_unless_somebody_else_has_changed_it(
 ) -> None:
     monkeypatch.setitem(ANSWERS, "/_cluster/settings", {"persistent": {ENABLE: now}})
     acting.restore(
-        Borrowed(component="es", object="cluster", key=f"persistent/{ENABLE}", previous="all", value="primaries")
+        Override(component="es", object="cluster", key=f"persistent/{ENABLE}", previous="all", value="primaries")
     )
     assert [body for *_, body in server.sent] == sent
 
@@ -341,8 +341,8 @@ def test_a_mark_is_an_empty_snapshot(server: Server, node: Node) -> None:
 
 
 def test_the_board(server: Server, node: Node) -> None:
-    board = NoticeBoard(lambda: nullcontext(Templates(node)))
-    owner = Owner(job="j", command="restart", by="me")
+    board = NoteJobMarker(lambda: nullcontext(Templates(node)))
+    owner = LeaseOwner(job="j", command="restart", by="me")
     assert board.post(owner, must=True) is None
     board.clear()
     path = "/_component_template/bdops-lease-1"

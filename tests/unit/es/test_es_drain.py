@@ -26,8 +26,8 @@ from bdops.components.es.state import (
     Shutdown,
     Unassigned,
 )
-from bdops.core.actor import Borrowed
-from bdops.core.gate import judge
+from bdops.core.actor import Override
+from bdops.core.gate import evaluate
 from bdops.core.plan import Step
 from bdops.errors import OperationFailed, StateUnknown
 from tests.unit.es.acting import context
@@ -268,7 +268,7 @@ def test_an_exclusion_is_added_to_what_is_there(before: str | None, nodes: list[
 
 
 def test_what_others_have_excluded_meanwhile_stays() -> None:
-    loan = Borrowed(component="es", object="cluster", key="persistent/x", previous="a", value="a,b")
+    loan = Override(component="es", object="cluster", key="persistent/x", previous="a", value="a,b")
     assert restored("a,b,c", loan) == "a,c"
     assert restored(None, loan) is None
     assert without_names("b", ["b"]) is None
@@ -338,11 +338,11 @@ def test_undrain_says_what_still_keeps_shards_off(monkeypatch: pytest.MonkeyPatc
 
 def against_the_stop(state: EsState, *nodes: str) -> set[str]:
     names = [instance(node) for node in nodes]
-    return {reason.rule for reason in judge(gate_facts(stop.emptied(state, names)), names).reasons}
+    return {reason.rule for reason in evaluate(gate_facts(stop.emptied(state, names)), names).reasons}
 
 
 def test_the_plan_holds_against_a_stop_only_what_the_drain_does_not_mend() -> None:
-    assert {reason.rule for reason in judge(gate_facts(FULL), [instance("node1")]).reasons} == {"ES_NO_REPLICA"}
+    assert {reason.rule for reason in evaluate(gate_facts(FULL), [instance("node1")]).reasons} == {"ES_NO_REPLICA"}
     assert against_the_stop(FULL, "node1") == set()
     assert against_the_stop(FULL, "node1", "node2") == {"ES_QUORUM"}
 
@@ -381,7 +381,7 @@ def test_a_closed_index_whose_copies_will_move_does_not_forbid_the_stop_after_a_
     state = cluster(shards=copies("old", 0, ["node1"]), indices=[closed], settings=NODE1_EXCLUDED)
     assert not obstacles(state, ["node1"])
     facts = gate_facts(stop.emptied(state, [instance("node1")]))
-    assert not judge(facts, [instance("node1")]).reasons
+    assert not evaluate(facts, [instance("node1")]).reasons
     assert not facts.notes
 
 
@@ -394,7 +394,7 @@ def test_a_closed_index_whose_copies_will_move_does_not_forbid_the_stop_after_a_
     ],
 )
 def test_an_excluded_node_waits_for_a_primary_that_is_starting(shard: list[Shard], verdict: str) -> None:
-    found = judge(gate_facts(cluster(shards=shard, settings=NODE1_EXCLUDED)), [instance("node1")]).reasons
+    found = evaluate(gate_facts(cluster(shards=shard, settings=NODE1_EXCLUDED)), [instance("node1")]).reasons
     assert {r.rule: r.verdict.value for r in found} == {"ES_RED": verdict, "ES_DRAIN_LOST": verdict}
 
 
@@ -410,7 +410,7 @@ def test_an_undo_leaves_an_exclusion_that_was_there_before() -> None:
 
 
 def test_a_drain_is_not_waited_for_without_end_when_no_master_answers(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(sight, "BLIND_S", 0.0)
+    monkeypatch.setattr(sight, "PROGRESS_TIMEOUT_S", 0.0)
     blind = replace(FULL, shards=None, unread={"shards": "no master"})
     with pytest.raises(StateUnknown, match="no master"):
         carried_out(monkeypatch, "drain", [FULL, *[blind] * 5, EMPTY])

@@ -23,7 +23,7 @@ from bdops.components.es.state import (
     Shard,
     Unassigned,
 )
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.core.waves import largest_safe_set
 from bdops.readings.state_file import load_state, save_state
 from tests.unit.es.states import (
@@ -46,7 +46,7 @@ ENABLE = "cluster.routing.allocation.enable"
 
 def verdict(state: EsState, *names: str, baseline: dict[str, Any] | None = None) -> tuple[str, set[str]]:
     """The verdict on these nodes together, and the rules behind it."""
-    answer = judge(gate_facts(state, baseline), [instance(n) for n in names])
+    answer = evaluate(gate_facts(state, baseline), [instance(n) for n in names])
     return answer.verdict.value, {r.rule for r in answer.reasons}
 
 
@@ -303,7 +303,7 @@ def test_a_state_is_judged_by_its_rules(name: str) -> None:
 def test_a_missing_reading_is_unknown_for_whoever_is_not_known_to_be_down(reading: str) -> None:
     whole = cluster({"node1": UP, "node2": UP, "node3": GONE})
     state = replace(whole, unread={reading: "no answer"}, **{reading: None})
-    answer = judge(gate_facts(state), [instance("node1")])
+    answer = evaluate(gate_facts(state), [instance("node1")])
     assert answer.verdict is Permission.UNKNOWN
     assert [(r.rule, r.objects) for r in answer.reasons] == [("ES_READING", (reading,))]
     assert "no answer" in answer.reasons[0].harm
@@ -318,7 +318,7 @@ def test_every_rule_is_shown_by_a_state() -> None:
 def test_what_an_operator_may_accept_is_narrow() -> None:
     accepted = set()
     for state, candidates, _, rules in TABLE.values():
-        answer = judge(gate_facts(state), [instance(n) for n in candidates], accepted=rules)
+        answer = evaluate(gate_facts(state), [instance(n) for n in candidates], accepted=rules)
         accepted |= {r.rule for r in answer.accepted}
     assert accepted == {
         *("ES_NO_REPLICA", "ES_WRITE_WAIT", "ES_ONLY_MASTER", "ES_SILENT", "ES_STRANGER", "ES_SNAPSHOT"),
@@ -329,8 +329,8 @@ def test_what_an_operator_may_accept_is_narrow() -> None:
 
 def test_a_primary_that_was_lost_after_the_plan_cannot_be_accepted() -> None:
     state = cluster(shards=[*PAIR, *RED])
-    old = judge(gate_facts(state, {"red": ["dead[0]"]}), [instance("node3")], accepted=["ES_RED"])
-    new = judge(gate_facts(state, {"red": []}), [instance("node3")], accepted=["ES_RED"])
+    old = evaluate(gate_facts(state, {"red": ["dead[0]"]}), [instance("node3")], accepted=["ES_RED"])
+    new = evaluate(gate_facts(state, {"red": []}), [instance("node3")], accepted=["ES_RED"])
     assert (old.verdict, new.verdict) == (Permission.OK, Permission.REFUSE)
 
 
@@ -340,7 +340,7 @@ def test_allocation_that_this_job_switched_off_does_not_forbid_the_next_node() -
 
 
 def test_the_numbers_and_objects_are_named() -> None:
-    answer = judge(gate_facts(cluster(shards=copies("logs", 2, ("node1", None)))), [instance("node1")])
+    answer = evaluate(gate_facts(cluster(shards=copies("logs", 2, ("node1", None)))), [instance("node1")])
     (reason,) = answer.reasons
     assert reason.objects == ("logs[2]",)
     assert reason.harm == "1 of 2 copies started"
@@ -373,7 +373,7 @@ def test_a_hundred_thousand_shards_are_judged_in_seconds() -> None:
     )
     began = time.process_time()
     facts = gate_facts(state)
-    assert judge(facts, [instance("d5")]).verdict is Permission.OK
+    assert evaluate(facts, [instance("d5")]).verdict is Permission.OK
     assert time.process_time() - began < 5
     assert sum(len(b.objects) for b in facts.budgets if b.rule in ("ES_LAST_COPY", "ES_NO_REPLICA")) == 50_000
 
@@ -404,7 +404,7 @@ def test_what_is_judged_ok_takes_no_last_copy_and_no_majority(
 ) -> None:
     state, status = made
     accepted = ("ES_SILENT", "ES_RED", "ES_FLOOD", "ES_RECOVERING") if daring else ()
-    if judge(gate_facts(state), [instance(n) for n in chosen], accepted).verdict is not Permission.OK:
+    if evaluate(gate_facts(state), [instance(n) for n in chosen], accepted).verdict is not Permission.OK:
         return
     serving = {n for n in NAMES if status[n] == UP}
     taken = {n for n in chosen if status[n] in (UP, SILENT)}  # a process that the cluster still counts
@@ -426,12 +426,12 @@ def test_in_a_whole_cluster_all_that_is_safe_is_allowed(made: tuple[EsState, dic
     safe = not voters & chosen or len(voters - chosen) * 2 > len(voters)
     for number in {s.shard for s in state.shards or ()}:
         safe = safe and bool({s.node for s in state.shards or () if s.shard == number} - chosen)
-    answer = judge(gate_facts(state), [instance(n) for n in chosen])
+    answer = evaluate(gate_facts(state), [instance(n) for n in chosen])
     assert (answer.verdict is Permission.OK) == safe
 
 
 @pytest.mark.parametrize("nodes", [("node1",), THREE])
 def test_a_drain_is_suggested_only_where_another_node_may_take_the_shard(nodes: tuple[str, ...]) -> None:
-    answer = judge(gate_facts(cluster(nodes, copies("logs", 0, ["node1"])), None), [instance("node1")])
+    answer = evaluate(gate_facts(cluster(nodes, copies("logs", 0, ["node1"])), None), [instance("node1")])
     (harm,) = (r.harm for r in answer.reasons if r.rule == "ES_NO_REPLICA")
     assert ("es drain" in harm) == (len(nodes) > 1)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from bdops.components.es.leftovers import leftovers
+from bdops.components.es.leftovers import stale_settings
 from bdops.components.es.state import ClusterSettings, Coordination, EsState, Index
 from tests.unit.es.states import WATERMARKS, cluster
 
@@ -21,7 +21,7 @@ def published(**changed: Any) -> EsState:
 
 
 def test_a_cluster_without_leftovers_has_none() -> None:
-    assert leftovers(cluster()) == ()
+    assert stale_settings(cluster()) == ()
 
 
 def test_every_kind_is_named_with_its_level_and_whether_it_may_be_removed_blindly() -> None:
@@ -38,7 +38,7 @@ def test_every_kind_is_named_with_its_level_and_whether_it_may_be_removed_blindl
         ],
         coordination=Coordination(voting=("node1", "node2"), exclusions=("node3",)),
     )
-    found = {(x.object, x.key): (x.value, x.fixable) for x in leftovers(state)}
+    found = {(x.object, x.key): (x.value, x.fixable) for x in stale_settings(state)}
     assert found == {
         ("cluster", f"transient/{ENABLE}"): ("none", True),
         ("cluster", f"persistent/{ENABLE}"): ("primaries", True),

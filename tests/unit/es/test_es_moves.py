@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from bdops import sight
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.es.leftovers import THRESHOLD
 from bdops.components.es.rebalance import carry
 from bdops.components.es.rebalance.carry import Mover
@@ -111,9 +111,9 @@ def test_every_rule_of_the_gate_is_shown_by_a_case() -> None:
 def test_batches_come_large_ones_first_and_what_a_pause_undid_goes_again() -> None:
     many = [replace(MOVED, shard=n, size_bytes=n) for n in range(BATCH_MOVES + 1)]
     first, second, again = targets("prod", many, slots=2)
-    sizes = [[move.size_bytes for move in arguments_of(t, Batch).moves] for t in (first, second)]
+    sizes = [[move.size_bytes for move in step_arguments(t, Batch).moves] for t in (first, second)]
     assert min(sizes[0]) >= max(sizes[1])
-    assert set(arguments_of(again, Batch).moves) == set(many)
+    assert set(step_arguments(again, Batch).moves) == set(many)
     assert len(targets("prod", many[:1], slots=2)) == 1
 
 
@@ -123,8 +123,8 @@ def test_the_way_back_takes_what_has_come_and_the_threshold() -> None:
     steps = [step_of(target) for target in targets("prod", [MOVED, other], slots=3, threshold=raised)]
     shards = [*DONE, *copies("other", 0, ["node1", "node2"])]
     moves, threshold = way_back(cluster(shards=shards), steps)
-    assert arguments_of(moves, Batch) == Batch(moves=(MOVED.back,), slots=3)
-    assert arguments_of(threshold, Threshold) == Threshold(value=None, previous="2")
+    assert step_arguments(moves, Batch) == Batch(moves=(MOVED.back,), slots=3)
+    assert step_arguments(threshold, Threshold) == Threshold(value=None, previous="2")
 
 
 class Cluster:
@@ -203,7 +203,7 @@ def test_a_threshold_that_somebody_else_has_set_meanwhile_stays(now: str | None,
 
 def test_a_plan_that_elasticsearch_would_undo_is_refused_unless_the_threshold_is_high_enough() -> None:
     first, *later = targets("prod", [replace(MOVED, shard=n) for n in range(BATCH_MOVES + 1)], slots=1, stays_from=2.5)
-    assert [arguments_of(t, Batch).stays_from for t in (first, *later)] == [2.5, None, None]
+    assert [step_arguments(t, Batch).stays_from for t in (first, *later)] == [2.5, None, None]
     (reason,) = obstacles(cluster(shards=WAITING), [MOVED], [MOVED], stays_from=2.5)
     assert (reason.rule, reason.acceptable) == ("ES_MOVE_UNDONE", True)
     raised = ClusterSettings(defaults=WATERMARKS, persistent={THRESHOLD: "2.5"})
@@ -256,7 +256,7 @@ def test_a_primary_that_failed_is_not_taken_for_deleted() -> None:
 
 
 def test_moves_are_not_waited_for_without_end_when_no_master_answers(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(sight, "BLIND_S", 0.0)
+    monkeypatch.setattr(sight, "PROGRESS_TIMEOUT_S", 0.0)
     blind = replace(cluster(), shards=None, unread={"shards": "no master"})
     found = Cluster(cluster(), *[blind] * 5, cluster(shards=DONE))
     with pytest.raises(StateUnknown, match="no master"):

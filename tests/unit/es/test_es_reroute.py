@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.reroute import orders
 from bdops.components.es.reroute.orders import EMPTY, STALE, Order, Retry, Stores
 from bdops.components.es.state import Decision, EsState, Explanation, Repository, Snapshot, Unassigned
@@ -117,7 +117,7 @@ def test_what_is_named_wrongly_is_said(index: str, shard: int, source: str | Non
 def test_only_the_copies_that_failed_are_waited_for() -> None:
     primary, first, second = copies("logs", 0, ["node1", None, None])
     state = cluster(shards=[primary, replace(first, unassigned=FAILED), second, *copies("other", 0, ["node1", None])])
-    assert arguments_of(orders.retry_target(state), Retry).started == {"logs[0]": 2}
+    assert step_arguments(orders.retry_target(state), Retry).started == {"logs[0]": 2}
 
 
 @pytest.mark.parametrize(("second", "refused"), [("max_retry", False), ("filter", True)])

@@ -15,7 +15,7 @@ from bdops.components.es.ageing.facts import facts_of
 from bdops.components.es.ageing.steps import against_closing
 from bdops.components.es.ageing.unchanged import Translog, judge_translogs, segments_fit
 from bdops.components.es.gates import can_stop_facts, gate_facts
-from bdops.components.es.leftovers import ENABLE, leftovers
+from bdops.components.es.leftovers import ENABLE, stale_settings
 from bdops.components.es.reroute import orders
 from bdops.components.es.snapshots import policies, repository
 from bdops.components.es.snapshots.global_state import BUILT_IN, GlobalState, noted_part
@@ -24,7 +24,7 @@ from bdops.components.es.snapshots.primaries import parse_primaries
 from bdops.components.es.snapshots.restore import requests_over
 from bdops.components.es.snapshots.safety import missing_shards
 from bdops.components.es.state import ClusterSettings, EsState
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.errors import Refused, UsageError
 from bdops.jobs.losses import unrequested
 from tests.unit.es.states import GONE, REFUSED, UP, cluster, copies, instance
@@ -156,18 +156,18 @@ def test_a_wrong_clock_on_the_master_itself_is_outvoted() -> None:
     ],
 )
 def test_settings_are_not_fixable_while_a_node_is_away_or_that_is_unknown(state: EsState, fixable: bool) -> None:
-    assert [one.fixable for one in leftovers(replace(state, settings=SOMEBODYS))] == [fixable, fixable]
+    assert [one.fixable for one in stale_settings(replace(state, settings=SOMEBODYS))] == [fixable, fixable]
 
 
 def test_a_read_only_cluster_lets_no_node_stop() -> None:
-    answer = judge(gate_facts(cluster(cluster_blocks=("cluster read-only (api)",))), [instance("node2")], ())
+    answer = evaluate(gate_facts(cluster(cluster_blocks=("cluster read-only (api)",))), [instance("node2")], ())
     assert (answer.verdict, [reason.rule for reason in answer.reasons]) == (Permission.REFUSE, ["ES_READ_ONLY"])
 
 
 def test_a_job_may_restart_the_node_with_the_only_copy_that_can_stop_refuses() -> None:
     state, down = cluster(ONE_AWAY | {"node3": REFUSED}, copies("logs", 0, ["node3"])), [instance("node3")]
-    assert judge(can_stop_facts(state), down, ()).verdict is Permission.REFUSE
-    assert judge(gate_facts(state), down, ()).verdict is Permission.OK
+    assert evaluate(can_stop_facts(state), down, ()).verdict is Permission.REFUSE
+    assert evaluate(gate_facts(state), down, ()).verdict is Permission.OK
 
 
 def test_no_secret_setting_reaches_a_state_or_a_plan() -> None:

@@ -14,11 +14,11 @@ from bdops.components.es.snapshots.planning import Part, Wish, index_part, pick,
 from bdops.components.es.snapshots.replacement import SHOWN, Replacement
 from bdops.components.es.state import ClusterSettings, Index
 from bdops.errors import Refused, UsageError
-from bdops.snapshots.planning import Occasion
+from bdops.snapshots.planning import RequestInfo
 from bdops.snapshots.record import CREATE, IN_PART, SnapshotRecord
 from tests.unit.es.states import cluster
 
-ASKED = Occasion("anna", "audit", datetime(2026, 3, 1, 4, 5, 6, tzinfo=UTC))
+ASKED = RequestInfo("anna", "audit", datetime(2026, 3, 1, 4, 5, 6, tzinfo=UTC))
 
 
 def record(id: str, *indices: str, day: int = 1, half: tuple[str, ...] = ()) -> SnapshotRecord:

@@ -9,9 +9,9 @@ import pytest
 
 from bdops.components.flink.state import DRILL_MARK, NO_LEADER, Checkpoint, Failure, FlinkState, JobManager, Pressure
 from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.why import Causes, Explained, matching, problems_of
+from bdops.core.why import CauseGraph, Explanation, find_problems, matching
 from bdops.registry import causation
-from bdops.snapshots.standing import SnapshotStanding
+from bdops.snapshots.standing import SnapshotStatus
 from tests.unit.flink.kit import BUSY, HEALTHY, IDLE, LEADER, OTHER_IDLE, STANDBY, cluster, job, results, wrong
 
 OOPS = Failure(age_s=30, cause="IllegalStateException: oops")
@@ -20,9 +20,9 @@ WAITING = job(tasks_running=2, tasks_waiting=2, in_state_s=30)
 OLD = Checkpoint(id=7, age_s=400, took_s=1)
 
 
-def saved(hours: float, failed: str | None = None) -> dict[str, SnapshotStanding]:
+def saved(hours: float, failed: str | None = None) -> dict[str, SnapshotStatus]:
     at = HEALTHY.taken_at - timedelta(hours=hours)
-    return {"orders": SnapshotStanding(folder="/list", good=1, newest="orders-1", newest_at=at, failed=failed)}
+    return {"orders": SnapshotStatus(folder="/list", good=1, newest="orders-1", newest_at=at, failed=failed)}
 
 
 CASES = {
@@ -66,7 +66,7 @@ CASES = {
     "an old one": (cluster(savepoints=saved(30)), {"SAVEPOINT_AGE": "warning"}),
     "the last one failed": (cluster(savepoints=saved(2, "disk full")), {"SAVEPOINT_AGE": "warning"}),
     "their list cannot be read": (
-        cluster(savepoints={"orders": SnapshotStanding(folder="/list", error="stale handle")}),
+        cluster(savepoints={"orders": SnapshotStatus(folder="/list", error="stale handle")}),
         {"SAVEPOINT_AGE": "unknown", "SAVEPOINT_PROVED_AGE": "unknown"},
     ),
 }
@@ -85,11 +85,11 @@ def test_a_wrong_password_says_nothing_of_the_cluster() -> None:
 
 
 def chain(state: FlinkState, target: str, *others: CheckResult) -> list[str]:
-    def codes(one: Explained) -> list[str]:
+    def codes(one: Explanation) -> list[str]:
         return [one.code, *(codes(one.because[0]) if one.because else [])]
 
-    problems = problems_of((*results(state), *others))
-    return codes(Causes(problems, causation()).explain(matching(problems, target))[0])
+    problems = find_problems((*results(state), *others))
+    return codes(CauseGraph(problems, causation()).explain(matching(problems, target))[0])
 
 
 def critical(code: str, object: str) -> CheckResult:

@@ -9,7 +9,7 @@ import pytest
 from bdops.components.flink import restart
 from bdops.components.flink.gates import gate_facts
 from bdops.components.flink.state import Checkpoint, ExpectedServer, FlinkState
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.core.plan import steps_in_waves
 from tests.unit.flink.kit import BUSY, HEALTHY, IDLE, LEADER, ORDERS, OTHER_IDLE, STANDBY, cluster, job
 
@@ -59,12 +59,12 @@ CASES = [
 
 @pytest.mark.parametrize(("state", "going", "rules"), CASES)
 def test_the_gate_names_these_rules(state: FlinkState, going: list[str], rules: list[str]) -> None:
-    assert [reason.rule.removeprefix("FLINK_") for reason in judge(gate_facts(state), going).reasons] == rules
+    assert [reason.rule.removeprefix("FLINK_") for reason in evaluate(gate_facts(state), going).reasons] == rules
 
 
 def test_nobody_waits_for_a_job_that_was_not_steady_before() -> None:
     state = cluster(job(state="RESTARTING"))
-    assert judge(gate_facts(state, restart.baseline(state)["wounded"]), [IDLE]).reasons == ()
+    assert evaluate(gate_facts(state, restart.baseline(state)["wounded"]), [IDLE]).reasons == ()
 
 
 def test_the_job_moves_once_and_the_leader_is_last() -> None:
@@ -86,11 +86,11 @@ def test_the_job_moves_once_and_the_leader_is_last() -> None:
 )
 def test_the_leader_is_back_when_each_job_has_its_state(after: FlinkState, waits_for: str) -> None:
     assert ORDERS.id in restart.baseline(HEALTHY)["jobs"]
-    assert restart.back(after, LEADER, "restart", restart.baseline(HEALTHY)).waiting_for == waits_for
+    assert restart.verify_started(after, LEADER, "restart", restart.baseline(HEALTHY)).waiting_for == waits_for
 
 
 def test_on_yarn_flink_does_not_hold_up_the_maintenance_of_a_resourcemanager() -> None:
     server = ExpectedServer(name="prod/flink/rm1/resourcemanager", host="rm1", role="resourcemanager")
     state = cluster(expected=(server,), taskmanagers=None)
-    assert judge(gate_facts(state), [server.name]).reasons == ()
+    assert evaluate(gate_facts(state), [server.name]).reasons == ()
     assert restart.targets(state, [server.name], "stop") == ()

@@ -19,11 +19,11 @@ import pytest
 from bdops.components.flink import parse
 from bdops.components.flink.cluster import FlinkCluster
 from bdops.components.flink.leader import address_in
-from bdops.components.flink.log_lines import MESSAGES
+from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.read import read_state, with_instances
 from bdops.components.flink.state import FlinkState, TaskManager
 from bdops.components.flink.yarn_cluster import cluster_of
-from bdops.core.log_messages import why_ended
+from bdops.core.log_messages import find_exit_cause
 from bdops.core.model import Deployment
 from bdops.errors import Unreachable
 from bdops.inventory.load import load_inventory
@@ -250,7 +250,7 @@ def test_a_server_that_ends_again_and_again_is_explained_by_its_last_run() -> No
     start = "03:47:{} INFO Starting StandaloneSessionClusterEntrypoint (Version: 2.3.0, Scala: 2.12)"
     thrown = "Caused by: java.lang.IllegalStateException: Application ID is missing in the recovered job result."
     lines = [line for second in (11, 22, 33) for line in (start.format(second), thrown)]
-    found = why_ended(each_once(lines), MESSAGES)
+    found = find_exit_cause(each_once(lines), LOG_RULES)
     assert found is not None
     assert "ends each new leader" in found[0].means
 

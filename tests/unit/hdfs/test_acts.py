@@ -18,7 +18,7 @@ from bdops.components.hdfs.read import Server, read_exactly, read_journalnode, r
 from bdops.components.hdfs.settings import HdfsRules, Settings
 from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import BlockCounts, BlockSurvey, HdfsState
-from bdops.core.actor import Borrowed
+from bdops.core.actor import Override
 from bdops.core.model import Deployment, Host, Instance
 from bdops.core.plan import Step
 from bdops.errors import OperationFailed
@@ -54,15 +54,15 @@ class Told:
         self.said.append(text)
         self.timeout_s = 0.0
 
-    def borrow(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
+    def record_override(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
         raise AssertionError("nothing is borrowed")
 
-    def borrowed(self, object: str, key: str) -> Borrowed | None:
+    def override(self, object: str, key: str) -> Override | None:
         return None
 
     def pause_if_due(self) -> None: ...
 
-    def give_back(self, object: str, key: str) -> None:
+    def release_override(self, object: str, key: str) -> None:
         raise AssertionError("nothing is borrowed")
 
 

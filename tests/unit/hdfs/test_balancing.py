@@ -20,7 +20,7 @@ from bdops.components.hdfs.balancing.uneven import Aim, arrived, obstacles, unev
 from bdops.components.hdfs.state import ExpectedInstance, HdfsState
 from bdops.core.plan import Step
 from bdops.errors import OperationFailed, Refused, StateUnknown
-from bdops.hosts.acts import ActState
+from bdops.hosts.acts import DetachedState
 from tests.unit.hdfs.test_states import state_of
 
 MB = 1 << 20
@@ -145,12 +145,14 @@ def ran(state: HdfsState, monkeypatch: pytest.MonkeyPatch, ends: Sequence[tuple[
     counted: list[bool] = []
     left, states = iter(ends), [state]
 
-    def run(*_: object, small_blocks: bool) -> ActState:
+    def run(*_: object, small_blocks: bool) -> DetachedState:
         counted.append(small_blocks)
         status, output = next(left)
         if output == "even":
             states.append(replace(state, datanodes=(state.datanodes or ())[:3]))
-        return ActState(state="lost" if status is None else "ended", started=True, exit_status=status, output=output)
+        return DetachedState(
+            state="lost" if status is None else "ended", started=True, exit_status=status, output=output
+        )
 
     monkeypatch.setattr(Balancer, "_run", run)
     monkeypatch.setattr(balancer, "SETTLE_S", 0.0)

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.hdfs.decommission import leaving, replication
 from bdops.components.hdfs.decommission.hosts_files import COMBINED_CLASS, PROVIDER, hosts_file
 from bdops.components.hdfs.decommission.leaving import Leaver, Leaving, still, targets
@@ -32,10 +32,16 @@ from bdops.components.hdfs.state import (
     WantedCopies,
 )
 from bdops.components.hdfs.state import Leaving as HowFar
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.core.plan import TAKEN_DOWN, Step
 from bdops.errors import OperationFailed, Refused, StateUnknown, Unreachable, UsageError
-from bdops.hadoop.hosts_text import ends_of_rest, out_of_service, readmitted, with_out, without_out
+from bdops.hadoop.hosts_text import (
+    add_exclusions,
+    maintenance_expiry_times,
+    parse_exclusions,
+    readmitted,
+    remove_exclusions,
+)
 from tests.answers import check_of
 from tests.unit.hdfs.test_states import state_of
 
@@ -163,27 +169,27 @@ ALONE = '[{"hostName": "b", "adminState": "DECOMMISSIONED"}]'
 
 def test_names_are_added_to_what_is_there_and_taken_out_of_it() -> None:
     before = "a b # old ones\nc"
-    after = with_out(before, ["10.0.0.1:9866"], combined=False)
+    after = add_exclusions(before, ["10.0.0.1:9866"], combined=False)
     assert after == "a b # old ones\nc\n10.0.0.1:9866\n"
-    assert set(out_of_service(after, 0)) == {"a", "b", "c", "10.0.0.1:9866"}
-    assert without_out(after, {"10.0.0.1:9866"}) == before + "\n"
-    assert without_out(after, {"b", "c"}) == "a # old ones\n10.0.0.1:9866\n"
-    assert without_out(before, {"d"}) == before
+    assert set(parse_exclusions(after, 0)) == {"a", "b", "c", "10.0.0.1:9866"}
+    assert remove_exclusions(after, {"10.0.0.1:9866"}) == before + "\n"
+    assert remove_exclusions(after, {"b", "c"}) == "a # old ones\n10.0.0.1:9866\n"
+    assert remove_exclusions(before, {"d"}) == before
 
 
 @pytest.mark.parametrize("before", ["", "[]", LISTED])
 def test_the_json_file_gets_an_entry_of_its_own(before: str) -> None:
-    after = with_out(before, ["10.0.0.1:9866"], combined=True)
+    after = add_exclusions(before, ["10.0.0.1:9866"], combined=True)
     entry = {"hostName": "10.0.0.1", "port": 9866, "adminState": "DECOMMISSIONED"}
     assert json.loads(after) == [*json.loads(before or "[]"), entry]
-    assert json.loads(without_out(after, {"10.0.0.1:9866"})) == json.loads(before or "[]")
+    assert json.loads(remove_exclusions(after, {"10.0.0.1:9866"})) == json.loads(before or "[]")
 
 
 def test_maintenance_gets_a_new_end_and_no_second_entry() -> None:
-    first = with_out("", ["10.0.0.1:9866"], combined=True, until=100.5)
-    again = with_out(first, ["10.0.0.1:9866"], combined=True, until=200)
+    first = add_exclusions("", ["10.0.0.1:9866"], combined=True, until=100.5)
+    again = add_exclusions(first, ["10.0.0.1:9866"], combined=True, until=200)
     assert [e["maintenanceExpireTimeInMS"] for text in (first, again) for e in json.loads(text)] == [100500, 200000]
-    assert out_of_service(again, 199) == {"10.0.0.1:9866": "IN_MAINTENANCE"}
+    assert parse_exclusions(again, 199) == {"10.0.0.1:9866": "IN_MAINTENANCE"}
     assert json.loads(readmitted(again, {"10.0.0.1:9866"})) == []
 
 
@@ -196,7 +202,7 @@ def test_who_serves_again_is_still_listed_where_others_are() -> None:
 def test_a_text_that_hdfs_would_not_read_is_left_alone() -> None:
     for text in ("[1]", "[", '[{"adminState": "NORMAL"}]', '{"hostName": "a"}\n{"hostName": "b"}'):
         with pytest.raises(ValueError):
-            out_of_service(text, 0)
+            parse_exclusions(text, 0)
 
 
 def test_the_file_is_the_one_that_the_namenode_reads() -> None:
@@ -221,7 +227,7 @@ def test_a_datanode_is_found_by_all_its_names(healthy: HdfsState) -> None:
 
 def test_the_datanodes_of_a_host_leave_and_nothing_else(healthy: HdfsState) -> None:
     (target,) = targets(healthy, ["prod/hdfs/node1/namenode", "prod/hdfs/node1/datanode"], "decommission")
-    assert arguments_of(target, Leaving) == Leaving(datanodes=(NODES[1],))
+    assert step_arguments(target, Leaving) == Leaving(datanodes=(NODES[1],))
     with pytest.raises(UsageError):
         targets(healthy, ["prod/hdfs/node1/namenode"], "decommission")
     without = replace(healthy, datanodes=())
@@ -252,7 +258,7 @@ def test_a_dead_one_is_stopped_only_where_its_host_is_there(healthy: HdfsState) 
     for state in (dead, forgotten):
         (drain,) = targets_with_stop(state, [FOURTH], lambda _: "its host is away")
         assert "left as it is: its host is away" in drain.note
-    wish = arguments_of(drain, Leaving)
+    wish = step_arguments(drain, Leaving)
     assert still(forgotten, wish.datanodes, forgotten=wish.forgotten) is None
 
 
@@ -261,7 +267,7 @@ def test_the_copies_on_a_decommissioned_datanode_are_no_reason_to_keep_it(health
         assert state.survey is not None
         single = (SingleCopies(address=NODES[4], blocks=1, files=("/one",), being_written=being_written),)
         facts = gate_facts(replace(state, survey=replace(state.survey, single=single)), {"low_redundancy": -1})
-        return {r.rule for r in judge(facts, [FOURTH, "prod/hdfs/node1/datanode"]).reasons if FOURTH in r.instances}
+        return {r.rule for r in evaluate(facts, [FOURTH, "prod/hdfs/node1/datanode"]).reasons if FOURTH in r.instances}
 
     assert rules(healthy) == {"HDFS_SINGLE_COPY", "HDFS_UNDER_REPLICATED", "HDFS_RACKS"}
     done = with_datanode(healthy, 4, admin_state="decommissioned")
@@ -271,7 +277,7 @@ def test_the_copies_on_a_decommissioned_datanode_are_no_reason_to_keep_it(health
 
 def test_the_plan_holds_against_a_stop_only_what_the_decommission_does_not_mend(healthy: HdfsState) -> None:
     def rules(state: HdfsState) -> set[str]:
-        return {r.rule for r in judge(gate_facts(state), [FOURTH]).reasons}
+        return {r.rule for r in evaluate(gate_facts(state), [FOURTH]).reasons}
 
     assert healthy.survey is not None
     single = (SingleCopies(address=NODES[4], blocks=1, files=("/one",), being_written=1),)
@@ -419,8 +425,8 @@ def test_the_proof_counts_on_the_lowered_files_alone(healthy: HdfsState) -> None
 
 
 def test_the_end_of_a_maintenance_is_read_from_the_hosts_file() -> None:
-    text = with_out(with_out("[]", ["Dn1:9866"], combined=True, until=1000.5), ["dn2:9866"], combined=True)
-    assert (ends_of_rest(text), ends_of_rest("dn1\n")) == ({"dn1:9866": 1000.5}, {})
+    text = add_exclusions(add_exclusions("[]", ["Dn1:9866"], combined=True, until=1000.5), ["dn2:9866"], combined=True)
+    assert (maintenance_expiry_times(text), maintenance_expiry_times("dn1\n")) == ({"dn1:9866": 1000.5}, {})
 
 
 @pytest.mark.parametrize(

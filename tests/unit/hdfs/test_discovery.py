@@ -11,7 +11,7 @@ import pytest
 
 from bdops.components.hdfs import discovery
 from bdops.core.discovery import Discovery
-from bdops.inventory.discovered import Named, asked
+from bdops.inventory.discovered import SeedAddress, seed_instance
 
 NODES = {
     "dn1.example:9866": {"xferaddr": "10.0.0.1:9866", "infoAddr": "10.0.0.1:9864", "infoSecureAddr": "10.0.0.1:9865"}
@@ -37,8 +37,8 @@ def told(monkeypatch: pytest.MonkeyPatch, conf: Mapping[str, str], server: str, 
     web.configuration.return_value = conf
     web.bean.return_value = ({"LiveNodes": json.dumps(NODES)}, 0)
     monkeypatch.setattr(discovery.doors, "web", lambda *_, **__: web)
-    named = Named.of("hdfs", server)
-    return discovery.discover(asked(named, given), 5)
+    named = SeedAddress.of("hdfs", server)
+    return discovery.discover(seed_instance(named, given), 5)
 
 
 @pytest.mark.parametrize(

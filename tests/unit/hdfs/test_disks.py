@@ -19,8 +19,8 @@ from bdops.components.hdfs.disks.rules import badly_mounted, folder_of, last_cop
 from bdops.components.hdfs.site import with_values
 from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import BlockState, DataNodeProbe, DataNodeState, VolumeState
-from bdops.core.actor import Borrowed
-from bdops.hadoop.site_text import values_in
+from bdops.core.actor import Override
+from bdops.hadoop.site_text import parse_site_xml
 from tests.unit.hdfs.test_states import state_of
 
 GB = 1 << 30
@@ -148,7 +148,7 @@ SITE = """<?xml version="1.0" encoding="UTF-8"?>
 def test_a_value_is_changed_and_nothing_else() -> None:
     assert with_values(SITE, {"a": "x&y"}) == SITE.replace(">1<", ">x&amp;y<")
     added = with_values(SITE, {"b": "2", "empty": "3"})
-    assert values_in(added) == {"a": "1", "empty": "3", "b": "2"}
+    assert parse_site_xml(added) == {"a": "1", "empty": "3", "b": "2"}
     assert with_values(with_values(SITE, {"b": "2"}), {"b": None}) == SITE
 
 
@@ -161,5 +161,5 @@ def test_a_file_that_is_not_understood_is_left_alone() -> None:
 
 def test_streams_that_somebody_has_changed_since_stay() -> None:
     previous, ours = json.dumps([None, "6", "2"]), json.dumps(["8", "16", "8"])
-    loan = Borrowed(component="hdfs", object="nn", key="k", previous=previous, value=ours)
+    loan = Override(component="hdfs", object="nn", key="k", previous=previous, value=ours)
     assert put_back(dict(zip(KEYS, ("8", "16", "50"), strict=True)), loan) == {KEYS[0]: None, KEYS[1]: "6"}

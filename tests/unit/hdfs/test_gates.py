@@ -22,7 +22,7 @@ from bdops.components.hdfs.state import (
     Pending,
     RollingUpgrade,
 )
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.core.waves import largest_safe_set
 from tests.unit.hdfs.test_states import DATA, state_of
 
@@ -32,7 +32,7 @@ CASES = json.loads((DATA / "gates.json").read_text())
 @pytest.mark.parametrize("case", CASES, ids=lambda c: c["name"])
 def test_a_stop_is_judged_as_it_should_be(case: dict[str, Any], tmp_path: Path) -> None:
     facts = gate_facts(state_of(case["set"], tmp_path), case.get("baseline"))
-    answer = judge(facts, [f"prod/hdfs/{name}" for name in case["stop"]], case.get("accept", ()))
+    answer = evaluate(facts, [f"prod/hdfs/{name}" for name in case["stop"]], case.get("accept", ()))
     assert (answer.verdict.value, sorted({r.rule for r in answer.reasons})) == (case["verdict"], sorted(case["rules"]))
     if "objects" in case:
         assert sorted(o for r in answer.reasons for o in r.objects) == sorted(case["objects"])
@@ -45,7 +45,7 @@ def test_every_rule_is_shown_by_some_case_and_described() -> None:
 
 def test_a_state_with_nothing_in_it_lets_nothing_go() -> None:
     state = HdfsState(cluster="prod", taken_at=datetime.now(UTC))
-    assert judge(gate_facts(state), ["prod/hdfs/node1/datanode"]).verdict is Permission.UNKNOWN
+    assert evaluate(gate_facts(state), ["prod/hdfs/node1/datanode"]).verdict is Permission.UNKNOWN
 
 
 def test_300000_degraded_blocks_on_300_datanodes_are_judged_in_seconds() -> None:

@@ -30,7 +30,7 @@ from bdops.components.hdfs.state import (
     SingleCopies,
     ZkfcState,
 )
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.core.waves import Candidate, largest_safe_set, plan_waves
 from tests.sampling import examples
 
@@ -282,7 +282,7 @@ EVERYTHING = settings(max_examples=examples(500), deadline=None, suppress_health
 def test_nothing_that_a_gate_lets_go_takes_anything_with_it(world: World, data: st.DataObject) -> None:
     facts = gate_facts(state_of(world))
     candidates = data.draw(st.sets(st.sampled_from(sorted(facts.names)), min_size=1, max_size=4))
-    if judge(facts, candidates).verdict is Permission.OK:
+    if evaluate(facts, candidates).verdict is Permission.OK:
         event("judged ok")
         assert harm(world, candidates, single_too=True) == []
 
@@ -293,7 +293,7 @@ def test_what_the_operator_accepts_costs_that_and_nothing_else(world: World, dat
     facts = gate_facts(state_of(world))
     accepted = ("HDFS_SINGLE_COPY", "HDFS_SURVEY", "HDFS_SILENT", "HDFS_MISSING")
     candidates = data.draw(st.sets(st.sampled_from(sorted(facts.names)), min_size=1, max_size=4))
-    if len(world.namenodes) > 1 and judge(facts, candidates, accepted).verdict is Permission.OK:
+    if len(world.namenodes) > 1 and evaluate(facts, candidates, accepted).verdict is Permission.OK:
         event("judged ok")
         assert harm(world, candidates, single_too=False) == []
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.hadoop.hosts_text import out_of_service, readmitted, with_out, without_out
+from bdops.hadoop.hosts_text import add_exclusions, parse_exclusions, readmitted, remove_exclusions
 
 DATANODE = "10.0.0.1:9866"
 NAMES = {DATANODE, "10.0.0.1", "dn1", "dn1:9866"}
@@ -33,12 +33,12 @@ def allowed(text: str) -> set[str]:
 @pytest.mark.parametrize("entries", FILES)
 def test_fields_survive_leaving_an_abort_and_a_return(entries: list[dict[str, Any]], until: float | None) -> None:
     before = json.dumps(entries)
-    out = with_out(before, [DATANODE], combined=True, until=until, aliases={DATANODE: NAMES})
+    out = add_exclusions(before, [DATANODE], combined=True, until=until, aliases={DATANODE: NAMES})
     assert_fields_kept(out)
-    assert out_of_service(out, 10) == {DATANODE: "IN_MAINTENANCE" if until else "DECOMMISSIONED"}
-    for back in (without_out(out, {DATANODE}), readmitted(out, NAMES)):
+    assert parse_exclusions(out, 10) == {DATANODE: "IN_MAINTENANCE" if until else "DECOMMISSIONED"}
+    for back in (remove_exclusions(out, {DATANODE}), readmitted(out, NAMES)):
         assert_fields_kept(back)
-        assert not out_of_service(back, 10)
+        assert not parse_exclusions(back, 10)
         assert bool(allowed(back) & NAMES) == bool(allowed(back)) == bool(allowed(before))
 
 

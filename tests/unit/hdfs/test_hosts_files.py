@@ -16,7 +16,7 @@ import pytest
 from bdops.arguments import as_json
 from bdops.components.hdfs.decommission.hosts_files import HostsFile, HostsFiles
 from bdops.components.hdfs.decommission.leaving import Leaver, Leaving
-from bdops.core.actor import Borrowed
+from bdops.core.actor import Override
 from bdops.core.plan import Step
 from bdops.hosts.outcomes import Completed
 from tests.unit.hdfs.test_states import state_of
@@ -56,13 +56,13 @@ class Files(HostsFiles):
 class Ledger:
     """What a job's engine gives its acts, with what they have borrowed."""
 
-    loans: dict[tuple[str, str], Borrowed] = field(default_factory=dict)
+    loans: dict[tuple[str, str], Override] = field(default_factory=dict)
 
-    def borrowed(self, object: str, key: str) -> Borrowed | None:
+    def override(self, object: str, key: str) -> Override | None:
         return self.loans.get((object, key))
 
-    def borrow(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
-        self.loans[object, key] = Borrowed(component="hdfs", object=object, key=key, previous=previous, value=value)
+    def record_override(self, object: str, key: str, *, previous: str | None, value: str | None) -> None:
+        self.loans[object, key] = Override(component="hdfs", object=object, key=key, previous=previous, value=value)
 
 
 def taken_out(file: Path, state: Any, for_s: float | None) -> Ledger:

@@ -17,7 +17,7 @@ from bdops.components.hdfs.node_blocks import NodeBlocks, covers_all_volumes
 from bdops.components.hdfs.node_survey import require_listable
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.state import BlockState, HdfsState
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.errors import StateUnknown
 from tests.sampling import examples
 from tests.unit.hdfs import test_gates_random as model
@@ -53,7 +53,7 @@ def surveyed(
 
 
 def rules(state: HdfsState, *accepted: str) -> dict[str, tuple[str, ...]]:
-    return {r.rule: r.objects for r in judge(gate_facts(state), [NODE1], accepted).reasons}
+    return {r.rule: r.objects for r in evaluate(gate_facts(state), [NODE1], accepted).reasons}
 
 
 @settings(max_examples=examples(300), deadline=None, suppress_health_check=[HealthCheck.too_slow])
@@ -71,9 +71,9 @@ def test_a_stop_that_passes_loses_no_block(world: model.World, data: st.DataObje
     wanted = {block.block.blockId: b.wanted for block, b in zip(blocks, world.blocks, strict=True)}
     state = surveyed(replace(walked, datanodes=datanodes), {f"dn-{n}" for n in numbers}, blocks, wanted)
     stopping, facts = {world.datanode(n) for n in numbers}, gate_facts(state)
-    if judge(facts, stopping, ["HDFS_SILENT", "HDFS_MISSING"]).verdict is Permission.OK:
+    if evaluate(facts, stopping, ["HDFS_SILENT", "HDFS_MISSING"]).verdict is Permission.OK:
         assert model.harm(world, stopping, single_too=True) == []
-    if judge(facts, stopping, ["HDFS_SILENT", "HDFS_MISSING", "HDFS_SINGLE_COPY"]).verdict is Permission.OK:
+    if evaluate(facts, stopping, ["HDFS_SILENT", "HDFS_MISSING", "HDFS_SINGLE_COPY"]).verdict is Permission.OK:
         assert model.harm(world, stopping, single_too=False) == []
 
 
@@ -81,8 +81,8 @@ def test_a_datanode_with_healthy_blocks_may_stop_and_an_unexamined_one_may_not(t
     state = surveyed(state_of({}, tmp_path), {"dn-1"}, [listed(1, 1, 2, 3), listed(2, 1, 4)], {})
     other = ["prod/hdfs/node2/datanode"]
     assert rules(state) == {}
-    assert judge(gate_facts(state), other, ["HDFS_SURVEY"]).verdict is Permission.UNKNOWN
-    assert judge(gate_facts(state, {}), other).verdict is Permission.WAIT
+    assert evaluate(gate_facts(state), other, ["HDFS_SURVEY"]).verdict is Permission.UNKNOWN
+    assert evaluate(gate_facts(state, {}), other).verdict is Permission.WAIT
 
 
 def test_single_replicas_are_all_counted_and_the_first_are_named(tmp_path: Path) -> None:

@@ -10,7 +10,7 @@ import pytest
 from bdops.components.hdfs import restart as order
 from bdops.components.hdfs.actor import HdfsActor
 from bdops.components.hdfs.gates import gate_facts
-from bdops.components.hdfs.progress import back, baseline, failed_over, shut_down, takes_edits
+from bdops.components.hdfs.progress import baseline, failed_over, shut_down, takes_edits, verify_started
 from bdops.components.hdfs.settings import HdfsRules, Settings
 from bdops.components.hdfs.standing import HdfsView
 from bdops.core.model import Deployment
@@ -46,7 +46,7 @@ def waiting(view: HdfsView, name: str, act: str, before: dict[str, Any] | None =
     if act == "failover":
         found = failed_over(view, step)
     else:
-        found = acts.get(act, back)(view, step.name, before)
+        found = acts.get(act, verify_started)(view, step.name, before)
     assert found.done == (not found.waiting_for)
     return found.waiting_for
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.hdfs.snapshots.calls import Entry
 from bdops.components.hdfs.usage import emptying
 from bdops.components.hdfs.usage.gentle import NO_TIME, REST, Gentle
@@ -80,7 +80,7 @@ def test_current_is_deleted_later_only_as_the_plan_found_it() -> None:
 
     def planned(heap: Heap) -> emptying.Emptying:
         target = emptying.target(Trash(user="a", path=path, heaps=(heap,)), seen, checkpoint=False)
-        return arguments_of(target, emptying.Emptying)
+        return step_arguments(target, emptying.Emptying)
 
     args, uncounted = planned(then), replace(then, names=None, space_bytes=None)
     assert emptying.change(args, then) is None

@@ -32,9 +32,9 @@ from bdops.components.hive.state import (
 from bdops.components.hive.state_database import Blocker, DatabaseState
 from bdops.components.hive.waits import behind_a_lock, has_no_job
 from bdops.core.checks import run_checks
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.core.plan import STOP_TAKES_S
-from bdops.core.why import Causes, problems_of
+from bdops.core.why import CauseGraph, find_problems
 from bdops.errors import OperationFailed, StateUnknown, UsageError
 from bdops.readings.state_file import load_state
 
@@ -140,7 +140,7 @@ def test_a_silent_web_port_is_unknown_and_never_zero() -> None:
 
 def test_a_lock_in_the_database_explains_all_that_hangs() -> None:
     state = replace(changed(HEALTHY, M1, M2, S3, S4, **HANGS), database=LOCKED)
-    causes = Causes(problems_of(run_checks(COMPONENT.checks, state, component="hive")), COMPONENT.causation)
+    causes = CauseGraph(find_problems(run_checks(COMPONENT.checks, state, component="hive")), COMPONENT.causation)
     for symptom in causes.explain(causes.symptoms()):
         chain = (symptom.code, symptom.because[0].code, symptom.because[0].because[0].code)
         assert chain == ("HIVE_SERVER_DOWN", "HIVE_METASTORE_DOWN", "HIVE_DATABASE")
@@ -162,7 +162,7 @@ def test_a_lock_in_the_database_explains_all_that_hangs() -> None:
     ],
 )
 def test_what_may_go_down(state: HiveState, going: tuple[str, ...], rules: set[str]) -> None:
-    assert {reason.rule for reason in judge(gate_facts(state), going).reasons} == rules
+    assert {reason.rule for reason in evaluate(gate_facts(state), going).reasons} == rules
 
 
 @pytest.mark.parametrize(
@@ -180,7 +180,7 @@ def test_what_may_go_down(state: HiveState, going: tuple[str, ...], rules: set[s
 )
 def test_a_metastore_waits_for_long_ddl(sql: str, state: str, elapsed_s: float, waits: bool) -> None:
     busy = changed(HEALTHY, S4, queries=(Query(id="q", state=state, sql=sql, elapsed_s=elapsed_s),))
-    told = {name: [(r.rule, r.verdict.value) for r in judge(gate_facts(busy), [name]).reasons] for name in (M1, S4)}
+    told = {name: [(r.rule, r.verdict.value) for r in evaluate(gate_facts(busy), [name]).reasons] for name in (M1, S4)}
     assert told == {M1: [("HIVE_DDL_RUNS", "wait")] * waits, S4: []}
 
 

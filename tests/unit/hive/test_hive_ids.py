@@ -6,12 +6,12 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.hive.log_lines import MESSAGES
+from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.read_ids import Sight, apart
 from bdops.components.hive.read_load import in_use
 from bdops.components.hive.state_database import DatabaseLoad, IdCounter
 from bdops.core.checks import Severity
-from bdops.core.log_evidence import LogEnd, of_one_that_runs
+from bdops.core.log_evidence import LogTail, running_server_evidence
 from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import result
 from tests.unit.hive.test_hive import HEALTHY
@@ -53,8 +53,8 @@ def test_an_idle_member_of_a_galera_cluster_does_not_show_who_uses_it(members: i
 
 def test_a_missing_right_is_known_in_a_metastore_that_runs() -> None:
     line = "2026-12-31T05:00:00,000 ERROR [pool-1] retry.SqlRetryHandler: permission denied for sequence TXNS_seq"
-    log = LogEnd(server="one", system="hive", lines=(line,) * 3)
-    (said,) = of_one_that_runs(log, MESSAGES, is_blamed=False, serves=True, others_run=True)
+    log = LogTail(server="one", system="hive", lines=(line,) * 3)
+    (said,) = running_server_evidence(log, LOG_RULES, is_blamed=False, serves=True, others_run=True)
     assert said.means == "its user in the database lacks a right"
 
 
@@ -74,4 +74,4 @@ def test_another_spelling_is_no_other_setting(key: str, values: str, differ: boo
 
 def test_a_frequent_warning_does_not_hide_the_others() -> None:
     lines = ["WARN [main] the cleaner is off", *["WARN [main] a pool is small"] * 3]
-    assert "the cleaner is off" in str(log_report(lines, MESSAGES).facts["_advice"])
+    assert "the cleaner is off" in str(log_report(lines, LOG_RULES).facts["_advice"])

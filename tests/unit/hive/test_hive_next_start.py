@@ -16,7 +16,7 @@ from bdops.components.hive.settings import Database
 from bdops.components.hive.standing import VERIFIES
 from bdops.components.hive.state import Discovery, SiteFile
 from bdops.components.hive.state_database import DatabaseState
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from tests.unit.hive.test_hive import GONE, HEALTHY, M1, M2, S3, S4, changed, found
 
 FILE = SiteFile(name=M2, path="/etc/hive/conf/hive-site.xml")
@@ -72,7 +72,7 @@ def test_a_final_value_wins_over_a_later_one() -> None:
 def test_the_url_is_compared_with_the_inventory(url: str, verdict: str, noted: bool) -> None:
     file = parsed(FILE, site_xml({URL: url}), Database(address="db"), None, {"node1": "db"})
     facts = gate_facts(replace(HEALTHY, site_files=(file, replace(file, name=S4))))
-    assert [judge(facts, {one}).verdict.value for one in (M2, S4)] == [verdict, "ok"]
+    assert [evaluate(facts, {one}).verdict.value for one in (M2, S4)] == [verdict, "ok"]
     assert ("ConnectionURL" in facts.notes[M2], "secret" in repr(file)) == (noted, False)
 
 
@@ -116,17 +116,17 @@ def test_what_only_java_can_parse_is_not_called_broken(text: str, broken: bool) 
 def test_a_login_of_bdops_that_fails_may_be_that_of_the_metastore(error: str, login: Any, verdict: str) -> None:
     database = DatabaseState(where="db", failure="ours", error=error)
     facts = gate_facts(replace(HEALTHY, database=database, site_files=(replace(FILE, login=login),)))
-    assert [judge(facts, {one}).verdict.value for one in (M2, S4)] == [verdict, "ok"]
+    assert [evaluate(facts, {one}).verdict.value for one in (M2, S4)] == [verdict, "ok"]
     assert "its database (bdops does not get in)" in facts.notes[M2]
 
 
 def test_a_broken_file_holds_only_a_server_that_serves() -> None:
     state = replace(HEALTHY, site_files=(replace(FILE, name=S4, broken="it is not valid XML"),))
-    assert [judge(gate_facts(state), {one}).verdict.value for one in (S3, S4)] == ["ok", "refuse"]
+    assert [evaluate(gate_facts(state), {one}).verdict.value for one in (S3, S4)] == ["ok", "refuse"]
     assert found(state) == {"NEXT_START": "warning"}
     for failure in ("refused", "silent", "error"):
         down = changed(state, S4, **{**GONE, "failure": failure})
-        assert judge(gate_facts(down), {S4}).verdict.value == "ok"
+        assert evaluate(gate_facts(down), {S4}).verdict.value == "ok"
         assert "not valid XML" in gate_facts(down).notes[S4]
         assert "not valid XML" in next(consequences(down, {S4}, "restart", 60))
         assert found(down)["NEXT_START"] == "warning"
@@ -134,7 +134,7 @@ def test_a_broken_file_holds_only_a_server_that_serves() -> None:
 
 def test_what_was_not_read_is_not_ok() -> None:
     gone = replace(HEALTHY, site_files=(replace(FILE, error="No such file"),), schema_versions=("4.0.0",))
-    assert (found(gone), judge(gate_facts(gone), {M2}).verdict.value) == ({"NEXT_START": "unknown"}, "unknown")
+    assert (found(gone), evaluate(gate_facts(gone), {M2}).verdict.value) == ({"NEXT_START": "unknown"}, "unknown")
     assert found(replace(HEALTHY, unread={"site_files": "no answer in time"})) == {"NEXT_START": "unknown"}
     assert found(changed(HEALTHY, M1, M2, S3, S4, conf={}))["SERVERS_DIFFER"] == "unknown"
     assert "SERVERS_DIFFER" not in found(changed(HEALTHY, M2, S4, **GONE))
@@ -143,7 +143,7 @@ def test_what_was_not_read_is_not_ok() -> None:
 def verdict_with(database: DatabaseState, file: SiteFile = FILE, versions: tuple[str, ...] | None = None) -> str:
     state = changed(HEALTHY, M2, settings={VERIFIES: "true"})
     state = replace(state, database=database, site_files=(file,), schema_versions=versions)
-    return judge(gate_facts(state), [M2]).verdict.value
+    return evaluate(gate_facts(state), [M2]).verdict.value
 
 
 @pytest.mark.parametrize(
@@ -171,7 +171,7 @@ def test_the_role_of_another_program_holds_no_stop() -> None:
 
 
 def test_a_metastore_that_was_too_slow_to_tell_its_settings_is_not_stopped() -> None:
-    assert judge(gate_facts(changed(HEALTHY, M2, conf_is_late=True)), [M2]).verdict.value == "unknown"
+    assert evaluate(gate_facts(changed(HEALTHY, M2, conf_is_late=True)), [M2]).verdict.value == "unknown"
 
 
 def test_a_namespace_that_is_not_there_is_no_reason_to_restart() -> None:
@@ -185,7 +185,7 @@ def test_one_server_behind_two_addresses_is_not_counted_twice(other_start: int, 
     for name, start in ((S3, 1), (S4, other_start)):
         bean = {"name": "java.lang:type=Runtime", "Name": "1@hive", "StartTime": start}
         state = changed(state, name, metrics=parse.metrics({"beans": [bean]}))
-    assert judge(gate_facts(state), [S3]).verdict.value == verdict
+    assert evaluate(gate_facts(state), [S3]).verdict.value == verdict
 
 
 @pytest.mark.parametrize(
@@ -198,4 +198,4 @@ def test_one_server_behind_two_addresses_is_not_counted_twice(other_start: int, 
 )
 def test_one_metastore_under_two_names_is_not_counted_twice(other: tuple[str, ...], verdict: str) -> None:
     state = changed(changed(HEALTHY, M1, names=("balancer:9083", "10.0.0.1:9083")), M2, names=other)
-    assert judge(gate_facts(state), [M1]).verdict.value == verdict
+    assert evaluate(gate_facts(state), [M1]).verdict.value == verdict

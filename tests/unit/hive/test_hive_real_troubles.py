@@ -25,8 +25,8 @@ from bdops.components.hive.state import (
 )
 from bdops.components.hive.timeline import slow_steps
 from bdops.core.checks import Severity, run_checks
-from bdops.core.gate import Permission, judge
-from bdops.core.why import Causes, problems_of
+from bdops.core.gate import Permission, evaluate
+from bdops.core.why import CauseGraph, find_problems
 from bdops.readings.state_file import load_state
 from tests.contract.cli import bdops
 from tests.field.test_reports_hive_doris import result
@@ -53,7 +53,7 @@ def test_why_leads_to_the_cause(name: str, said: str, tmp_path) -> None:
 
 
 def test_a_server_that_only_waits_for_a_slow_metastore_is_not_taken_for_down() -> None:
-    answer = judge(gate_facts(saved("slow-database")), {"prod/hive/node3/hiveserver2"})
+    answer = evaluate(gate_facts(saved("slow-database")), {"prod/hive/node3/hiveserver2"})
     assert answer.verdict is Permission.UNKNOWN
 
 
@@ -78,7 +78,7 @@ def test_the_list_of_queries_tells_who_waits_for_a_lock() -> None:
 
 def test_why_leads_from_a_waiting_statement_to_the_holder_of_the_lock() -> None:
     state = aged(replace(saved("drop-waits-for-a-reader"), transactions=None), 700)
-    causes = Causes(problems_of(run_checks(COMPONENT.checks, state, component="hive")), CAUSATION)
+    causes = CauseGraph(find_problems(run_checks(COMPONENT.checks, state, component="hive")), CAUSATION)
     (late,) = causes.explain(one for one in causes.problems if one.code == "HIVE_QUERY_AGE")
     assert (len(late.objects), "waiting for a lock on ck.l" in late.detail) == (3, True)
     assert [(cause.code, cause.objects) for cause in late.because] == [("HIVE_LOCKS", ("ck.l",))]

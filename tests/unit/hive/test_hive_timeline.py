@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.log_lines import MESSAGES
+from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.timeline import slow_steps
 from bdops.render.logs import log_report
 
@@ -81,5 +81,5 @@ def test_the_table_of_a_terminal_is_read() -> None:
     ],
 )
 def test_the_summary_is_read(line: str, words: str) -> None:
-    (row,) = log_report([line], MESSAGES, "hive").tables[0].rows
+    (row,) = log_report([line], LOG_RULES, "hive").tables[0].rows
     assert words in row["means"]

@@ -9,12 +9,12 @@ import pytest
 from bdops.components.hive import standing
 from bdops.components.hive.gates import gate_facts
 from bdops.components.hive.state import Discovery, HiveState, Server
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from tests.unit.hive.test_hive import HANGS, HEALTHY, M2, S3, S4, changed
 
 
 def verdict(state: HiveState, name: str, *accepted: str) -> str:
-    return judge(gate_facts(state), [name], accepted).verdict.value
+    return evaluate(gate_facts(state), [name], accepted).verdict.value
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from bdops.core.model import Host
-from bdops.hosts.javas import Java, read_javas, strangers
+from bdops.hosts.javas import JavaProcess, read_java_processes, unmanaged_processes
 from bdops.hosts.ssh import SshPool
 from tests.contract.cli import Ran, bdops
 from tests.sshd import running_sshd
@@ -54,19 +54,22 @@ def test_a_java_is_a_stranger_unless_a_known_process_is_it_or_started_it(
     no_java = start("java", "org.example.Script", program=Path("/bin/sh"))
     with SshPool([host]) as pool:
 
-        def mine() -> list[Java]:
+        def mine() -> list[JavaProcess]:
             ours = {known, by_class, by_jar, no_java}
-            return [j for j in read_javas(pool, host, timeout_s=60) if ours & {j.pid, *j.parents}]
+            return [j for j in read_java_processes(pool, host, timeout_s=60) if ours & {j.pid, *j.parents}]
 
         # Between its fork and its exec a child looks like its parent.
         javas = eventually(lambda: found if len(found := mine()) == 4 else None, 60)
-    assert {j.pid: j.name for j in strangers(javas, {known}, ())} == {by_class: "HRegionServer", by_jar: "agent.jar"}
+    assert {j.pid: j.name for j in unmanaged_processes(javas, {known}, ())} == {
+        by_class: "HRegionServer",
+        by_jar: "agent.jar",
+    }
 
 
 def test_a_container_that_outlived_its_nodemanager_is_known_by_its_unit() -> None:
-    container = Java(pid=7, user="yarn", name="YarnChild", parents=(1,), unit="nodemanager.service")
-    assert strangers([container], {5}, ["nodemanager"]) == []
-    assert strangers([container], {5}, ["datanode"]) == [container]
+    container = JavaProcess(pid=7, user="yarn", name="YarnChild", parents=(1,), unit="nodemanager.service")
+    assert unmanaged_processes([container], {5}, ["nodemanager"]) == []
+    assert unmanaged_processes([container], {5}, ["datanode"]) == [container]
 
 
 def maintain(host: Host, folder: Path, pid: int | None, *words: str) -> Ran:

@@ -9,7 +9,7 @@ import pytest
 from bdops.components.host import read
 from bdops.components.host.state import ObservedHost
 from bdops.core.model import Cluster, Host, Ssh
-from bdops.hosts.ssh import MAX_CONNECTS, turns_s
+from bdops.hosts.ssh import MAX_CONNECTS, queue_time_s
 from tests.unit.hosts.test_ssh import Silent
 
 
@@ -30,7 +30,7 @@ def ssh_of(ssh: Ssh, number: int) -> Ssh:
 
 @pytest.mark.parametrize(("hosts", "expected_s"), [(3, 0), (32, 0), (33, 10), (100, 10), (1000, 100)])
 def test_many_hosts_get_more_time(hosts: int, expected_s: float) -> None:
-    assert turns_s(hosts, 10.0) == expected_s
+    assert queue_time_s(hosts, 10.0) == expected_s
 
 
 def test_a_connection_is_closed_when_its_host_has_answered(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -14,12 +14,12 @@ import pytest
 
 from bdops.components.host.script import HostAnswer, host_script, parse_answer
 from bdops.core.model import Service
-from bdops.hosts.services import status_questions
+from bdops.hosts.services import status_queries
 from bdops.hosts.ssh import MAX_OUTPUT_BYTES
 
 
 def run(data_dirs: Sequence[str], services: dict[str, Service] | None = None) -> HostAnswer:
-    questions = status_questions(services or {})
+    questions = status_queries(services or {})
     script = host_script(data_dirs, questions)
     done = subprocess.run(["sh"], input=script, capture_output=True, text=True, timeout=30, check=False)
     assert done.stderr == ""
@@ -97,7 +97,7 @@ def test_a_command_that_reads_its_input_gets_none() -> None:
 
 
 def test_what_the_output_lacks_is_unknown() -> None:
-    questions = status_questions({"i": command("true")})
+    questions = status_queries({"i": command("true")})
     whole = "@clock\n1700000000.25\n@dir 0\n@bytes\nhead\n/dev/x 100 50 40 56% /data\n@service 0\n@exit 0\n"
     answer = parse_answer(whole, ["/data/a", "/data/b"], questions)
     assert answer.clock_s == 1700000000.25
@@ -150,7 +150,7 @@ def test_a_mount_that_never_answers_hides_nothing_else(tmp_path: Path, monkeypat
 
 def test_a_service_manager_that_hangs_makes_no_dead_mount() -> None:
     """It took all the time there was, and the disks were not told; or the one asked for last was said to be dead."""
-    questions = status_questions({"x": command("sleep", "20")})
+    questions = status_queries({"x": command("sleep", "20")})
     argv = ["sh", "-c", host_script(["/"], questions)]
     with subprocess.Popen(argv, stdout=subprocess.PIPE, text=True, start_new_session=True) as process:
         assert process.stdout
@@ -183,7 +183,7 @@ def test_the_last_mount_on_a_point_says_whether_it_is_read_only(modes: list[str]
 def test_thousands_of_mounts_push_nothing_out_of_the_output(tmp_path: Path) -> None:
     pods = "".join(f"tmpfs /var/lib/kubelet/pods/{n:0150} tmpfs rw,relatime 0 0\n" for n in range(8000))
     (tmp_path / "mounts").write_text(f"{pods}/dev/x / ext4 ro,relatime 0 0\nx /proc x ro 0 0\nx /proc x rw 0 0\n")
-    paths, questions = ["/", "/proc"], status_questions({"x": command("true")})
+    paths, questions = ["/", "/proc"], status_queries({"x": command("true")})
     script = host_script(paths, questions).replace("/proc/mounts", str(tmp_path / "mounts"))
     said = subprocess.run(["sh"], input=script, capture_output=True, text=True, timeout=30, check=True).stdout
     answer = parse_answer(said[:MAX_OUTPUT_BYTES].replace(str(tmp_path / "mounts"), "/proc/mounts"), paths, questions)

@@ -16,7 +16,7 @@ from typing import TypeVar
 import pytest
 
 from bdops.hosts import act_scripts
-from bdops.hosts.acts import PIECE_BYTES, Answer, parse_act
+from bdops.hosts.acts import PIECE_BYTES, Answer, parse_detached
 
 DEADLINE_S = 30.0
 T = TypeVar("T")
@@ -43,7 +43,7 @@ class Shell:
 
     def read(self, act: str, first: int = 0) -> Answer:
         said = self.run(act_scripts.READ, str(self.work), act, str(first))
-        found = parse_act(said)
+        found = parse_detached(said)
         assert found, said
         return found
 
@@ -290,5 +290,5 @@ def test_a_folder_that_cannot_be_made_is_told(shell: Shell, tmp_path: Path) -> N
 
 def test_a_piece_that_is_cut_short_ends_the_output() -> None:
     answer = b"@act running 1 \n@output 0 3\nabc\n@output 3 100\nde\n"
-    assert parse_act(answer) == ("running", True, None, [(0, b"abc")])
-    assert parse_act(b"/bin/false: no shell") is None
+    assert parse_detached(answer) == ("running", True, None, [(0, b"abc")])
+    assert parse_detached(b"/bin/false: no shell") is None

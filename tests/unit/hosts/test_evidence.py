@@ -7,7 +7,7 @@ from pathlib import Path
 
 from bdops.commands.playbook import _files
 from bdops.core.model import Instance, Service
-from bdops.hosts.evidence import gather
+from bdops.hosts.evidence import collect_diagnostics
 from bdops.hosts.ssh import SshPool
 from tests.sshd import own_address, running_sshd
 
@@ -22,7 +22,7 @@ def test_files_with_the_same_name_are_all_kept(tmp_path: Path, eventually: Calla
     service = Service(manager="commands", pid=("false",), files=files)
     with running_sshd(tmp_path, own_address(63), eventually) as host, SshPool([host]) as pool:
         instance = Instance(cluster="c", component="zk", host=host, roles=frozenset(), settings=None, service=service)
-        texts = gather(pool, instance, lines=5, stacks=False).texts
+        texts = collect_diagnostics(pool, instance, lines=5, stacks=False).texts
     assert (texts["zoo.cfg"], "c/log.txt" in texts.get("log.txt", "")) == ("c/zoo.cfg\n", False)
     archive = dict(_files({"look": {"instances": [{"instance": "n1", "texts": texts}]}}))
     assert {f"{name}\n" for name in NAMES} <= set(archive.values())

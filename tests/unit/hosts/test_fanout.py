@@ -11,15 +11,15 @@ import pytest
 
 from bdops.core.model import Host
 from bdops.errors import ExitCode, NotAuthorised, OperationFailed, Unreachable
-from bdops.hosts.fanout import Interrupted, Recipient, counts, exit_code, fan_out
+from bdops.hosts.fanout import FanOutTarget, Interrupted, counts, exit_code, fan_out
 
 
-def targets(count: int) -> list[Recipient]:
-    return [Recipient(f"n{i}", Host(name=f"n{i}", address="127.0.0.1")) for i in range(count)]
+def targets(count: int) -> list[FanOutTarget]:
+    return [FanOutTarget(f"n{i}", Host(name=f"n{i}", address="127.0.0.1")) for i in range(count)]
 
 
-def outcomes(batches: Sequence[Sequence[Recipient]], errors: dict[str, Exception], **more: bool) -> list[str]:
-    def work(target: Recipient) -> str:
+def outcomes(batches: Sequence[Sequence[FanOutTarget]], errors: dict[str, Exception], **more: bool) -> list[str]:
+    def work(target: FanOutTarget) -> str:
         if target.name in errors:
             raise errors[target.name]
         return target.name
@@ -28,7 +28,7 @@ def outcomes(batches: Sequence[Sequence[Recipient]], errors: dict[str, Exception
 
 
 def test_results_come_in_the_hosts_order_whatever_ends_first() -> None:
-    def work(target: Recipient) -> str:
+    def work(target: FanOutTarget) -> str:
         time.sleep(0.05 if target.name == "n0" else 0)
         return target.name
 
@@ -39,7 +39,7 @@ def test_so_many_are_at_work_at_once_and_no_more() -> None:
     lock, gate = threading.Lock(), threading.Barrier(3, timeout=20)
     now, most = 0, 0
 
-    def work(_: Recipient) -> None:
+    def work(_: FanOutTarget) -> None:
         nonlocal now, most
         with lock:
             now += 1
@@ -76,7 +76,7 @@ def test_a_value_may_be_a_failure() -> None:
     ],
 )
 def test_failed_and_unreachable_end_in_different_codes(errors: dict[str, Exception], code: ExitCode) -> None:
-    def work(target: Recipient) -> None:
+    def work(target: FanOutTarget) -> None:
         if target.name in errors:
             raise errors[target.name]
 
@@ -93,7 +93,7 @@ def test_a_bug_is_no_result() -> None:
 def test_an_interrupt_tells_who_still_runs_and_begins_nobody_else() -> None:
     release, begun = threading.Event(), list[str]()
 
-    def work(target: Recipient) -> str:
+    def work(target: FanOutTarget) -> str:
         begun.append(target.name)
         if target.name == "n0":
             return "done"

@@ -17,7 +17,7 @@ from bdops.components.zk.client.session import LOGIN_FAILED
 from bdops.core.model import Kerberos
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
 from bdops.hosts import gss, kerberos
-from bdops.hosts.kerberos import KerberosLogin, host_names, kdc_door, refusal
+from bdops.hosts.kerberos import KerberosLogin, host_names, kdc_endpoint, refusal
 from bdops.hosts.keytab import principals
 from bdops.lab import kdc
 from bdops.lab.lab import Lab
@@ -110,12 +110,12 @@ def test_of_several_names_the_one_that_the_kdc_knows(realm: Lab) -> None:
 
 def test_the_door_of_the_kdc(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     """It needs no server: who can get no ticket has no other door to go to."""
-    enter = kdc_door(settings(realm)).enter
+    enter = kdc_endpoint(settings(realm)).probe
     assert enter
     assert enter(10) == "there is a ticket"
     monkeypatch.setenv("KRB5CCNAME", f"FILE:{realm.folder}/no-cache")
     for changes, why in (({"keytab": None}, "no Kerberos ticket"), ({"keytab": "/nowhere"}, "keytab cannot be used")):
-        enter = kdc_door(settings(realm, **changes)).enter
+        enter = kdc_endpoint(settings(realm, **changes)).probe
         assert enter
         with pytest.raises(BdopsError, match=why):
             enter(10)
@@ -126,7 +126,7 @@ def test_the_door_of_the_kdc_for_whoever_ran_kinit(realm: Lab, tmp_path: Path, m
     cache = f"FILE:{tmp_path}/cache"
     monkeypatch.setenv("KRB5CCNAME", cache)
     kinit(realm, cache, lifetime_s=60)
-    enter = kdc_door(settings(realm, principal=None, keytab=None)).enter
+    enter = kdc_endpoint(settings(realm, principal=None, keytab=None)).probe
     assert enter
     assert enter(10) == "there is a ticket"
     server = int((kdc.folder(realm) / "kdc.pid").read_text())

@@ -12,13 +12,13 @@ from bdops.components.host.component import COMPONENT
 from bdops.components.host.read import read_state
 from bdops.components.kafka.component import COMPONENT as KAFKA
 from bdops.components.kafka.host_volumes import with_sizes
-from bdops.components.kafka.log_lines import MESSAGES
+from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.state import KafkaState, LogDir
 from bdops.components.zk.host_files import read_files
 from bdops.core.checks import run_checks
 from bdops.core.model import Cluster
 from bdops.errors import ConfigError, Unreachable
-from bdops.hosts.evidence import gather
+from bdops.hosts.evidence import collect_diagnostics
 from bdops.hosts.service_acts import log_tail, service_of
 from bdops.hosts.ssh import NONE, SshPool
 from bdops.inventory.load import load_inventory
@@ -68,7 +68,9 @@ def test_what_cannot_be_read_is_not_said_to_be_no_restart(tmp_path: Path) -> Non
         tmp_path, INVENTORY.replace("ssh: none", "ssh: {port: 1}").replace(", service: {unit: kafka}", "")
     )
     with SshPool(()) as pool:
-        seen = [gather(pool, c.deployments[0].instances[0], lines=5, stacks=True) for c in (managed, unnamed)]
+        seen = [
+            collect_diagnostics(pool, c.deployments[0].instances[0], lines=5, stacks=True) for c in (managed, unnamed)
+        ]
     assert [e.missing for e in seen] == [
         {"log.txt": "cannot be read: its host takes no logins (`ssh: none`)"},
         {"log.txt": "cannot be read: the inventory has no `service` of it"},
@@ -91,7 +93,7 @@ def test_a_host_that_says_how_to_log_in_takes_logins(tmp_path: Path) -> None:
 def test_who_names_services_all_the_same_is_not_told_of_each_host_that_it_cannot_be_asked(tmp_path: Path) -> None:
     text = INVENTORY.replace("k2: {ssh: {port: 22}}", "k2: ")
     (kafka,) = cluster_of(tmp_path, text).deployments
-    assert read_logs(kafka, {i.name for i in kafka.instances}, MESSAGES, timeout_s=5) == ()
+    assert read_logs(kafka, {i.name for i in kafka.instances}, LOG_RULES, timeout_s=5) == ()
     assert read_files(kafka, timeout_s=5) is None
 
 

@@ -22,7 +22,7 @@ from bdops.hosts.services import (
     pid_argv,
     restart_argv,
     start_argv,
-    status_questions,
+    status_queries,
     statuses,
     stop_argv,
 )
@@ -33,7 +33,7 @@ OWN = Service(manager="commands", start=("run", "it"), stop=("end", "it"), statu
 
 
 def state_of(service: Service, output: str, exit_status: int = 0) -> tuple[str, int | None]:
-    (question,) = status_questions({"i": service})
+    (question,) = status_queries({"i": service})
     status = statuses(question, exit_status, output)["i"]
     return status.state, status.pid
 
@@ -48,7 +48,7 @@ def test_units_of_one_manager_are_asked_for_in_one_command() -> None:
         "f": OWN,
         "g": OWN,
     }
-    questions = status_questions(services)
+    questions = status_queries(services)
     assert [tuple(q.services) for q in questions] == [("a", "b"), ("c", "d"), ("e",), ("f",), ("g",)]
     assert questions[0].argv == ("supervisorctl", "-c", "/etc/s.conf", "status", "kafka", "zookeeper")
     assert questions[1].argv[:2] == ("systemctl", "show")
@@ -58,7 +58,7 @@ def test_units_of_one_manager_are_asked_for_in_one_command() -> None:
 
 def test_sudo_never_asks_for_a_password() -> None:
     sudo = Service(manager="systemd", unit="kafka", sudo=True)
-    assert status_questions({"i": sudo})[0].argv[:4] == ("sudo", "-n", "--", "systemctl")
+    assert status_queries({"i": sudo})[0].argv[:4] == ("sudo", "-n", "--", "systemctl")
     assert start_argv(sudo) == ("sudo", "-n", "--", "systemctl", "start", "--", "kafka")
 
 
@@ -168,7 +168,7 @@ def test_a_unit_is_found_by_its_alias() -> None:
 
 def test_what_failed_is_told_in_systemds_words() -> None:
     output = "Id=kafka.service\nLoadState=loaded\nActiveState=failed\nSubState=failed\nResult=oom-kill\nMainPID=0"
-    (question,) = status_questions({"i": UNIT})
+    (question,) = status_queries({"i": UNIT})
     assert statuses(question, 0, output)["i"].detail == "failed (failed), result oom-kill"
 
 
@@ -179,7 +179,7 @@ def test_a_status_command_tells_by_its_exit_status(exit_status: int, state: str)
 
 @pytest.mark.parametrize("service", [SUPERVISED, UNIT, OWN])
 def test_a_manager_that_could_not_be_asked_is_unknown_with_its_words(service: Service) -> None:
-    (question,) = status_questions({"i": service})
+    (question,) = status_queries({"i": service})
     status = statuses(question, 1, "sudo: a password is required\n")["i"]
     assert (status.state, status.detail) == ("unknown", "sudo: a password is required")
     assert statuses(question, 127, "sh: 1: supervisorctl: not found")["i"].state == "unknown"
@@ -212,7 +212,7 @@ def test_the_sudoers_of_the_documentation_are_what_is_called() -> None:
     (alias,) = re.findall(r"^Cmnd_Alias BDOPS = (.*?[^\\])$", page.replace("\\\n", ""), re.MULTILINE)
     shown = {re.sub(r"\\(.)", r"\1", command).strip() for command in re.split(r"(?<!\\),", alias)}
     kafka = replace(UNIT, unit="kafka.service", sudo=True)
-    (question,) = status_questions({"kafka": kafka})
+    (question,) = status_queries({"kafka": kafka})
     called = [question.argv, log_argv(kafka, LOG_LINES), *(f(kafka) for f in (start_argv, stop_argv, restart_argv))]
     assert {argv[:3] for argv in called} == {("sudo", "-n", "--")}
     assert shown == {f"/usr/bin/{' '.join(argv[3:])}" for argv in called}

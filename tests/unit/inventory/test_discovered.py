@@ -13,11 +13,11 @@ from bdops.components.es.discovery import found as es_node
 from bdops.components.kafka.discovery import controllers_of
 from bdops.components.zk.discovery import found as zk_member
 from bdops.components.zk.state import Member
-from bdops.core.discovery import Discovery, FoundServer
+from bdops.core.discovery import DiscoveredServer, Discovery
 from bdops.errors import ConfigError, ExitCode, UsageError
 from bdops.inventory import discovered
-from bdops.inventory.discovered import Named, asked, inventory_text
-from bdops.inventory.given import given_settings
+from bdops.inventory.discovered import SeedAddress, inventory_text, seed_instance
+from bdops.inventory.given import parse_cli_settings
 from bdops.inventory.load import load_inventory
 from bdops.registry import COMPONENTS, settings
 
@@ -31,9 +31,9 @@ def written(found: dict[str, Discovery], tmp_path: Path, **given: dict[str, Any]
     return yaml.safe_load(text)["clusters"]["prod"], loaded.clusters[0]
 
 
-def brokers(*names: str) -> list[FoundServer]:
+def brokers(*names: str) -> list[DiscoveredServer]:
     return [
-        FoundServer(address=name, roles=("broker",), settings={"node_id": n, "port": 9092}, rack=f"r{n % 2}")
+        DiscoveredServer(address=name, roles=("broker",), settings={"node_id": n, "port": 9092}, rack=f"r{n % 2}")
         for n, name in enumerate(names, start=1)
     ]
 
@@ -56,7 +56,7 @@ def test_hosts_of_the_same_first_name_keep_their_domains(tmp_path: Path) -> None
 
 
 def test_two_systems_on_one_host_share_it(tmp_path: Path) -> None:
-    zk = [FoundServer(address="10.0.0.1", roles=("participant",), settings={"myid": 1, "client_port": 2181})]
+    zk = [DiscoveredServer(address="10.0.0.1", roles=("participant",), settings={"myid": 1, "client_port": 2181})]
     section, cluster = written(
         {
             "kafka": Discovery(servers=brokers("10.0.0.1", "10.0.0.2")),
@@ -87,25 +87,25 @@ def test_an_ipv6_address_has_a_name(tmp_path: Path) -> None:
     ],
 )
 def test_how_a_server_is_named(text: str, host: str, port: int | None, tls: bool) -> None:
-    named = Named.of("es", text)
+    named = SeedAddress.of("es", text)
     assert (named.host, named.port, named.tls) == (host, port, tls)
 
 
 @pytest.mark.parametrize("text", ["", ":9092", "kafka1:x", "https://"])
 def test_what_is_no_address(text: str) -> None:
     with pytest.raises(UsageError, match="no HOST:PORT"):
-        Named.of("kafka", text)
+        SeedAddress.of("kafka", text)
 
 
 def test_settings_are_those_of_the_inventory() -> None:
-    given = given_settings(["kafka.security.protocol=SASL_SSL", "kafka.security.sasl.password.env=PASSWORD"])
-    instance = asked(Named.of("kafka", "kafka1:9094"), given["kafka"])
+    given = parse_cli_settings(["kafka.security.protocol=SASL_SSL", "kafka.security.sasl.password.env=PASSWORD"])
+    instance = seed_instance(SeedAddress.of("kafka", "kafka1:9094"), given["kafka"])
     assert (instance.host.address, instance.settings.port) == ("kafka1", 9094)
     assert instance.settings.security.sasl.password.env == "PASSWORD"
     with pytest.raises(ConfigError, match="protocl"):
-        asked(Named.of("kafka", "kafka1"), given_settings(["kafka.security.protocl=SSL"])["kafka"])
+        seed_instance(SeedAddress.of("kafka", "kafka1"), parse_cli_settings(["kafka.security.protocl=SSL"])["kafka"])
     with pytest.raises(UsageError, match="no COMPONENT"):
-        given_settings(["security.protocol=SSL"])
+        parse_cli_settings(["security.protocol=SSL"])
 
 
 @pytest.mark.parametrize(
@@ -133,7 +133,7 @@ def test_a_node_of_opensearch() -> None:
 
 
 def test_a_member_that_listens_on_every_address_has_its_own() -> None:
-    server = asked(Named.of("zk", "zk3"), {})
+    server = seed_instance(SeedAddress.of("zk", "zk3"), {})
     everywhere = Member(id=1, address="zk1:2888:3888", client="0.0.0.0:2182")
     assert (zk_member(everywhere, server).address, zk_member(everywhere, server).settings["client_port"]) == (
         "zk1",
@@ -144,15 +144,18 @@ def test_a_member_that_listens_on_every_address_has_its_own() -> None:
 
 
 def test_members_tell_the_port_without_tls() -> None:
-    server = asked(Named.of("zk", "https://zk1:2281"), {})
+    server = seed_instance(SeedAddress.of("zk", "https://zk1:2281"), {})
     member = Member(id=1, address="zk1:2888:3888", client="0.0.0.0:2181")
     assert zk_member(member, server).settings["client_port"] == 2281
 
 
 def test_servers_that_share_a_host_are_all_there(tmp_path: Path) -> None:
-    controller = FoundServer(address="k1.x", roles=("controller",), settings={"node_id": 101, "controller_port": 9093})
+    controller = DiscoveredServer(
+        address="k1.x", roles=("controller",), settings={"node_id": 101, "controller_port": 9093}
+    )
     nodes = [
-        FoundServer(address="k1.x", roles=("data",), settings={"port": p, "transport_port": p + 100}) for p in (1, 2)
+        DiscoveredServer(address="k1.x", roles=("data",), settings={"port": p, "transport_port": p + 100})
+        for p in (1, 2)
     ]
     found = {"kafka": Discovery(servers=[*brokers("k1.x", "k2.x"), controller]), "es": Discovery(servers=nodes)}
     _, cluster = written(found, tmp_path)
@@ -168,8 +171,8 @@ def test_servers_that_share_a_host_are_all_there(tmp_path: Path) -> None:
 def test_what_is_written_is_valid_and_has_the_tls_that_was_asked_with(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    answer = [FoundServer(address="es1", roles=("data",), settings={"port": 9200})]
-    monkeypatch.setattr(discovered, "discovered", lambda *_, **__: Discovery(servers=answer))
+    answer = [DiscoveredServer(address="es1", roles=("data",), settings={"port": 9200})]
+    monkeypatch.setattr(discovered, "discover_from_seed", lambda *_, **__: Discovery(servers=answer))
     assert run(["inventory", "init", "--es", "https://es1:9200"]) == 0
     assert yaml.safe_load(capsys.readouterr().out)["clusters"]["prod"]["components"]["es"]["tls"] == {}
     assert run(["inventory", "init", "--es", "es1", "--name", "a b"]) == ExitCode.USAGE

@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from bdops.errors import BdopsError
-from bdops.inventory.discovered import Named, discovered, inventory_text, require_valid
+from bdops.inventory.discovered import SeedAddress, discover_from_seed, inventory_text, require_valid
 from tests import servers
 from tests.answers import deployment_of
 from tests.unit.flink.kit import ANSWERS
@@ -25,7 +25,7 @@ def found(system: str, pages: dict[str, Any], secured_in: Path | None = None) ->
     ca, tls = servers.certificate(secured_in) if secured_in else (None, None)
     given = {"tls": {"ca": str(ca)}} if ca else {}
     with servers.serving(servers.http({page: json.dumps(said) for page, said in pages.items()}), tls=tls) as port:
-        told = discovered(Named(component=system, host=HERE, port=port), given, timeout_s=20)
+        told = discover_from_seed(SeedAddress(component=system, host=HERE, port=port), given, timeout_s=20)
     text = inventory_text("prod", {system: told}, {system: given})
     require_valid(text, [system])
     return yaml.safe_load(text)["clusters"]["prod"]["components"][system], text

@@ -18,14 +18,14 @@ import pytest
 
 from bdops.core.actor import (
     DONE,
-    Act,
-    ActContext,
-    ActTable,
-    BaseActor,
-    Borrowed,
-    Leftover,
+    Action,
+    ActionContext,
+    ActionTable,
+    BaseDriver,
+    Override,
     Progress,
     RestartRules,
+    StaleSetting,
     Ticket,
     pending,
 )
@@ -35,12 +35,12 @@ from bdops.core.model import Host, Instance, Service, Ssh
 from bdops.core.plan import EMPTY, Plan, Step, Target, steps_in_waves
 from bdops.core.quorum import Quorum
 from bdops.hosts.processes import ProcessIdentity, ServiceProcess
-from bdops.hosts.service_acts import as_data
+from bdops.hosts.service_acts import process_to_data
 from bdops.hosts.services import ServiceStatus
 from bdops.jobs import steps
 from bdops.jobs.control import Control
 from bdops.jobs.executor import Limits, Outcome, execute
-from bdops.jobs.fold import fold
+from bdops.jobs.fold import replay
 from bdops.jobs.journal import Event, Journal
 from bdops.jobs.run import Run
 
@@ -117,7 +117,7 @@ class Seen:
     unread: Mapping[str, str] = field(default_factory=dict)
 
 
-class SimActor(BaseActor):
+class SimActor(BaseDriver):
     component = "sim"
     rules = RestartRules(
         gate_timeout_s=2, interval_s=0.001, verify_timeout_s=2, act_timeout_s=5, stable_reads=2
@@ -161,14 +161,16 @@ class SimActor(BaseActor):
     def consequences(self, state: Seen, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return ()
 
-    def back(self, state: Seen, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: Seen, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         return DONE if step.instance in state.serving else pending("it serves")
 
-    def actions(self, step: Step) -> ActTable:
+    def actions(self, step: Step) -> ActionTable:
         return {
-            "off": lambda: Act(self._off, self._is_off, each_run=True, abandon=lambda _: f"it is {self.world.setting}"),
-            EMPTY: lambda: Act(self._off),
-            "on": lambda: Act(self._on, lambda *_: DONE),
+            "off": lambda: Action(
+                self._off, self._is_off, once_per_run=True, abandon=lambda _: f"it is {self.world.setting}"
+            ),
+            EMPTY: lambda: Action(self._off),
+            "on": lambda: Action(self._on, lambda *_: DONE),
         }
 
     def effects(self) -> Mapping[str, Effect]:
@@ -177,24 +179,24 @@ class SimActor(BaseActor):
     def _is_off(self, state: Seen, step: Step, baseline: Mapping[str, Any]) -> Progress:
         return DONE if state.setting == "primaries" else pending("the setting")
 
-    def _off(self, step: Step, context: ActContext) -> None:
+    def _off(self, step: Step, context: ActionContext) -> None:
         self.world.require_life()
-        context.borrow(*SETTING, previous=self.world.setting, value="primaries")
+        context.record_override(*SETTING, previous=self.world.setting, value="primaries")
         self.world.before_setting()
         self.world.setting = "primaries"
 
-    def _on(self, step: Step, context: ActContext) -> None:
+    def _on(self, step: Step, context: ActionContext) -> None:
         self.world.require_life()
-        context.give_back(*SETTING)
+        context.release_override(*SETTING)
 
-    def restore(self, borrowed: Borrowed) -> None:
+    def restore(self, override: Override) -> None:
         self.world.require_life()
-        self.world.setting = borrowed.previous
+        self.world.setting = override.previous
 
-    def leftovers(self, state: Seen) -> tuple[Leftover, ...]:
+    def stale_settings(self, state: Seen) -> tuple[StaleSetting, ...]:
         return ()
 
-    def clear(self, leftover: Leftover) -> None:
+    def clear(self, leftover: StaleSetting) -> None:
         return None
 
     def close(self) -> None:
@@ -236,7 +238,7 @@ class MortalJournal(Journal):
 def simulated_services(world: World) -> Iterator[None]:
     """The host's side: a restart that was begun is finished there, whoever has died meanwhile."""
 
-    def act(pool: Any, instance: Instance, name: str, act_id: str, **_: Any) -> None:
+    def act(pool: Any, instance: Instance, name: str, action_id: str, **_: Any) -> None:
         world.require_life()
         if name in ("stop", "restart"):
             world.stop(instance.name)
@@ -274,7 +276,7 @@ def plan_of(world: World, verb: str = "restart", **more: Any) -> Plan:
         waves=steps_in_waves("sim", targets, actor.gate(state, {}), **more),
         made_at="2026-12-01T00:00:00+00:00",
         by="test",
-        processes={n: None if p is None else as_data(identity(p)) for n, p in numbers.items()},
+        processes={n: None if p is None else process_to_data(identity(p)) for n, p in numbers.items()},
     )
 
 
@@ -310,10 +312,10 @@ def run_of(world: World, plan: Plan, journal: Journal, control: Control | None =
         job_id="job",
         plan=plan,
         journal=journal,
-        state=fold(journal.events),
+        state=replay(journal.events),
         lease=SimLease(),  # type: ignore[arg-type]
         pool=None,  # type: ignore[arg-type]
-        actors={"sim": SimActor(world)},
+        drivers={"sim": SimActor(world)},
         instances={name: instance_of(name) for name in world.names},
         control=control or Control(),
     )

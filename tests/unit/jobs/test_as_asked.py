@@ -15,11 +15,11 @@ from types import SimpleNamespace
 import pytest
 
 from bdops.cli.changes import run_planned, store
-from bdops.cli.paused import went_on
-from bdops.cli.rolling import window_s
+from bdops.cli.paused import resume_if_paused
+from bdops.cli.rolling import window_seconds
 from bdops.cli.session import Session
-from bdops.cli.site import opened_site
-from bdops.core.board import Owner
+from bdops.cli.site import open_site
+from bdops.core.board import LeaseOwner
 from bdops.core.plan import Plan
 from bdops.errors import BdopsError, ExitCode
 from bdops.jobs.executor import Limits
@@ -53,12 +53,12 @@ def planned(world: World, site: Site) -> Plan:
     return replace(plan, waves=tuple(zip(steps)), inventory=inventory)
 
 
-def restart(actor: SimActor, session: Session, between: str | None = None) -> None:
-    limits = Limits(within_s=window_s(session, None, between))
-    with opened_site(session, "sim", ["zk"], {"zk": lambda *_: actor}) as opened:
+def restart(driver: SimActor, session: Session, between: str | None = None) -> None:
+    limits = Limits(within_s=window_seconds(session, None, between))
+    with open_site(session, "sim", ["zk"], {"zk": lambda *_: driver}) as opened:
         site = replace(opened, keepers=())
-        if not went_on(session, site, "sim restart", NAMES, limits):
-            run_planned(session, Planned(plan=planned(actor.world, site)), site, limits)
+        if not resume_if_paused(session, site, "sim restart", NAMES, limits):
+            run_planned(session, Planned(plan=planned(driver.world, site)), site, limits)
 
 
 def hours(begins: float, ends: float) -> str:
@@ -69,7 +69,7 @@ def hours(begins: float, ends: float) -> str:
 @pytest.fixture
 def slow(world: World) -> SimActor:
     """The last time the large server took three hours, and the others a minute."""
-    with opened_site(Session(), "sim", ["zk"], {"zk": lambda *_: SimActor(world)}) as site:
+    with open_site(Session(), "sim", ["zk"], {"zk": lambda *_: SimActor(world)}) as site:
         plan = planned(world, site)
     journal = Journal(store().create(plan).journal_path)
     journal.append("started", by="ann")
@@ -81,9 +81,9 @@ def slow(world: World) -> SimActor:
     return SimActor(world)
 
 
-def stopped(actor: SimActor, session: Session, between: str | None = None) -> BdopsError:
+def stopped(driver: SimActor, session: Session, between: str | None = None) -> BdopsError:
     with pytest.raises(BdopsError) as raised:
-        restart(actor, session, between)
+        restart(driver, session, between)
     return raised.value
 
 
@@ -123,10 +123,10 @@ def test_without_ssh_a_job_runs_only_for_one_who_knows_to_be_alone(world: World)
 class Taken:
     """A board that another job is on."""
 
-    def holder(self) -> Owner:
-        return Owner(job="other", command="zk restart", by="bob")
+    def holder(self) -> LeaseOwner:
+        return LeaseOwner(job="other", command="zk restart", by="bob")
 
-    def post(self, owner: Owner, *, must: bool) -> Owner:
+    def post(self, owner: LeaseOwner, *, must: bool) -> LeaseOwner:
         return self.holder()
 
     def clear(self) -> None:
@@ -135,7 +135,7 @@ class Taken:
 
 def test_who_is_wrong_about_being_alone_is_told_who_else_works(world: World) -> None:
     class Shared(SimActor):
-        def board(self) -> Taken:
+        def job_marker(self) -> Taken:
             return Taken()
 
     assert "bob" in stopped(Shared(world), Session(yes=True, alone=True)).message

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 
-from bdops.hosts.acts import start_act, wait_act
+from bdops.hosts.acts import start_detached, wait_detached
 from bdops.hosts.ssh import SshPool
 from bdops.jobs.journal import Journal
 from bdops.jobs.store import JobStore
@@ -35,8 +35,8 @@ def test_only_directories_of_jobs_that_are_known_to_be_over_go_without_consent(
     with running_sshd(tmp_path, own_address(65), eventually) as sshd, SshPool() as pool:
         host = replace(sshd, work_dir=str(work_dir))
         for job in (done, other_cluster, COLLEAGUES_JOB):
-            start_act(pool, host, f"{job}.1.run", ["true"], timeout_s=60)
-            wait_act(pool, host, f"{job}.1.run", timeout_s=60)
+            start_detached(pool, host, f"{job}.1.run", ["true"], timeout_s=60)
+            wait_detached(pool, host, f"{job}.1.run", timeout_s=60)
         ssh = {key: getattr(host.ssh, key) for key in ("user", "port", "keys", "known_hosts")}
         hosts = {"node1": {"address": host.address, "work_dir": str(work_dir)}}
         zk = {"hosts": "node1", "client_port": 1, "admin_port": 2}

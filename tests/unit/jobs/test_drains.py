@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.actor import Act, ActContext, BaseActor, NextStart
+from bdops.core.actor import Action, ActionContext, BaseDriver, StartupCheck
 from bdops.core.loss import NoLoss
 from bdops.core.plan import STOP_TAKES_S, Step
-from bdops.drain import DRAIN_DEADLINE, STOP_TIMEOUT, Left, await_drained
+from bdops.drain import DRAIN_DEADLINE, STOP_TIMEOUT, RemainingWork, wait_until_drained
 from bdops.errors import ExitCode, Unreachable
 from bdops.hosts.stop_timeouts import StopTimeout
 from bdops.jobs import steps
@@ -40,18 +40,18 @@ class Job:
         self.control = Control()
         self.takes_work = False
 
-    def run(self, left: Callable[[], Left], *accepted: str) -> Outcome:
-        def drain(step: Step, context: ActContext) -> None:
+    def run(self, left: Callable[[], RemainingWork], *accepted: str) -> Outcome:
+        def drain(step: Step, context: ActionContext) -> None:
             self.takes_work = False
             if self.borrows:
-                context.borrow(*SETTING, previous=None, value="draining")
-            await_drained(context, A, left, timeout_s=self.timeout_s, interval_s=0.001)
+                context.record_override(*SETTING, previous=None, value="draining")
+            wait_until_drained(context, A, left, timeout_s=self.timeout_s, interval_s=0.001)
 
         self.control, journal = Control(), Journal(self.path)
         run = run_of(self.world, replace(self.plan, accepted=accepted), journal, self.control)
         run.waiting = lambda step, what: self.waited.append(what)
         with simulated_services(self.world), pytest.MonkeyPatch.context() as patch:
-            patch.setattr(SimActor, "act", lambda *_: Act(drain, undone=lambda step: self.takes_work))
+            patch.setattr(SimActor, "act", lambda *_: Action(drain, undone=lambda step: self.takes_work))
             patch.setattr(SimActor, "effects", lambda _: {"drain": NoLoss("It only waits.")})
             try:
                 return execute(run, Limits(), {})
@@ -76,9 +76,9 @@ class Job:
         return self.world.processes[A] is None
 
 
-def counting_down(*counts: int) -> Callable[[], Left]:
+def counting_down(*counts: int) -> Callable[[], RemainingWork]:
     rest = iter(counts)
-    return lambda: Left(count := next(rest), f"{count} queries")
+    return lambda: RemainingWork(count := next(rest), f"{count} queries")
 
 
 def test_a_drain_tells_what_is_left_and_the_stop_comes_when_nothing_is(tmp_path: Path) -> None:
@@ -91,7 +91,7 @@ def test_a_drain_tells_what_is_left_and_the_stop_comes_when_nothing_is(tmp_path:
 
 def test_at_the_deadline_the_job_pauses_and_a_resume_waits_again(tmp_path: Path) -> None:
     job = Job(tmp_path, timeout_s=0.05)
-    error = job.run(lambda: Left(2, "2 queries")).error
+    error = job.run(lambda: RemainingWork(2, "2 queries")).error
     assert error is not None
     assert (error.code, job.is_stopped) == (DRAIN_DEADLINE, False)
     job.timeout_s = HOUR_S
@@ -100,7 +100,7 @@ def test_at_the_deadline_the_job_pauses_and_a_resume_waits_again(tmp_path: Path)
 
 
 def test_a_server_that_does_not_answer_is_not_empty(tmp_path: Path) -> None:
-    def left() -> Left:
+    def left() -> RemainingWork:
         raise Unreachable("no answer")
 
     job = Job(tmp_path, timeout_s=0.05)
@@ -128,9 +128,9 @@ def test_with_the_risk_accepted_it_goes_on_at_the_deadline_and_the_journal_has_w
 def test_a_drain_that_a_pause_took_back_gets_its_whole_time_again(tmp_path: Path) -> None:
     job = Job(tmp_path, borrows=True)
 
-    def interrupted() -> Left:
+    def interrupted() -> RemainingWork:
         job.control.ask_to_pause("SIGINT")
-        return Left(2)
+        return RemainingWork(2)
 
     assert job.run(interrupted).exit_code is ExitCode.PAUSED
     job.age(2 * HOUR_S)
@@ -163,18 +163,18 @@ def test_the_gate_is_asked_again_after_a_slow_host(tmp_path: Path, monkeypatch: 
 
 
 def test_a_file_that_is_gone_since_the_plan_is_named_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    job, gone = Job(tmp_path), NextStart(unchecked="no such file")
-    monkeypatch.setattr(BaseActor, "next_starts", lambda actor, names: dict.fromkeys(names, gone))
+    job, gone = Job(tmp_path), StartupCheck(unchecked="no such file")
+    monkeypatch.setattr(BaseDriver, "next_starts", lambda driver, names: dict.fromkeys(names, gone))
     assert job.run(counting_down(0)).exit_code is ExitCode.OK
     assert job.path.read_text().count("is not checked: no such file") == 1
 
 
 def test_a_file_that_breaks_during_the_drain_holds_the_stop(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    job, broken = Job(tmp_path), NextStart(fault="not valid XML")
+    job, broken = Job(tmp_path), StartupCheck(fault="not valid XML")
 
-    def left() -> Left:
-        monkeypatch.setattr(BaseActor, "next_starts", lambda actor, names: dict.fromkeys(names, broken))
-        return Left(0)
+    def left() -> RemainingWork:
+        monkeypatch.setattr(BaseDriver, "next_starts", lambda driver, names: dict.fromkeys(names, broken))
+        return RemainingWork(0)
 
     error = job.run(left).error
     assert (job.is_stopped, error and error.code) == (False, "BROKEN_CONFIG")

@@ -12,14 +12,14 @@ from pathlib import Path
 import pytest
 
 from bdops.core.actor import Ticket
-from bdops.core.gate import Answer, GateFacts, Obstacle, Permission, Reason, answer
+from bdops.core.gate import GateFacts, GateResult, Obstacle, Permission, Reason, gate_result
 from bdops.core.plan import EMPTY, Plan
 from bdops.errors import ExitCode, NotAuthorised, Unreachable
 from bdops.jobs import executor, steps
 from bdops.jobs.control import Control
 from bdops.jobs.executor import Limits, execute
 from bdops.jobs.feed import Feed
-from bdops.jobs.fold import fold
+from bdops.jobs.fold import replay
 from bdops.jobs.journal import Journal
 from bdops.jobs.lease import LeaseLost
 from bdops.jobs.run import Context
@@ -118,9 +118,9 @@ def test_one_failed_reading_ends_no_long_wait(tmp_path: Path, monkeypatch: pytes
     plan = plan_of(world)
     verdicts = [Permission.UNKNOWN, *[Permission.WAIT] * 100, Permission.UNKNOWN]
 
-    def answer_for(*_: object) -> Answer:
+    def answer_for(*_: object) -> GateResult:
         said = [Reason(rule="SIM_SILENT", verdict=verdicts.pop(), objects=("b",), harm="silent")] if verdicts else []
-        return answer(THREE[:1], said, ())
+        return gate_result(THREE[:1], said, ())
 
     monkeypatch.setattr(steps, "answer_for", answer_for)
     monkeypatch.setattr(steps, "UNKNOWN_FOR_S", 0.05)
@@ -174,7 +174,7 @@ def test_killed_at_any_event_a_resume_comes_to_the_same_end(names: list[str], tm
         assert outcome is not None, moment
         assert outcome.exit_code is ExitCode.OK, (moment, outcome.error)
         is_good(world)
-        assert not fold(after.events).open_loans
+        assert not replay(after.events).open_loans
         assert died is None or len(names) > 3, "waves of two may order their events otherwise"
 
 
@@ -297,7 +297,7 @@ def test_a_stop_leaves_down_what_it_stopped_and_says_so(tmp_path: Path) -> None:
         outcome, journal = carry_out(world, plan, tmp_path / "j", limits=Limits(stop_after=1))
     assert outcome is not None
     assert outcome.exit_code is ExitCode.PAUSED
-    assert fold(journal.events).stopped == {"sim/sim/a"}
+    assert replay(journal.events).stopped == {"sim/sim/a"}
     assert world.serving == {"sim/sim/b", "sim/sim/c"}
     assert world.setting == "all"
 
@@ -320,7 +320,7 @@ def test_told_to_leave_between_the_ledgers_entry_and_the_change_it_leaves_nothin
     world.before_setting = leave
     with simulated_services(world):
         left, journal = carry_out(world, plan, tmp_path / "j", control=control)
-        kept = fold(journal.events).open_loans
+        kept = replay(journal.events).open_loans
         over.set()
         assert left is not None
         assert left.exit_code is ExitCode.INTERRUPTED
@@ -331,17 +331,17 @@ def test_told_to_leave_between_the_ledgers_entry_and_the_change_it_leaves_nothin
     assert done is not None
     assert done.exit_code is ExitCode.OK, done.error
     is_good(world)
-    assert not fold(after.events).open_loans
+    assert not replay(after.events).open_loans
 
 
 def test_a_loan_on_what_is_gone_for_good_is_closed_with_a_note(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(SimActor, "restore", lambda self, borrowed: "it was deleted")
+    monkeypatch.setattr(SimActor, "restore", lambda self, override: "it was deleted")
     world = World(THREE, setting="all")
     with simulated_services(world):
         outcome, journal = carry_out(world, plan_of(world), tmp_path / "j")
     assert outcome is not None
     assert outcome.exit_code is ExitCode.OK, outcome.error
-    assert not fold(journal.events).open_loans
+    assert not replay(journal.events).open_loans
     restored = [e for e in journal.events if e["event"] == "restored"]
     assert {e["gone"] for e in restored} == {"it was deleted"}
     shown = StringIO()

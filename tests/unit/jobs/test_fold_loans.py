@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from bdops.jobs.fold import fold
+from bdops.jobs.fold import replay
 
 SETTING = {"component": "es", "object": "cluster", "key": "persistent/allocation"}
 ACT = "allocation-primaries"
@@ -26,28 +26,28 @@ RESTARTING = {"event": "act_announced", "step": "0001", "act": "restart", "attem
 
 
 def test_an_act_that_borrowed_is_done_again_after_a_pause_before_the_server_went_down() -> None:
-    assert fold([*borrowing(), RESTORED]).step("0001").verified == {"flush"}
+    assert replay([*borrowing(), RESTORED]).step("0001").verified == {"flush"}
 
 
 def test_it_is_not_once_the_server_went_down_or_the_step_gave_it_back() -> None:
-    assert fold([*borrowing(), RESTARTING, RESTORED]).step("0001").verified == {ACT, "flush"}
-    assert fold([*borrowing(), GIVEN_BACK, RESTORED]).step("0001").verified == {ACT, "flush"}
+    assert replay([*borrowing(), RESTARTING, RESTORED]).step("0001").verified == {ACT, "flush"}
+    assert replay([*borrowing(), GIVEN_BACK, RESTORED]).step("0001").verified == {ACT, "flush"}
 
 
 def test_of_several_steps_each_that_still_needs_it_borrows_again() -> None:
-    state = fold([*borrowing(), *borrowing("0002"), GIVEN_BACK, RESTORED])
+    state = replay([*borrowing(), *borrowing("0002"), GIVEN_BACK, RESTORED])
     assert state.step("0001").verified == {ACT, "flush"}
     assert state.step("0002").verified == {"flush"}
 
 
 def test_what_is_still_borrowed_after_a_kill_is_not_borrowed_again() -> None:
-    state = fold(borrowing())
+    state = replay(borrowing())
     assert ACT in state.step("0001").verified
     assert len(state.open_loans) == 1
 
 
 def test_what_is_to_stay_is_in_the_ledger_no_more_and_its_act_is_done() -> None:
-    state = fold([*borrowing(), {"event": "kept", "step": "0001", **SETTING}])
+    state = replay([*borrowing(), {"event": "kept", "step": "0001", **SETTING}])
     assert state.open_loans == []
     assert state.step("0001").verified == {ACT, "flush"}
 
@@ -61,5 +61,5 @@ def test_an_act_whose_setting_was_put_back_before_it_was_verified_is_due_again()
         {"event": "restored", **setting},
         {"event": "verified", "step": "1", "act": "off", "already": False},
     ]
-    assert fold(events).step("1").verified == set()
-    assert fold([*events, events[0], events[1], events[3]]).step("1").verified == {"off"}
+    assert replay(events).step("1").verified == set()
+    assert replay([*events, events[0], events[1], events[3]]).step("1").verified == {"off"}

@@ -9,7 +9,7 @@ from bdops.core.model import Cluster
 from bdops.core.plan import PAUSES, Plan, Step
 from bdops.jobs.fold import JobState
 from bdops.jobs.forecast import fitting, kind
-from bdops.jobs.launch import Site, ending_tickets
+from bdops.jobs.launch import Site, expiring_tickets
 from bdops.jobs.store import JobStore
 from tests.unit.jobs.simulation import SimActor, World
 
@@ -45,11 +45,11 @@ def test_how_long_a_snapshot_takes_says_nothing_of_a_restore() -> None:
 
 def test_a_ticket_that_ends_before_the_job_is_told(tmp_path: Path) -> None:
     world, no_hosts = World(["a"]), Any
-    site = Site(cluster=Cluster(name="p", hosts=(), deployments=()), actors={"sim": SimActor(world)}, pool=no_hosts)
+    site = Site(cluster=Cluster(name="p", hosts=(), deployments=()), drivers={"sim": SimActor(world)}, pool=no_hosts)
 
     def told(left_s: float) -> list[str]:
         world.ticket = Ticket(what="the ticket of ann", left_s=left_s, remedy="kinit")
-        return ending_tickets(site, plan(2), JobState(), JobStore(tmp_path))
+        return expiring_tickets(site, plan(2), JobState(), JobStore(tmp_path))
 
     assert told(300) == []
     (text,) = told(100)

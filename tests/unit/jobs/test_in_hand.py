@@ -6,10 +6,10 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.in_hand import without_planned
+from bdops.core.in_hand import mute_planned_work
 from bdops.core.plan import EMPTY, Plan, Step
-from bdops.jobs.fold import JobState, fold
-from bdops.jobs.in_hand import PATIENCE, REMOVAL_GRACE, in_hand, removals
+from bdops.jobs.fold import JobState, replay
+from bdops.jobs.in_hand import PATIENCE, REMOVAL_GRACE, expected_alerts, removals
 
 NOW = datetime(2026, 3, 1, 3, tzinfo=UTC)
 NODE3, NODE4 = "prod/kafka/node3", "prod/kafka/node4"
@@ -32,20 +32,20 @@ def under_replicated(*blames: tuple[str, ...]) -> CheckResult:
 
 
 def test_the_broker_that_is_being_restarted_is_no_alarm_and_another_one_is() -> None:
-    found = in_hand("job1", PLAN, fold(BEGUN))
+    found = expected_alerts("job1", PLAN, replay(BEGUN))
     assert found is not None
-    (planned,) = without_planned([under_replicated((NODE3,))], [found], NOW)
+    (planned,) = mute_planned_work([under_replicated((NODE3,))], [found], NOW)
     assert planned.severity is Severity.OK
     assert [m.reason for m in planned.muted] == ["planned: job job1 by ann@ops"]
-    (both,) = without_planned([under_replicated((NODE3,), (NODE4,), (NODE3, NODE4))], [found], NOW)
+    (both,) = mute_planned_work([under_replicated((NODE3,), (NODE4,), (NODE3, NODE4))], [found], NOW)
     assert (both.severity, [f.object for f in both.objects]) == (Severity.CRITICAL, ["orders-1", "orders-2"])
 
 
 def test_a_broker_that_does_not_come_back_in_time_is_an_alarm_again() -> None:
-    found = in_hand("job1", PLAN, fold(BEGUN))
+    found = expected_alerts("job1", PLAN, replay(BEGUN))
     assert found is not None
     late = NOW + PATIENCE + timedelta(seconds=1)
-    assert without_planned([under_replicated((NODE3,))], [found], late)[0].severity is Severity.CRITICAL
+    assert mute_planned_work([under_replicated((NODE3,))], [found], late)[0].severity is Severity.CRITICAL
 
 
 def test_a_throttle_that_the_job_has_borrowed_is_planned_until_it_is_put_back() -> None:
@@ -57,7 +57,7 @@ def test_a_throttle_that_the_job_has_borrowed_is_planned_until_it_is_put_back() 
         {"event": "act_announced", "at": NOW.isoformat(), "step": "node3", "act": "move", "attempt": 1},
         {"event": "borrowed", "at": NOW.isoformat(), "step": "node3", **loan},
     ]
-    found = in_hand("job1", PLAN, fold(events))
+    found = expected_alerts("job1", PLAN, replay(events))
     assert found is not None
     throttle = CheckResult(
         code="KAFKA_THROTTLE",
@@ -66,19 +66,19 @@ def test_a_throttle_that_the_job_has_borrowed_is_planned_until_it_is_put_back() 
         summary="",
         objects=(Finding(f"broker node3 {key}", Severity.WARNING, "is 1000 B/s"),),
     )
-    assert without_planned([throttle], [found], NOW)[0].severity is Severity.OK
+    assert mute_planned_work([throttle], [found], NOW)[0].severity is Severity.OK
     given_back = {"event": "restored", "at": NOW.isoformat(), "step": "node3", **loan}
-    assert in_hand("job1", PLAN, fold([*events, given_back])) is None
+    assert expected_alerts("job1", PLAN, replay([*events, given_back])) is None
 
 
 def test_a_drained_and_stopped_server_is_no_alarm_until_it_is_started_or_a_day_has_passed() -> None:
-    done = fold([*BEGUN, {"event": "step_done", "at": NOW.isoformat(), "step": "node3", "seconds": 1}])
+    done = replay([*BEGUN, {"event": "step_done", "at": NOW.isoformat(), "step": "node3", "seconds": 1}])
     removal = ("job1", replace(PLAN, waves=((replace(STEPS[0], acts=(EMPTY, "stop")),),)), done)
     absent = replace(under_replicated(), objects=(Finding(NODE3, Severity.CRITICAL, "not registered", (NODE3,)),))
 
     def severities(jobs: list[tuple[str, Plan, JobState]], at: datetime = NOW) -> list[Severity]:
-        return [r.severity for r in without_planned([absent, under_replicated((NODE3,))], removals(jobs), at)]
+        return [r.severity for r in mute_planned_work([absent, under_replicated((NODE3,))], removals(jobs), at)]
 
     assert severities([removal]) == [Severity.OK, Severity.CRITICAL]
     assert severities([removal], NOW + REMOVAL_GRACE) == [Severity.CRITICAL] * 2
-    assert severities([removal, ("job2", PLAN, fold(BEGUN))]) == [Severity.CRITICAL] * 2
+    assert severities([removal, ("job2", PLAN, replay(BEGUN))]) == [Severity.CRITICAL] * 2

@@ -8,14 +8,14 @@ from typing import Any
 
 import pytest
 
-from bdops.cli.changes import run_and_conclude, run_planned, store
+from bdops.cli.changes import run_and_report, run_planned, store
 from bdops.cli.session import Session
-from bdops.cli.site import opened_site
-from bdops.core.actor import Act, ActContext
+from bdops.cli.site import open_site
+from bdops.core.actor import Action, ActionContext
 from bdops.core.gate import Permission, Reason
 from bdops.core.loss import NoLoss
 from bdops.core.plan import GATE, INDEPENDENT, Step, Target
-from bdops.errors import BdopsError, ExitCode, OperationFailed, StillGoing, Unreachable
+from bdops.errors import BdopsError, ExitCode, OperationFailed, StillRunning, Unreachable
 from bdops.jobs.control import Paused
 from bdops.jobs.executor import Limits
 from bdops.jobs.planning import Options, Part, make_plan
@@ -41,17 +41,17 @@ class Tables(SimActor):
     def effects(self):
         return {"mend": NoLoss("It changes only the simulation.")}
 
-    def act(self, step: Step, name: str) -> Act:
-        return Act(self._mend)
+    def act(self, step: Step, name: str) -> Action:
+        return Action(self._mend)
 
-    def _mend(self, step: Step, context: ActContext) -> None:
+    def _mend(self, step: Step, context: ActionContext) -> None:
         self.tried.append(step.name)
         if error := self.errors.get(step.name):
             raise error
 
 
 def mend(
-    actor: Tables, names: str, *, independent: bool = True, dry_run: bool = False, most: int | None = None, **args: Any
+    driver: Tables, names: str, *, independent: bool = True, dry_run: bool = False, most: int | None = None, **args: Any
 ) -> None:
     """Without names, the open job is resumed."""
     session = Session(yes=True, alone=True, dry_run=dry_run)
@@ -59,20 +59,20 @@ def mend(
         Target(name=name, acts=(GATE, "mend"), rank=rank, args={INDEPENDENT: name[0], **args} if independent else {})
         for rank, name in enumerate(names.split())
     ]
-    with opened_site(session, "sim", ["zk"], {"zk": lambda *_: actor}) as opened:
+    with open_site(session, "sim", ["zk"], {"zk": lambda *_: driver}) as opened:
         site, instances = replace(opened, keepers=()), tuple(opened.instances.values())
-        part = Part(component="zk", actor=actor, instances=instances, names=(), targets=lambda *_: targets)
+        part = Part(component="zk", driver=driver, instances=instances, names=(), targets=lambda *_: targets)
         if names:
             run_planned(
                 session, make_plan("sim mend", "sim", [part], site.pool, Options()), site, Limits(stop_after=most)
             )
         else:
-            run_and_conclude(session, store().find(None, "resume"), site, Limits())
+            run_and_report(session, store().find(None, "resume"), site, Limits())
 
 
-def failure(actor: Tables, names: str, **how: Any) -> BdopsError:
+def failure(driver: Tables, names: str, **how: Any) -> BdopsError:
     with pytest.raises(BdopsError) as raised:
-        mend(actor, names, **how)
+        mend(driver, names, **how)
     return raised.value
 
 
@@ -96,7 +96,9 @@ def test_other_steps_stop_at_the_first_failure_and_their_job_stays(world: World)
     assert (actor.tried, statuses()) == (["a"], ["done", "paused"])
 
 
-@pytest.mark.parametrize("error", [Unreachable("gone"), StillGoing("late"), OperationFailed("lost", code="LEASE_LOST")])
+@pytest.mark.parametrize(
+    "error", [Unreachable("gone"), StillRunning("late"), OperationFailed("lost", code="LEASE_LOST")]
+)
 def test_what_is_not_about_one_step_stops_all(world: World, error: BdopsError) -> None:
     actor = Tables(world)
     actor.errors = {"a": error}
@@ -136,7 +138,7 @@ def test_the_next_night_closes_a_job_whose_rest_it_has(world: World) -> None:
 
 def test_a_job_that_gets_no_lease_closes_none(world: World) -> None:
     class Busy(Tables):
-        def board(self) -> Taken:
+        def job_marker(self) -> Taken:
             return Taken()
 
     failure(Tables(world, broken="a"), "a")

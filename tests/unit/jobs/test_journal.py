@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from bdops.errors import ConfigError, OperationFailed
-from bdops.jobs.fold import fold
+from bdops.jobs.fold import replay
 from bdops.jobs.journal import Journal, last_kind, read_journal
 
 
@@ -104,14 +104,14 @@ def test_a_loan_is_open_until_it_is_restored_and_keeps_the_first_previous_value(
         event("borrowed", step="0002", **{**LOAN, "previous": "primaries"}),
         event("given_back", step="0001", **LOAN),
     ]
-    state = fold(events)
+    state = replay(events)
     (loan,) = state.open_loans
     assert loan.holders == {"0002"}
-    assert loan.borrowed.previous is None
+    assert loan.override.previous is None
     state.apply(event("restored", **LOAN))
     assert not state.open_loans
     state.apply(event("borrowed", step="0003", **{**LOAN, "previous": "all"}))
-    assert state.open_loans[0].borrowed.previous == "all"
+    assert state.open_loans[0].override.previous == "all"
 
 
 def test_a_step_is_done_only_when_the_journal_says_so() -> None:
@@ -121,7 +121,7 @@ def test_a_step_is_done_only_when_the_journal_says_so() -> None:
         event("act_announced", step="0001", act="restart", attempt=1),
         event("verified", step="0001", act="restart"),
     ]
-    state = fold(events)
+    state = replay(events)
     assert state.status == "running"
     assert not state.step("0001").done
     assert state.has_acted
@@ -131,7 +131,7 @@ def test_a_step_is_done_only_when_the_journal_says_so() -> None:
 
 
 def test_what_a_job_stopped_is_remembered_until_it_is_started() -> None:
-    state = fold([event("step_done", step="0001", instance="prod/zk/node1", seconds=1, left_down=True)])
+    state = replay([event("step_done", step="0001", instance="prod/zk/node1", seconds=1, left_down=True)])
     assert state.stopped == {"prod/zk/node1"}
     state.apply(event("step_done", step="0002", instance="prod/zk/node1", seconds=1, left_down=False))
     assert not state.stopped
@@ -139,7 +139,7 @@ def test_what_a_job_stopped_is_remembered_until_it_is_started() -> None:
 
 @pytest.mark.parametrize("status", ["paused", "aborted", "done"])
 def test_a_resumed_job_runs_again(status: str) -> None:
-    state = fold([event("started", by="a"), event(status, why="x", code="Y"), event("started", by="b")])
+    state = replay([event("started", by="a"), event(status, why="x", code="Y"), event("started", by="b")])
     assert (state.status, state.runs, state.by, state.why) == ("running", 2, "b", None)
 
 

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from bdops.core.board import Owner
+from bdops.core.board import LeaseOwner
 from bdops.core.model import Host, Ssh
 from bdops.errors import StateUnknown, Unreachable
 from bdops.hosts.outcomes import Completed
@@ -20,8 +20,8 @@ from bdops.jobs import lease
 from bdops.jobs.lease import TTL_S, Held, Lease, LeaseHeld, LeaseLost, read_leases, require_free
 from tests import needs
 
-ANN = Owner(job="ann-1", command="kafka restart", by="ann@laptop (pid 1)")
-BOB = Owner(job="bob-1", command="kafka drain", by="bob@laptop (pid 2)")
+ANN = LeaseOwner(job="ann-1", command="kafka restart", by="ann@laptop (pid 1)")
+BOB = LeaseOwner(job="bob-1", command="kafka drain", by="bob@laptop (pid 2)")
 
 
 class Hosts:
@@ -47,7 +47,7 @@ class Hosts:
             answered_at=None,
         )
 
-    def lease(self, owner: Owner) -> Lease:
+    def lease(self, owner: LeaseOwner) -> Lease:
         pool: Any = self
         return Lease(pool, "prod", self.all, owner)
 
@@ -146,15 +146,15 @@ class Post:
 
     def __init__(self, *, away: bool = False) -> None:
         self.away = away
-        self.owner: Owner | None = None
+        self.owner: LeaseOwner | None = None
 
-    def post(self, owner: Owner, *, must: bool) -> Owner | None:
+    def post(self, owner: LeaseOwner, *, must: bool) -> LeaseOwner | None:
         if self.away:
             raise Unreachable("nobody answers")
         self.owner = self.owner or owner
         return None if self.owner == owner else self.owner
 
-    def holder(self) -> Owner | None:
+    def holder(self) -> LeaseOwner | None:
         return self.owner
 
     def clear(self) -> None:
@@ -164,7 +164,7 @@ class Post:
 def test_where_no_host_takes_logins_most_of_the_systems_give_the_lease(hosts: Hosts) -> None:
     """One of them may be down: a playbook that makes the snapshots of the others goes on."""
 
-    def lease_of(owner: Owner, boards: Sequence[Post], systems: int) -> Lease:
+    def lease_of(owner: LeaseOwner, boards: Sequence[Post], systems: int) -> Lease:
         closed = [replace(host, ssh=Ssh(none=True)) for host in hosts.all]
         pool: Any = hosts
         hosts.away = {host.name for host in closed}
@@ -189,7 +189,7 @@ class Slow(Post):
         super().__init__()
         self.renewing, self.go_on = threading.Event(), threading.Event()
 
-    def post(self, owner: Owner, *, must: bool) -> Owner | None:
+    def post(self, owner: LeaseOwner, *, must: bool) -> LeaseOwner | None:
         if self.owner:
             self.renewing.set()
             self.go_on.wait(10)

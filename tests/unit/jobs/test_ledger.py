@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.actor import Borrowed
+from bdops.core.actor import Override
 from bdops.errors import OperationFailed
 from bdops.jobs.executor import Limits
 from bdops.jobs.journal import Journal, read_journal
@@ -24,14 +24,14 @@ def run(tmp_path: Path) -> Iterator[Run]:
     journal = Journal(tmp_path / "j")
     made = run_of(world, plan_of(world), journal)
     for step in made.plan.steps[:2]:
-        made.borrow(step, *SETTING, previous=world.setting, value="primaries")
+        made.record_override(step, *SETTING, previous=world.setting, value="primaries")
         world.setting = "primaries"
     yield made
     journal.close()
 
 
 def setting(run: Run) -> str | None:
-    actor = run.actors["sim"]
+    actor = run.drivers["sim"]
     assert isinstance(actor, SimActor)
     return actor.world.setting
 
@@ -49,26 +49,26 @@ def test_the_journal_has_the_act_and_the_former_value_before_anything_is_changed
 
 def test_what_two_steps_need_is_put_back_by_the_last_of_them(run: Run) -> None:
     first, second = run.plan.steps[:2]
-    run.give_back(first, *SETTING)
+    run.release_override(first, *SETTING)
     assert setting(run) == "primaries"
-    run.give_back(second, *SETTING)
+    run.release_override(second, *SETTING)
     assert setting(run) == "all", "not what the second one found"
     assert not run.state.open_loans
 
 
 def test_one_that_cannot_be_put_back_keeps_no_other_from_it(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
-    run.borrow(run.plan.steps[0], "another", "key", previous=None, value="x")
+    run.record_override(run.plan.steps[0], "another", "key", previous=None, value="x")
     restored = []
 
-    def restore(self: SimActor, borrowed: Borrowed) -> None:
-        if borrowed.key == SETTING[1]:
+    def restore(self: SimActor, override: Override) -> None:
+        if override.key == SETTING[1]:
             raise OperationFailed("no answer")
-        restored.append(borrowed.object)
+        restored.append(override.object)
 
     monkeypatch.setattr(SimActor, "restore", restore)
     assert [b.key for b, _ in run.restore_all()] == [SETTING[1]]
     assert restored == ["another"]
-    assert [loan.borrowed.key for loan in run.state.open_loans] == [SETTING[1]]
+    assert [loan.override.key for loan in run.state.open_loans] == [SETTING[1]]
 
 
 @pytest.mark.parametrize(("done", "closing", "then"), [(False, True, "all"), (True, True, None), (False, False, None)])

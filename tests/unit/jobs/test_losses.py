@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.core.actor import Act, StatelessActor
+from bdops.core.actor import Action, StatelessDriver
 from bdops.core.loss import DATA_LOSS, LOSS_GREW, Destroys, Loss
 from bdops.core.plan import INDEPENDENT, Target, dump_plan, load_plan
 from bdops.errors import ConfigError, ExitCode, Refused
@@ -20,7 +20,7 @@ from bdops.render.jobs import plan_report
 from tests.unit.jobs.simulation import World, run_of
 
 
-class Tables(StatelessActor):
+class Tables(StatelessDriver):
     component = "sim"
 
     def __init__(self, rows, **loss):
@@ -28,7 +28,7 @@ class Tables(StatelessActor):
         self.rows, self.loss = dict(rows), {"kind": "deleted", "announced_by": ("delete",), **loss}
 
     def actions(self, step):
-        return {"drop": lambda: Act(lambda step, context: self.rows.pop(step.name))}
+        return {"drop": lambda: Action(lambda step, context: self.rows.pop(step.name))}
 
     def effects(self):
         return {"drop": Destroys("the table's rows", self.measure)}
@@ -41,7 +41,7 @@ class Tables(StatelessActor):
 
 def plan(tables, command="sim delete", accepted=(), args=None):
     targets = [Target(name=name, acts=("drop",), rank=n, args=args or {}) for n, name in enumerate(tables.rows)]
-    part = Part(component="sim", actor=tables, instances=(), names=(), targets=lambda *_: targets)
+    part = Part(component="sim", driver=tables, instances=(), names=(), targets=lambda *_: targets)
     return make_plan(command, "sim", [part], None, Options(accepted=accepted)).plan
 
 
@@ -49,7 +49,7 @@ def run(tables, plan, folder, accepted=()):
     journal = Journal(folder / "journal.jsonl")
     try:
         stored = replace(load_plan(dump_plan(plan)), accepted=(*plan.accepted, *accepted))
-        job = replace(run_of(World([]), stored, journal), actors={"sim": tables})
+        job = replace(run_of(World([]), stored, journal), drivers={"sim": tables})
         return execute(job, Limits(), {})
     finally:
         journal.close()

@@ -56,7 +56,7 @@ def test_the_order_holds_through_a_system_that_is_on_other_hosts() -> None:
 def test_an_engine_goes_before_the_datanode_and_comes_back_after_it(engine: str) -> None:
     for names in permutations((engine, "hdfs", "zk")):
         cluster = replace(CLUSTER, deployments=tuple(deployment(name, *HOSTS) for name in names))
-        found = on_host(cluster, "node1", lambda name: component(name).stands_on)
+        found = on_host(cluster, "node1", lambda name: component(name).depends_on)
         actors: Any = defaultdict(object)
         acted = [p.component for p in maintenance(actors, found, "node1", ()) if p.verb]
         assert acted == [engine, "hdfs", "zk", "zk", "hdfs", engine]

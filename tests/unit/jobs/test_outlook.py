@@ -5,9 +5,9 @@ from dataclasses import replace
 from pathlib import Path
 
 from bdops.core.plan import Plan, Step
-from bdops.jobs.fold import JobState, fold
+from bdops.jobs.fold import JobState, replay
 from bdops.jobs.journal import Journal
-from bdops.jobs.outlook import OpenJobs, Outlook, outlook
+from bdops.jobs.outlook import JobEstimate, OpenJobs, estimate_job
 from bdops.jobs.store import Job, JobStore
 
 AT = "2026-03-01T12:00:00+00:00"
@@ -29,31 +29,31 @@ def state(*done: tuple[str, float], in_hand: str | None = None) -> JobState:
     if in_hand:
         events += [{"event": "step_started", "at": AT, "step": in_hand}]
         events += [{"event": "act_announced", "at": AT, "step": in_hand, "act": "restart", "attempt": 1}]
-    return fold(events)
+    return replay(events)
 
 
 def test_before_anything_was_measured_nobody_knows_how_long_it_takes() -> None:
-    found = outlook("j", PLAN, state(), "running")
+    found = estimate_job("j", PLAN, state(), "running")
     assert (found.wave, found.waves, found.done, found.steps, found.left_s) == (1, 3, 0, 5, None)
 
 
 def test_the_rest_is_a_step_s_time_for_each_wave_that_is_left() -> None:
-    found = outlook("j", PLAN, state(("s1", 60), ("s2", 100), in_hand="s3"), "running")
+    found = estimate_job("j", PLAN, state(("s1", 60), ("s2", 100), in_hand="s3"), "running")
     assert (found.wave, found.done, found.in_hand) == (2, 2, ("node3: restart",))
     assert found.left_s == 2 * 80
 
 
 def test_at_the_end_nothing_is_left() -> None:
-    found = outlook("j", PLAN, state(*((s.id, 10.0) for s in STEPS)), "done")
+    found = estimate_job("j", PLAN, state(*((s.id, 10.0) for s in STEPS)), "done")
     assert (found.wave, found.done, found.left_s, found.in_hand) == (3, 5, 0, ())
 
 
 def test_what_is_for_a_failure_counts_when_it_comes_to_that() -> None:
     mail = Step(id="s9", component="zk", name="mail", acts=("run",), role="on failure", phase="failure")
     plan = replace(PLAN, waves=(*PLAN.waves, (mail,)))
-    found = outlook("j", plan, state(*((s.id, 10.0) for s in STEPS)), "running")
+    found = estimate_job("j", plan, state(*((s.id, 10.0) for s in STEPS)), "running")
     assert (found.wave, found.waves, found.done, found.steps, found.left_s) == (3, 3, 5, 5, 0)
-    found = outlook("j", plan, state(("s1", 60), in_hand="s9"), "running")
+    found = estimate_job("j", plan, state(("s1", 60), in_hand="s9"), "running")
     assert (found.waves, found.steps) == (4, 6)
 
 
@@ -81,7 +81,7 @@ def test_a_journal_that_has_not_changed_is_not_read_again(tmp_path: Path) -> Non
     jobs = OpenJobs(JobStore(tmp_path))
     over, paused = a_job(JobStore(tmp_path), "started", "done"), a_job(JobStore(tmp_path), "started", "paused")
     (first,) = jobs.newest()
-    assert isinstance(first, Outlook)
+    assert isinstance(first, JobEstimate)
     assert (first.job, first.status) == (paused.id, "paused")
     spoil(over)
     spoil(paused)
@@ -91,9 +91,9 @@ def test_a_journal_that_has_not_changed_is_not_read_again(tmp_path: Path) -> Non
 def test_what_a_job_has_done_since_is_seen_and_so_is_its_end(tmp_path: Path) -> None:
     jobs = OpenJobs(JobStore(tmp_path))
     job = a_job(JobStore(tmp_path), "started", "step_started")
-    assert [o.done for o in jobs.newest() if isinstance(o, Outlook)] == [0]
+    assert [o.done for o in jobs.newest() if isinstance(o, JobEstimate)] == [0]
     note(job, "step_done")
-    assert [o.done for o in jobs.newest() if isinstance(o, Outlook)] == [1]
+    assert [o.done for o in jobs.newest() if isinstance(o, JobEstimate)] == [1]
     note(job, "done")
     assert list(jobs.newest()) == []
 

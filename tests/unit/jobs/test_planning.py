@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from bdops.components.zk.settings import Settings
-from bdops.core.actor import NextStart
+from bdops.core.actor import StartupCheck
 from bdops.core.gate import GateFacts, Obstacle, Permission, Reason
 from bdops.core.model import Cluster, Deployment, Host, Instance, Service, Ssh
 from bdops.core.plan import EMPTY, GATE, STOP_TAKES_S, Plan, Step, Target
@@ -87,11 +87,11 @@ NO_HOSTS: Any = None
 """What is refused is refused before any host is asked."""
 
 
-def make(actor: SimActor, *names: str, ssh: Ssh = Ssh(), **options: Any) -> Planned:  # noqa: B008 - frozen
+def make(driver: SimActor, *names: str, ssh: Ssh = Ssh(), **options: Any) -> Planned:  # noqa: B008 - frozen
     part = Part(
         component="sim",
-        actor=actor,
-        instances=tuple(instance_of(name, ssh) for name in actor.world.names),
+        driver=driver,
+        instances=tuple(instance_of(name, ssh) for name in driver.world.names),
         names=names,
         targets=lambda a, state, n: a.targets(state, n, "restart"),
         verb="restart",
@@ -141,7 +141,7 @@ def test_no_plan_is_made_for_a_cluster_that_does_not_say_which_it_is() -> None:
 def test_a_plan_is_for_the_cluster_that_it_was_made_for() -> None:
     made = replace(plan(), identities={"sim": "sim"})
     cluster = Cluster(name="sim", hosts=(), deployments=())
-    site = Site(cluster=cluster, actors={"sim": SimActor(World(["a"]))}, pool=NO_HOSTS)
+    site = Site(cluster=cluster, drivers={"sim": SimActor(World(["a"]))}, pool=NO_HOSTS)
     require_same_clusters(made, site)
     with pytest.raises(StalePlan):
         require_same_clusters(replace(made, identities={"sim": "another"}), site)
@@ -215,14 +215,14 @@ def test_a_job_beside_others_asks_for_no_lease(tmp_path: Path, monkeypatch: pyte
     monkeypatch.setattr(Site, "lease", lambda *_: pytest.fail("it asked for one"))
     actor = SimActor(World(THREE))
     made = make(actor, beside=True).plan
-    site = Site(cluster=Cluster(name="sim", hosts=(), deployments=()), actors={"sim": actor}, pool=NO_HOSTS)
+    site = Site(cluster=Cluster(name="sim", hosts=(), deployments=()), drivers={"sim": actor}, pool=NO_HOSTS)
     listener = Listener(event=lambda event: None, waiting=lambda step, what: None, say=print)
     with opened(JobStore(tmp_path).create(made), made, site, listener, Control()) as run:
         run.lease.check()
 
 
 class WrongPort(SimActor):
-    def taken_for_down(self, state: Seen) -> Collection[str]:
+    def presumed_down(self, state: Seen) -> Collection[str]:
         return THREE[:2]
 
 
@@ -239,15 +239,15 @@ def test_a_server_that_runs_at_another_port_is_not_restarted_as_if_it_were_down(
 
 
 class BrokenFile(SimActor):
-    def next_starts(self, instances: Collection[str]) -> dict[str, NextStart]:
-        starts = {THREE[0]: NextStart(fault="not valid XML"), THREE[1]: NextStart(unchecked="no such file")}
+    def check_startup(self, instances: Collection[str]) -> dict[str, StartupCheck]:
+        starts = {THREE[0]: StartupCheck(fault="not valid XML"), THREE[1]: StartupCheck(unchecked="no such file")}
         return {name: start for name, start in starts.items() if name in instances}
 
 
 def test_a_broken_file_does_not_hold_a_server_that_is_emptied(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(planning, "read_all_processes", lambda pool, some: {})
     step = make(SimActor(World(THREE)), THREE[0]).plan.steps[0]
-    starts = {THREE[0]: NextStart(fault="not valid XML")}
+    starts = {THREE[0]: StartupCheck(fault="not valid XML")}
     assert start_answer(step, starts, (), ()).reasons
     assert not start_answer(replace(step, acts=(EMPTY, *step.acts)), starts, (), ()).reasons
 

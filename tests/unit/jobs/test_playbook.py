@@ -19,11 +19,11 @@ from bdops.errors import BdopsError, ExitCode, OperationFailed
 from bdops.jobs import launch
 from bdops.jobs.control import Control
 from bdops.jobs.executor import Limits, Outcome, execute
-from bdops.jobs.fold import JobState, fold
+from bdops.jobs.fold import JobState, replay
 from bdops.jobs.journal import Event, Journal, read_journal
 from bdops.jobs.launch import Listener, Site
 from bdops.jobs.planning import Planned, fingerprint
-from bdops.jobs.playbook import Found, PlaybookActor
+from bdops.jobs.playbook import Found, PlaybookDriver
 from bdops.jobs.run import Run
 from bdops.jobs.store import JobStore
 from tests.unit.jobs.simulation import Killed, SimActor, SimLease, World, plan_of, simulated_services
@@ -75,7 +75,7 @@ class SimOperations:
 
     @contextmanager
     def site(self, plan: Plan) -> Iterator[Site]:
-        yield Site(cluster=cluster_of(self.script.world), actors={"sim": SimActor(self.script.world)}, pool=None)  # type: ignore[arg-type]
+        yield Site(cluster=cluster_of(self.script.world), drivers={"sim": SimActor(self.script.world)}, pool=None)  # type: ignore[arg-type]
 
     def listener(self, plan: Plan, waiting: Callable[[str], None]) -> Listener:
         return Listener(event=lambda e: None, waiting=lambda step, what: None, say=lambda text: None)
@@ -161,15 +161,15 @@ def play(
     folder.mkdir(exist_ok=True)
     with mortal(script):
         journal = launch.Journal(folder / "journal.jsonl")
-        actor = PlaybookActor("sim", SimOperations(script))
+        actor = PlaybookDriver("sim", SimOperations(script))
         run = Run(
             job_id=folder.name,
             plan=plan,
             journal=journal,
-            state=fold(journal.events),
+            state=replay(journal.events),
             lease=Lease(),  # type: ignore[arg-type]
             pool=None,  # type: ignore[arg-type]
-            actors={"playbook": actor},
+            drivers={"playbook": actor},
             instances={},
             control=control or Control(),
         )
@@ -183,7 +183,7 @@ def play(
 
 
 def state_of(folder: Path) -> JobState:
-    return fold(read_journal(folder / "journal.jsonl"))
+    return replay(read_journal(folder / "journal.jsonl"))
 
 
 def children_are_over(folder: Path) -> bool:

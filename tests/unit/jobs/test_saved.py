@@ -52,7 +52,7 @@ def site_of(world: World, names: list[str] = NAMES) -> Site:
     instances = tuple(map(instance_of, names))
     deployment = Deployment(cluster="sim", component="sim", instances=instances, settings=None)
     cluster = Cluster(name="sim", hosts=tuple(i.host for i in instances), deployments=(deployment,))
-    return Site(cluster=cluster, actors={"sim": SimActor(world)}, pool=None)  # type: ignore[arg-type]
+    return Site(cluster=cluster, drivers={"sim": SimActor(world)}, pool=None)  # type: ignore[arg-type]
 
 
 def test_a_plan_is_read_with_its_digest_and_a_planner_keeps_its_keys(plan: Plan, tmp_path: Path) -> None:

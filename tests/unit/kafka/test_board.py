@@ -9,10 +9,10 @@ import pytest
 
 from bdops.components.kafka import board
 from bdops.components.kafka.board import GroupBoard
-from bdops.core.board import Owner
+from bdops.core.board import LeaseOwner
 from bdops.errors import Unreachable
 
-ANN = Owner(job="ann-1", command="kafka restart", by="ann@laptop (pid 1)")
+ANN = LeaseOwner(job="ann-1", command="kafka restart", by="ann@laptop (pid 1)")
 LOADING = 14
 
 

@@ -14,7 +14,7 @@ from bdops.components.kafka.gates import gate_facts
 from bdops.components.kafka.standing import KafkaView
 from bdops.components.kafka.state import KafkaState, LogDir
 from bdops.core.checks import run_checks
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from tests.unit.kafka.kit import cluster, name, topic
 
 RECORDED = {name(4): 4}
@@ -44,7 +44,7 @@ def test_it_is_not_reported_and_not_restarted(how: str) -> None:
     state = with_decommissioned(unrecorded, RECORDED)
     assert checks_that_name_broker_4(state) == set()
     assert lists.status(state).status == "ok"
-    assert judge(gate_facts(state), [name(2)]).verdict is Permission.OK
+    assert evaluate(gate_facts(state), [name(2)]).verdict is Permission.OK
     view = KafkaView(state)
     assert name(4) not in [t.name for t in restart.targets(view, view.servers, "restart")]
     assert [t.name for t in restart.targets(view, [name(4)], "start")] == [name(4)]

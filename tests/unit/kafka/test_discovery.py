@@ -10,7 +10,7 @@ from kafka.protocol.api_key import ApiKey
 
 from bdops.components.kafka import discovery
 from bdops.components.kafka.state import Broker
-from bdops.inventory.discovered import Named, asked
+from bdops.inventory.discovered import SeedAddress, seed_instance
 
 
 @pytest.mark.parametrize(("controller", "doubtful"), [("b1:9093", False), ("b1.inside:9093", True)])
@@ -25,6 +25,6 @@ def test_a_controller_that_is_no_known_broker_is_in_doubt(
     questions.broker_configs.return_value = {discovery.BOOTSTRAP: controller}
     monkeypatch.setattr(discovery, "connected", lambda *_: connection)
     monkeypatch.setattr(discovery, "questions", questions)
-    found = discovery.discover(asked(Named.of("kafka", "b1"), {}), 5)
+    found = discovery.discover(seed_instance(SeedAddress.of("kafka", "b1"), {}), 5)
     assert len(found.servers) == 1 + doubtful
     assert (discovery.NAMELESS in found.notes) == doubtful

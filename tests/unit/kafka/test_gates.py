@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 from bdops.components.kafka.gates import RULES, gate_facts
 from bdops.components.kafka.state import KafkaState, LogDir, Partition, Reassignment, Term, Topic
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.core.waves import largest_safe_set
 from tests.sampling import examples
 from tests.unit.kafka.kit import cluster, name, partition, topic
@@ -26,12 +26,12 @@ MOVING = Reassignment(partition="orders-0", adding=(4,), removing=(1,))
 
 def told(state: KafkaState, *numbers: int, accepted: tuple[str, ...] = ()) -> dict[str, Permission]:
     """The rules that speak against stopping these together."""
-    answer = judge(gate_facts(state), {name(n) for n in numbers}, accepted)
+    answer = evaluate(gate_facts(state), {name(n) for n in numbers}, accepted)
     return {r.rule: r.verdict for r in answer.reasons}
 
 
 def objects(state: KafkaState, rule: str, *numbers: int) -> set[str]:
-    answer = judge(gate_facts(state), {name(n) for n in numbers})
+    answer = evaluate(gate_facts(state), {name(n) for n in numbers})
     return {o for r in answer.reasons if r.rule == rule for o in r.objects}
 
 
@@ -302,7 +302,7 @@ def test_what_is_judged_ok_hurts_no_partition_and_no_quorum(state: KafkaState) -
     assert state.quorum is not None
     for accepted in ((), ("KAFKA_SILENT", "KAFKA_RECOVERING", "KAFKA_METADATA_BEHIND")):
         for gone in SETS:
-            if judge(facts, {name(n) for n in gone}, accepted).verdict is not Permission.OK:
+            if evaluate(facts, {name(n) for n in gone}, accepted).verdict is not Permission.OK:
                 continue
             for silent_serve in (False, True):
                 assert harmed(state, gone, silent_serve=silent_serve) == []
@@ -317,7 +317,7 @@ def test_what_is_judged_ok_hurts_no_partition_and_no_quorum(state: KafkaState) -
 def test_where_all_is_well_but_some_catch_up_nothing_is_refused_for_nothing(state: KafkaState) -> None:
     facts = gate_facts(state)
     for gone in SETS:
-        ok = judge(facts, {name(n) for n in gone}).verdict is Permission.OK
+        ok = evaluate(facts, {name(n) for n in gone}).verdict is Permission.OK
         free = not harmed(state, gone, silent_serve=True) and not quorum_lost(state, gone)
         # Nor is anybody stopped who could help a partition out that is under its minimum.
         mends = any(
@@ -340,7 +340,7 @@ def test_millions_of_replicas_are_judged_in_seconds() -> None:
     state = cluster(100, Topic(name="big", partitions=partitions), controllers=(101, 102, 103), apart=True, leader=101)
     began = time.process_time()
     facts = gate_facts(state)
-    answer = judge(facts, {name(1)})
+    answer = evaluate(facts, {name(1)})
     took_s = time.process_time() - began
     assert answer.verdict in (Permission.OK, Permission.REFUSE)
     assert took_s < 10

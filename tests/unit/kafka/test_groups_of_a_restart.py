@@ -9,7 +9,7 @@ import pytest
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.state import OFFSETS_TOPIC, Group, GroupSample
 from bdops.core.checks import Severity, run_checks
-from bdops.core.in_hand import InHand, without_planned
+from bdops.core.in_hand import PlannedWork, mute_planned_work
 from tests.unit.kafka.kit import Replicas, cluster, name, partition, topic
 
 NOW = datetime(2026, 3, 1, tzinfo=UTC)
@@ -35,5 +35,5 @@ def test_a_log_end_that_nobody_tells_during_a_restart_is_planned(orders: Replica
     checks = [c for c in COMPONENT.checks if c.code in ("KAFKA_GROUP_STALLED", "KAFKA_GROUP_OUTSIDE_LOG")]
     results = run_checks(checks, state, component="kafka")
     assert [r.severity for r in results] == [Severity.UNKNOWN] * 2
-    job = InHand(job="j", by="ann", until=NOW + timedelta(minutes=9), instances=frozenset({name(3)}))
-    assert [r.severity for r in without_planned(results, [job], NOW)] == [expected] * 2
+    job = PlannedWork(job="j", by="ann", until=NOW + timedelta(minutes=9), instances=frozenset({name(3)}))
+    assert [r.severity for r in mute_planned_work(results, [job], NOW)] == [expected] * 2

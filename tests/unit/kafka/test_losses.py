@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from kafka.protocol.metadata import MetadataResponse
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka.lost import plan
 from bdops.components.kafka.lost.plan import Election, Remains
 from bdops.components.kafka.offsets.plan import Deletion, Now, against_deletion, deletion_targets
@@ -34,7 +34,7 @@ def test_the_longest_log_leads_and_the_loss_is_named() -> None:
     view = lost(4, 2, 3)
     (p,) = plan.without_leader(view, ["t-0"]).values()
     target = plan.stale_target(view, "t-0", p, Remains(ends={2: 10, 3: 20}, committed={"a": 27, "b": 20}), None)
-    assert arguments_of(target, Election) == STALE
+    assert step_arguments(target, Election) == STALE
     assert "from offset 20 on will be lost. That is at least 7 records" in target.note
     assert target.note.endswith("skip new records: a")
     with pytest.raises(StateUnknown, match="no answer from node3"):
@@ -46,7 +46,7 @@ def test_the_longest_log_leads_and_the_loss_is_named() -> None:
 def test_new_replicas_are_spread_over_the_racks() -> None:
     view = lost(4, 5, dead=(4, 5), racks={1: "a", 2: "a", 3: "b", 6: "a"})
     (target,) = plan.empty_targets(view, plan.without_leader(view, ["t-0"]), {"t-0": Remains()})
-    assert arguments_of(target, Election).order == (1, 3)
+    assert step_arguments(target, Election).order == (1, 3)
 
 
 @pytest.mark.parametrize(
@@ -99,7 +99,7 @@ def test_a_broker_that_refuses_bdops_alone_still_has_its_replica() -> None:
     with pytest.raises(Refused, match="still has a replica on node2, node3"):
         plan.empty_targets(view, {"t-0": p}, {"t-0": Remains()})
     view = KafkaView(cluster(6, topic("t", p), refused=(2, 4), fenced=(4,)))
-    assert arguments_of(plan.stale_target(view, "t-0", p, Remains(ends={3: 20}), 3), Election).order == (3, 4, 2)
+    assert step_arguments(plan.stale_target(view, "t-0", p, Remains(ends={3: 20}), 3), Election).order == (3, 4, 2)
 
 
 def test_an_empty_list_of_partitions_is_not_all_of_them() -> None:
@@ -122,7 +122,7 @@ def test_a_partition_that_was_led_again_and_lost_again_is_planned_anew(
 
     then = at((4, 2, 3), 5)
     target = plan.stale_target(then, "t-0", plan.without_leader(then, ["t-0"])["t-0"], Remains(), 3)
-    found = plan.against(arguments_of(target, Election), at(replicas, epoch))
+    found = plan.against(step_arguments(target, Election), at(replicas, epoch))
     assert [r.rule for r in found] == ["KAFKA_ELECTION_EPOCH"] * refused
 
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka.offsets.plan import (
     Now,
     Place,
@@ -36,7 +36,7 @@ NOW = Now(
 
 def planned(to: str, *topics: str, now: Now = NOW) -> dict[str, int]:
     targets = reset_targets("billing", Place.parse(to, AT), partitions(now, "billing", topics), now)
-    return {p: o for t in targets for p, o in arguments_of(t, Reset).offsets.items()}
+    return {p: o for t in targets for p, o in step_arguments(t, Reset).offsets.items()}
 
 
 @pytest.mark.parametrize(
@@ -140,7 +140,7 @@ def test_an_offset_that_only_some_logs_have_is_the_end_of_the_others() -> None:
 def test_an_undo_leaves_alone_what_is_there_already() -> None:
     """The job may have ended before it set an offset, or have been taken back before."""
     (back,) = offset_targets("billing", {"orders-0": 50, "orders-1": 60}, NOW)
-    assert arguments_of(back, Reset).offsets == {"orders-1": 60}
+    assert step_arguments(back, Reset).offsets == {"orders-1": 60}
     assert back.note == "1 partition: reads 10 records again. Offsets: orders-1 70 -> 60"
     assert offset_targets("billing", {"orders-0": 50}, NOW) == ()
 

@@ -13,7 +13,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka.reassign import dirs, throttle
 from bdops.components.kafka.reassign.delay import led_by
 from bdops.components.kafka.reassign.dirs import DirBatch, DirMove, dir_phases, dir_progress, dir_targets, dirs_back
@@ -102,7 +102,7 @@ def test_a_deleted_partition_is_gone_and_holds_nothing_up() -> None:
     (found,) = stands(state(topics=()), [MOVE])
     assert found.phase == "gone"
     assert batch_progress(
-        state(topics=()), arguments_of(step_of(move_targets("prod", [MOVE], MoveLimits())[0]), Batch)
+        state(topics=()), step_arguments(step_of(move_targets("prod", [MOVE], MoveLimits())[0]), Batch)
     ).done
 
 
@@ -299,7 +299,7 @@ def test_how_far_a_move_between_directories_has_come_is_told_by_what_they_hold(
     move = DirMove(partition="t-0", broker=1, source="/a", target="/b", size_bytes=1)
     (target,) = dir_targets("prod", [move], throttle="1MB/s", slots=1)
     found = state(log_dirs=directories(current, future))
-    batch = arguments_of(step_of(target), DirBatch)
+    batch = step_arguments(step_of(target), DirBatch)
     assert dir_phases(found, batch) == {"t-0": phase}
     assert dir_progress(found, batch).done == (phase in ("done", "gone"))
     back = dirs_back(found, [step_of(target)])
@@ -341,7 +341,7 @@ def test_saved_moves_between_directories_are_held_against_the_cluster() -> None:
     def outdated(source: str, target: str) -> list[str]:
         move = DirMove(partition="t-0", broker=1, source=source, target=target, size_bytes=100)
         (one,) = dir_targets("prod", [move], throttle="none", slots=1)
-        return list(outdated_dirs(state(log_dirs=sized(100)), arguments_of(one, DirBatch)))
+        return list(outdated_dirs(state(log_dirs=sized(100)), step_arguments(one, DirBatch)))
 
     assert outdated("/d", "/e") == []
     assert outdated("/e", "/d") == ["t-0 is not in /e of broker 1 any more"]

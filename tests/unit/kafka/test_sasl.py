@@ -30,7 +30,7 @@ from bdops.components.zk.client import login
 from bdops.components.zk.settings import Sasl as ZkSasl
 from bdops.core.model import Deployment, Host, Instance, SecretRef
 from bdops.errors import ConfigError, NotAuthorised
-from bdops.hosts.kerberos import BY_THE_SERVER
+from bdops.hosts.kerberos import SERVER_REJECTED_HINT
 from tests.servers import Handler, serving, silent
 
 
@@ -160,7 +160,7 @@ def test_a_ticket_that_a_server_does_not_take_has_one_hint_everywhere() -> None:
     by_kafka = connection.refusal(Sasl(mechanism="GSSAPI"), "invalid credentials", "node1:9092")
     by_zk = login.refusal(ZkSasl(), 1, "prod/zk/node1")
     for error in (by_kafka, by_zk):
-        assert (error.hint or "").startswith(BY_THE_SERVER)
+        assert (error.hint or "").startswith(SERVER_REJECTED_HINT)
 
 
 def test_aws_without_a_login_is_said_so(no_aws: None) -> None:

@@ -15,7 +15,7 @@ from bdops.core.checks import CheckResult, Severity, run_checks
 from bdops.core.model import CheckOverride
 from bdops.errors import ConfigError
 from bdops.readings.state_file import load_state, save_state
-from bdops.snapshots.standing import SnapshotStanding
+from bdops.snapshots.standing import SnapshotStatus
 from tests.answers import checks_of
 
 DATA = Path(__file__).parent / "data"
@@ -151,7 +151,7 @@ def state(name: str) -> KafkaState:
     found = load_state(DATA / f"{name}.json", {"kafka": KafkaState})
     assert isinstance(found, KafkaState)
     # Nobody asks for backups in these; in a state that knows next to nothing that is not known either.
-    return found if name in ("bare", "topics_only") else replace(found, backups=SnapshotStanding())
+    return found if name in ("bare", "topics_only") else replace(found, backups=SnapshotStatus())
 
 
 def results(name: str) -> dict[str, CheckResult]:

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka.topics import plan
 from bdops.components.kafka.topics.difference import Live, diff_report, differences
 from bdops.components.kafka.topics.file import Wanted, as_text, same, wanted_topics
@@ -32,7 +32,7 @@ def live(own: dict[str, str] | None = None, **more: Any) -> Live:
 def rules(settings: dict[str, str | None], then: Live, now: Live | None = None, partitions: int = 3) -> list[str]:
     """What the gate says `now` of a plan that was made `then`."""
     (target,) = plan.apply_targets({"t": Wanted(partitions=partitions, settings=settings)}, {"t": then}, ())
-    return [r.rule for r in plan.against(target.acts[-1], arguments_of(target, plan.Change), now or then)]
+    return [r.rule for r in plan.against(target.acts[-1], step_arguments(target, plan.Change), now or then)]
 
 
 def test_what_is_written_is_read_as_the_same() -> None:
@@ -126,20 +126,20 @@ def test_a_resumed_job_passes_what_it_did_itself_and_not_what_others_did() -> No
 def test_an_undo_leaves_what_was_changed_again_since() -> None:
     done = plan.Change(topic="t", id="a", settings={"a": "1", "b": "1"}, previous={"a": None, "b": "0"})
     (back,) = plan.back_targets([done], {"t": live({"a": "1", "b": "2"})})
-    assert arguments_of(back, plan.Change).settings == {"a": None}
+    assert step_arguments(back, plan.Change).settings == {"a": None}
     assert plan.back_targets([done], {"t": live({"a": "1"}, id="b")}) == ()
 
 
 @pytest.mark.parametrize(("then", "now", "refused"), [(0, 9, True), (9, 9, False), (9, 0, False), (None, 9, False)])
 def test_no_more_records_are_deleted_than_the_plan_named(then: int | None, now: int, refused: bool) -> None:
     (target,) = plan.apply_targets({}, {"t": live(records=then)}, ["t"])
-    found = plan.against(plan.DELETE, arguments_of(target, plan.Change), live(records=now))
+    found = plan.against(plan.DELETE, step_arguments(target, plan.Change), live(records=now))
     assert [r.rule for r in found] == ["KAFKA_TOPIC_IN_USE"] * refused
 
 
 def deletion(then: Live, now: Live) -> list[tuple[str, bool]]:
     (target,) = plan.apply_targets({}, {"t": then}, ["t"])
-    return [(r.rule, r.acceptable) for r in plan.against(plan.DELETE, arguments_of(target, plan.Change), now)]
+    return [(r.rule, r.acceptable) for r in plan.against(plan.DELETE, step_arguments(target, plan.Change), now)]
 
 
 @pytest.mark.parametrize("written", [True, None])
@@ -167,4 +167,4 @@ def test_an_undo_does_not_ask_for_more_replicas_than_are_in_sync() -> None:
     settings = {"min.insync.replicas": "1", "a": "1"}
     done = plan.Change(topic="t", id="a", settings=settings, previous=dict.fromkeys(settings, "3"))
     left, back = plan.back_targets([done], {"t": live(settings, in_sync=2)})
-    assert (left.acts, arguments_of(back, plan.Change).settings) == ((), {"a": "3"})
+    assert (left.acts, step_arguments(back, plan.Change).settings) == ((), {"a": "3"})

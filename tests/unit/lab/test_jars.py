@@ -32,9 +32,9 @@ def test_the_project_depends_on_exactly_the_artifacts_and_a_zip_brings_nothing_w
 
 
 def test_another_version_is_another_folder_and_another_order_is_not(tmp_path: Path) -> None:
-    one = jars.folder_of("x", ["g:a:1", "g:b:1"], tmp_path)
-    assert jars.folder_of("x", ["g:b:1", "g:a:1"], tmp_path) == one
-    assert jars.folder_of("x", ["g:a:1", "g:b:2"], tmp_path) != one
+    one = jars.cache_directory("x", ["g:a:1", "g:b:1"], tmp_path)
+    assert jars.cache_directory("x", ["g:b:1", "g:a:1"], tmp_path) == one
+    assert jars.cache_directory("x", ["g:a:1", "g:b:2"], tmp_path) != one
 
 
 def fake_mvn(folder: Path, script: str) -> str:

@@ -83,11 +83,11 @@ def test_the_runtime_folder_is_short_and_refused_when_another_users(
 
 
 def test_what_a_component_requires_comes_before_it_and_once() -> None:
-    assert list(recipes.wanted(["hdfs"])) == ["zk", "hdfs"]
-    assert list(recipes.wanted(["hdfs", "zk"])) == ["zk", "hdfs"]
-    assert sorted(recipes.wanted([])) == ["es", "hdfs", "kafka", "zk"]
+    assert list(recipes.resolve_releases(["hdfs"])) == ["zk", "hdfs"]
+    assert list(recipes.resolve_releases(["hdfs", "zk"])) == ["zk", "hdfs"]
+    assert sorted(recipes.resolve_releases([])) == ["es", "hdfs", "kafka", "zk"]
     with pytest.raises(UsageError):
-        recipes.wanted(["zk", "mysql"])
+        recipes.resolve_releases(["zk", "mysql"])
 
 
 @pytest.mark.parametrize("name", recipes.available())
@@ -186,7 +186,7 @@ def test_a_lab_that_is_there_without_security_cannot_be_secured_any_more(record:
 
 
 def test_a_certificate_is_of_its_authority_and_its_names_and_nobody_else_may_read_its_key(tmp_path: Path) -> None:
-    authority = security.Authority.make("test")
+    authority = security.CertificateAuthority.make("test")
     made = authority.issue(tmp_path, "node1", ("node1", "127.9.1.1"))
     ca = tmp_path / "ca.crt"
     ca.write_bytes(authority.pem)
@@ -196,7 +196,7 @@ def test_a_certificate_is_of_its_authority_and_its_names_and_nobody_else_may_rea
     )  # fmt: skip
     assert found.returncode == 0, found.stderr
     other = tmp_path / "other.crt"
-    other.write_bytes(security.Authority.make("test").pem)
+    other.write_bytes(security.CertificateAuthority.make("test").pem)
     assert subprocess.run(["openssl", "verify", "-CAfile", other, made.certificate], capture_output=True).returncode
     assert {f.stat().st_mode & 0o777 for f in (made.key, made.both)} == {0o600}
 
@@ -204,8 +204,8 @@ def test_a_certificate_is_of_its_authority_and_its_names_and_nobody_else_may_rea
 def test_an_optional_recipe_starts_only_when_it_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
     recipe = recipes.recipe
     monkeypatch.setattr(recipes, "recipe", lambda name: replace(recipe(name), optional=name != "zk"))
-    assert list(recipes.wanted([])) == ["zk"]
-    assert list(recipes.wanted(["hdfs"])) == ["zk", "hdfs"]
+    assert list(recipes.resolve_releases([])) == ["zk"]
+    assert list(recipes.resolve_releases(["hdfs"])) == ["zk", "hdfs"]
 
 
 @pytest.mark.parametrize("below", ["", "lib/jvm"])

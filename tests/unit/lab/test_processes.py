@@ -23,7 +23,7 @@ def sleeper(tmp_path: Path) -> Iterator[subprocess.Popen[bytes]]:
     """A process that carries the mark of a lab in tmp_path."""
     with subprocess.Popen(SLEEP, env={processes.MARKER: str(tmp_path)}) as child:
         # Until exec the child is a copy of this process.
-        while not processes.marked(tmp_path):
+        while not processes.lab_processes(tmp_path):
             time.sleep(0.01)
         yield child
         child.kill()
@@ -49,9 +49,9 @@ def test_a_process_that_started_at_another_time_is_not_signalled(sleeper: subpro
 
 
 def test_a_lab_finds_its_own_by_the_mark_and_nobody_elses(sleeper: subprocess.Popen[bytes], tmp_path: Path) -> None:
-    assert [p.pid for p in processes.marked(tmp_path)] == [sleeper.pid]
-    assert processes.marked(tmp_path.parent) == []
-    assert processes.marked(Path(str(tmp_path) + "2")) == []
+    assert [p.pid for p in processes.lab_processes(tmp_path)] == [sleeper.pid]
+    assert processes.lab_processes(tmp_path.parent) == []
+    assert processes.lab_processes(Path(str(tmp_path) + "2")) == []
 
 
 def test_a_paused_process_is_alive_and_paused(sleeper: subprocess.Popen[bytes]) -> None:

@@ -17,7 +17,7 @@ from bdops.components.zk.client import four_letter
 from bdops.components.zk.client.wire import tls_context
 from bdops.core.model import Tls
 from bdops.errors import NotAuthorised
-from bdops.inventory.discovered import Named, asked
+from bdops.inventory.discovered import SeedAddress, seed_instance
 from bdops.lab import security
 from bdops.net.http import Http
 from tests.servers import Handler, answers, serving
@@ -31,9 +31,9 @@ def by_kafka(port: int, tls: Tls) -> object:
 
 
 def by_elasticsearch(port: int, tls: Tls) -> object:
-    return Node(asked(Named.of("es", f"127.0.0.1:{port}"), {"tls": {"ca": tls.ca, "cert": tls.cert}})).get(
-        "", timeout_s=5
-    )
+    return Node(
+        seed_instance(SeedAddress.of("es", f"127.0.0.1:{port}"), {"tls": {"ca": tls.ca, "cert": tls.cert}})
+    ).get("", timeout_s=5)
 
 
 def by_zookeeper(port: int, tls: Tls) -> object:
@@ -52,7 +52,7 @@ CLIENTS = [by_kafka, by_elasticsearch, by_zookeeper, by_http]
 def test_one_that_has_expired(
     ask: Callable[[int, Tls], object], version: ssl.TLSVersion, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    authority, ca = security.Authority.make("test"), tmp_path / "ca.pem"
+    authority, ca = security.CertificateAuthority.make("test"), tmp_path / "ca.pem"
     ca.write_bytes(authority.pem)
     server = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cafile=str(ca))
     server.load_cert_chain(authority.issue(tmp_path, "server", ("127.0.0.1",)).both)

@@ -9,11 +9,11 @@ from typing import Any
 
 import pytest
 
-from bdops.core.board import Owner
+from bdops.core.board import LeaseOwner
 from bdops.errors import OperationFailed, StateUnknown, Unreachable
-from bdops.net.notices import TTL_MS, NoticeBoard
+from bdops.net.notices import TTL_MS, NoteJobMarker
 
-ANN, BOB = (Owner(job=job, command="snapshot", by=job) for job in ("ann", "bob"))
+ANN, BOB = (LeaseOwner(job=job, command="snapshot", by=job) for job in ("ann", "bob"))
 
 
 class Notes:
@@ -22,7 +22,7 @@ class Notes:
     def __init__(self) -> None:
         self.now = 1_000_000
         self.all: dict[int, str] = {}
-        self.meanwhile: Owner | None = None
+        self.meanwhile: LeaseOwner | None = None
 
     def now_ms(self) -> int:
         return self.now
@@ -50,8 +50,8 @@ def notes() -> Notes:
     return Notes()
 
 
-def board(notes: Notes) -> NoticeBoard:
-    return NoticeBoard(lambda: nullcontext(notes))
+def board(notes: Notes) -> NoteJobMarker:
+    return NoteJobMarker(lambda: nullcontext(notes))
 
 
 def test_one_has_it_until_it_is_taken_down(notes: Notes) -> None:

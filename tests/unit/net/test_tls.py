@@ -52,9 +52,9 @@ class World:
 @pytest.fixture(scope="module")
 def world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[World]:
     folder = tmp_path_factory.mktemp("stores")
-    root, key = security.Authority.make("root"), ec.generate_private_key(ec.SECP256R1())
+    root, key = security.CertificateAuthority.make("root"), ec.generate_private_key(ec.SECP256R1())
     signed = security._signed("between", (), key.public_key(), "root", root._key, ca=True)
-    client = security.Authority(key, signed).issue(folder, "client", ("client",))
+    client = security.CertificateAuthority(key, signed).issue(folder, "client", ("client",))
     client.both.write_bytes(client.both.read_bytes() + security._encoded(signed))
     client.certificate.write_bytes(client.certificate.read_bytes() + security._encoded(signed))
     ca, secret = folder / "ca.pem", folder / "password"
@@ -72,7 +72,7 @@ def world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[World]:
 def stores(world: World) -> dict[str, str]:
     """By name; what is called .jks is of the kind that keytool makes of it by default."""
     at = world.folder
-    other = security.Authority.make("other").issue(at, "other", ("other",)).both
+    other = security.CertificateAuthority.make("other").issue(at, "other", ("other",)).both
     own = pkcs12_keystore(at / "key.p12", world.client.both, "client")
     found = {
         "trust.jks": jks_truststore(at / "trust.jks", world.ca),
@@ -201,7 +201,7 @@ def test_a_name_may_be_left_aside_and_the_authority_still_counts(world: World) -
     with pytest.raises(ssl.SSLCertVerificationError):
         world.said(tls, "other")
     assert world.said(replace(tls, verify_name=False), "other") == b"welcome"
-    stranger = security.Authority.make("stranger").pem.decode()
+    stranger = security.CertificateAuthority.make("stranger").pem.decode()
     with pytest.raises(ssl.SSLCertVerificationError):
         world.said(replace(tls, ca=stranger, verify_name=False), "other")
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.commands.operations import operations, told_checks
 from bdops.core.playbook_step import PlaybookArguments
 from bdops.playbooks.load import load_playbook
@@ -25,7 +25,7 @@ def done(phase: str, results: Mapping[str, Any], *given: str) -> list[str]:
     book = load_playbook(NIGHTLY, operations())
     targets = targets_of(book, parameters_of(book, ("hdfs_destination=/data", *given)), AROUND, operations())
     mine = [t for t in targets if t.phase == phase and t.acts == ("operation",)]
-    return [t.args["do"] for t in mine if ready(arguments_of(t, PlaybookArguments), results) is not None]
+    return [t.args["do"] for t in mine if ready(step_arguments(t, PlaybookArguments), results) is not None]
 
 
 @pytest.mark.parametrize(("exit_code", "prunes"), [(0, True), (1, True), (2, False), (3, False)])

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.core.plan import Target
 from bdops.core.playbook_step import PlaybookArguments
 from bdops.errors import ConfigError, UsageError
@@ -83,7 +83,7 @@ steps:
     with: {selector: "{{ results.a.hosts[0].host }}", command: [echo, "{{ n }}"], parallel: "{{ n }}"}
 """,
     )
-    args = arguments_of(target, PlaybookArguments)
+    args = step_arguments(target, PlaybookArguments)
     assert args.late
     filled = ready(args, {"a": {"hosts": [{"host": "node1"}] * 3}})
     assert filled is not None
@@ -145,7 +145,7 @@ def test_a_parameter_is_text_and_no_template(tmp_path: Path) -> None:
     text = 'parameters: {a: {help: a}}\nsteps:\n  - {do: zk restart, with: {selector: "{{ a }}"}}\n'
     (target,) = planned(tmp_path, text, "a={{ cluster.name }}")
     assert target.args["given"] == {"selector": "{{ cluster.name }}"}
-    filled = ready(replace(arguments_of(target, PlaybookArguments), when=None), {})
+    filled = ready(replace(step_arguments(target, PlaybookArguments), when=None), {})
     assert filled is not None
     assert filled.given == {"selector": "{{ cluster.name }}"}, "not filled in a second time"
 
@@ -179,7 +179,7 @@ steps:
   - {approve: "{{ item }}", for_each: {list: [7]}}
   - {wait_for: {check: "{{ item }}", timeout: 5s}, for_each: {list: [8]}}
 """
-    asks, waits = (arguments_of(target, PlaybookArguments) for target in planned(tmp_path, text))
+    asks, waits = (step_arguments(target, PlaybookArguments) for target in planned(tmp_path, text))
     assert asks.approve == "7"
     assert waits.wait
     assert waits.wait.selector == "8"

@@ -15,30 +15,30 @@ from typing import Any
 import pytest
 
 from bdops.components.kafka.ports import DOORS
-from bdops.core.door import Certificate, Door, Visit
+from bdops.core.door import Certificate, Endpoint, ProbeResult
 from bdops.core.model import Tls
-from bdops.inventory.discovered import Named, asked
-from bdops.readings.doors import Caller, port_doors, tls_line, visit_all
+from bdops.inventory.discovered import SeedAddress, seed_instance
+from bdops.readings.doors import ProbeTarget, port_endpoints, probe_all, suggest_tls_setting
 from bdops.registry import COMPONENTS, component
 from tests.servers import Handler, answers, certificate, http, serving, silent
 from tests.unit.hdfs.servers import error, hadoop
 from tests.unit.zk.test_client import words
 
-SIGNS = [sign for name in COMPONENTS if (its := component(name).doors) for sign in its.signs]
+SIGNS = [sign for name in COMPONENTS if (its := component(name).endpoints) for sign in its.signatures]
 ELASTIC = "HTTP/1.1 200 OK\r\nContent-Length: {}\r\nContent-Type: application/json\r\n\r\n{}"
 ROOT = '{"nodes": {"x": {"version": "8.19.1"}}, "tagline": "You Know, for Search"}'
 SRVR = "Zookeeper version: 3.9.5-x\nMode: follower\n"
 
 
-def visits(doors: Sequence[Door], timeout_s: float = 6.0) -> list[Visit]:
-    return visit_all([Caller("prod/it", "node1", d) for d in doors], SIGNS, timeout_s=timeout_s, waiting_s=0)
+def visits(endpoints: Sequence[Endpoint], timeout_s: float = 6.0) -> list[ProbeResult]:
+    return probe_all([ProbeTarget("prod/it", "node1", d) for d in endpoints], SIGNS, timeout_s=timeout_s, waiting_s=0)
 
 
-def visit(name: str, port: int, address: str = "127.0.0.1", **settings: Any) -> Visit:
+def visit(name: str, port: int, address: str = "127.0.0.1", **settings: Any) -> ProbeResult:
     """What came of the first door of a server of a component, which the inventory has at this port."""
-    doors = component(name).doors
+    doors = component(name).endpoints
     assert doors
-    return visits(doors.of(asked(Named.of(name, f"{address}:{port}"), settings))[:1])[0]
+    return visits(doors.of(seed_instance(SeedAddress.of(name, f"{address}:{port}"), settings))[:1])[0]
 
 
 def unused_port() -> int:
@@ -150,18 +150,18 @@ def test_kafkas_listener_says_what_it_wants(
 def test_a_controllers_listener_is_no_brokers() -> None:
     with serving(kafka([], metadata=53)) as controller, serving(kafka([])) as broker:
         assert visit("kafka", controller).said == "this is the listener of a Kafka controller"
-        both = asked(Named.of("kafka", f"127.0.0.1:{broker}"), {"controller_port": controller})
+        both = seed_instance(SeedAddress.of("kafka", f"127.0.0.1:{broker}"), {"controller_port": controller})
         for roles, port, said in (("controller", controller, ""), ("controller", broker, "a Kafka broker")):
             settings = replace(both.settings, controller_port=port)
             one = replace(both, roles=frozenset({roles}), settings=settings)
             assert said in visits(DOORS.of(one))[0].said
 
 
-def doors_of(name: str, port: int, **settings: Any) -> dict[str, Visit]:
+def doors_of(name: str, port: int, **settings: Any) -> dict[str, ProbeResult]:
     """What came of each door of a server, by its name."""
-    doors = component(name).doors
+    doors = component(name).endpoints
     assert doors
-    return {v.door: v for v in visits(doors.of(asked(Named.of(name, f"127.0.0.1:{port}"), settings)))}
+    return {v.door: v for v in visits(doors.of(seed_instance(SeedAddress.of(name, f"127.0.0.1:{port}"), settings)))}
 
 
 def test_zookeepers_words_and_its_admin_server() -> None:
@@ -215,7 +215,9 @@ def test_a_silent_server_costs_no_more_than_its_time(tls: dict[str, str] | None)
 
 
 def test_nothing_listens_and_a_name_that_is_none() -> None:
-    found = visits(port_doors({"port": unused_port()}, "127.0.0.1") + port_doors({"port": 1}, "nowhere.invalid"))
+    found = visits(
+        port_endpoints({"port": unused_port()}, "127.0.0.1") + port_endpoints({"port": 1}, "nowhere.invalid")
+    )
     assert [(v.state, v.listens) for v in found] == [("shut", False), ("shut", None)]
     assert "nothing listens" in found[0].said
     assert "does not resolve" in found[1].said
@@ -223,13 +225,13 @@ def test_nothing_listens_and_a_name_that_is_none() -> None:
 
 def test_of_a_component_without_doors_it_is_enough_that_something_listens() -> None:
     with serving(silent) as port:
-        assert visits(port_doors({"port": port, "other": None}, "localhost"))[0].state == "open"
+        assert visits(port_endpoints({"port": port, "other": None}, "localhost"))[0].state == "open"
 
 
 def test_a_port_is_off_on_purpose_only_where_its_server_is_up() -> None:
-    off = Door(name="web", address="127.0.0.1", port=unused_port(), no_such_door="web_port: null")
+    off = Endpoint(name="web", address="127.0.0.1", port=unused_port(), disable_setting="web_port: null")
     with serving(silent) as port:
-        up = Door(name="main", address="127.0.0.1", port=port)
+        up = Endpoint(name="main", address="127.0.0.1", port=port)
         assert [v.change for v in visits([up, off])] == [None, "web_port: null"]
     assert visits([off])[0].change is None
 
@@ -251,4 +253,4 @@ MISMATCH = "Hostname mismatch, certificate is not valid for 'es1'."
     ],
 )
 def test_the_line_about_tls(tls: Tls | None, shown: Certificate | None, line: str | None) -> None:
-    assert tls_line(Door(name="x", tls=tls), shown) == line
+    assert suggest_tls_setting(Endpoint(name="x", tls=tls), shown) == line

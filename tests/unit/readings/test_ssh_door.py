@@ -7,12 +7,12 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.core.door import Visit
+from bdops.core.door import ProbeResult
 from bdops.core.model import Host
 from bdops.hosts.ssh import SshPool
 from bdops.lab.hosts import user
 from bdops.lab.network import SSH_PORT
-from bdops.readings.doors import Caller, ssh_door, visit_all
+from bdops.readings.doors import ProbeTarget, probe_all, ssh_endpoint
 from tests.sshd import own_address, running_sshd
 from tests.unit.readings.test_doors import visit
 
@@ -25,10 +25,10 @@ def host(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., obj
         yield one
 
 
-def of_ssh(host: Host) -> Visit:
+def of_ssh(host: Host) -> ProbeResult:
     with SshPool([host]) as pool:
-        caller = Caller("prod/host", host.name, ssh_door(host, pool, waiting_s=0))
-        return visit_all([caller], (), timeout_s=10, waiting_s=0)[0]
+        caller = ProbeTarget("prod/host", host.name, ssh_endpoint(host, pool, waiting_s=0))
+        return probe_all([caller], (), timeout_s=10, waiting_s=0)[0]
 
 
 def test_who_is_let_in(host: Host) -> None:

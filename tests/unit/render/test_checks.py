@@ -4,7 +4,7 @@ import io
 from datetime import UTC, datetime
 
 from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.conclusion import conclude
+from bdops.core.conclusion import summarize_results
 from bdops.render.checks import show_survey
 
 NOW = datetime(2026, 3, 1, tzinfo=UTC)
@@ -23,7 +23,7 @@ def unasked(code: str) -> CheckResult:
 
 def shown(*results: CheckResult, verbose: int = 0) -> str:
     out = io.StringIO()
-    show_survey(conclude(results, {}, NOW), "table", command="check", verbose=verbose, stream=out)
+    show_survey(summarize_results(results, {}, NOW), "table", command="check", verbose=verbose, stream=out)
     return out.getvalue()
 
 

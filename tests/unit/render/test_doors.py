@@ -6,21 +6,23 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from io import StringIO
 
-from bdops.core.door import Certificate, Visit
+from bdops.core.door import Certificate, ProbeResult
 from bdops.render.doors import show_doors
 
 KEY = "the host key is not known: ssh-ed25519 SHA256:{}"
 
 
-def text(visits: list[Visit], verbose: int = 0) -> str:
+def text(visits: list[ProbeResult], verbose: int = 0) -> str:
     out = StringIO()
     show_doors(visits, verbose=verbose, stream=out)
     return out.getvalue()
 
 
-def hosts(count: int, said: str = "") -> list[Visit]:
+def hosts(count: int, said: str = "") -> list[ProbeResult]:
     return [
-        Visit(subject="prod/host", server=f"node{n}", door="SSH", port=22, said=said.format(n), hint=f"accept {n}")
+        ProbeResult(
+            subject="prod/host", server=f"node{n}", door="SSH", port=22, said=said.format(n), hint=f"accept {n}"
+        )
         for n in range(1, count + 1)
     ]
 
@@ -39,7 +41,9 @@ def test_unknown_host_keys_are_one_thing_to_say_with_the_hint_of_the_first() -> 
 
 
 def test_what_shuts_all_doors_of_a_server_is_said_once_and_last() -> None:
-    down = Visit(subject="prod/zk", server="node3", door="clients", port=2181, listens=False, said="no connection")
+    down = ProbeResult(
+        subject="prod/zk", server="node3", door="clients", port=2181, listens=False, said="no connection"
+    )
     up = [replace(down, server=f"node{n}", state="open", listens=True, said="ZooKeeper 3.9") for n in (1, 2)]
     lines = text([down, replace(down, door="AdminServer", port=8080), *up]).splitlines()
     assert lines[1].split() == ["open", "clients", "2181", "node[1-2]", "ZooKeeper", "3.9"]
@@ -49,7 +53,7 @@ def test_what_shuts_all_doors_of_a_server_is_said_once_and_last() -> None:
 
 def test_more_of_each_server_with_v() -> None:
     shown = Certificate(names=("a.b", "10.0.0.1"), issuer="CN=ours", trusted=True)
-    one = Visit(subject="p/es", server="n1", door="HTTP", address="a.b", state="open", resolves_to=("10.0.0.1",))
+    one = ProbeResult(subject="p/es", server="n1", door="HTTP", address="a.b", state="open", resolves_to=("10.0.0.1",))
     both = [replace(one, certificate=shown), replace(one, server="n2")]
     assert len(text(both).splitlines()) == 3
     lines = text(both, verbose=1).splitlines()
@@ -58,7 +62,7 @@ def test_more_of_each_server_with_v() -> None:
 
 
 def test_a_server_that_showed_no_certificate_in_time_hides_no_other() -> None:
-    one = Visit(subject="p/es", server="n1", door="HTTP", state="open")
+    one = ProbeResult(subject="p/es", server="n1", door="HTTP", state="open")
     ends = (datetime(2027, 3, 1, tzinfo=UTC), datetime(2027, 2, 1, tzinfo=UTC))
     shown = [
         replace(one, server=f"n{n}", certificate=Certificate(until=end, trusted=True)) for n, end in enumerate(ends, 2)

@@ -10,7 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from bdops.core.result import Column, Table
-from bdops.render.page import Page, wrapped
+from bdops.render.page import TextWriter, wrapped
 from bdops.render.table import write_table
 from tests.contract.captures import Terminal
 
@@ -19,7 +19,7 @@ NOW = datetime(2026, 3, 1, 12, tzinfo=UTC)
 
 def lines(columns: list[Column], rows: list[dict[str, object]], width: int, *, whole: bool = False, fold: str = ""):
     out = io.StringIO()
-    page = Page(out)
+    page = TextWriter(out)
     page.width = width
     write_table(Table(name="t", columns=tuple(columns), rows=rows, fold=fold), columns, page, whole=whole, now=NOW)
     return out.getvalue().splitlines()
@@ -77,5 +77,5 @@ def test_a_hint_is_dim_unless_colours_are_off(no_color: str, expected: str, monk
     monkeypatch.setenv("NO_COLOR", no_color)
     monkeypatch.setenv("TERM", "xterm")
     out = Terminal()
-    Page(out).hint("wait", 0)
+    TextWriter(out).hint("wait", 0)
     assert out.getvalue() == expected

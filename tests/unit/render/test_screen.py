@@ -16,7 +16,7 @@ from textual.pilot import Pilot
 from bdops.cli.checking import saved_observation
 from bdops.components.kafka.state import Group
 from bdops.core.checks import Severity
-from bdops.readings.survey import judge_states
+from bdops.readings.survey import check_states
 from bdops.registry import COMPONENTS, causation, component
 from bdops.render.screen import Sources, WatchApp
 from bdops.render.screen_pages import MAX_ROWS, Place, page_of, tabs, text_matcher
@@ -34,7 +34,7 @@ def view_of(*files: Path) -> View:
 
 def view_of_kafka(state: Any) -> View:
     both = (component("kafka"), state)
-    return View(survey=judge_states([both]), states={"prod/kafka": both}, age_s=1, is_checking=False, jobs=())
+    return View(survey=check_states([both]), states={"prod/kafka": both}, age_s=1, is_checking=False, jobs=())
 
 
 @dataclass

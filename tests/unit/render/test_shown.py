@@ -12,11 +12,11 @@ import pytest
 
 from bdops.core.changes import Change
 from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.conclusion import conclude
+from bdops.core.conclusion import summarize_results
 from bdops.core.plan import Plan
 from bdops.core.result import Column, Report, Table
-from bdops.core.shown import shown
-from bdops.core.why import Explained
+from bdops.core.shown import sanitize
+from bdops.core.why import Explanation
 from bdops.errors import OperationFailed
 from bdops.render.checks import show_survey
 from bdops.render.errors import show_error
@@ -40,7 +40,7 @@ def survey(stream: TextIO, output: str, verbose: int = 0) -> None:
     result = CheckResult(
         code="KAFKA_GROUP_STOPPED", severity=Severity.CRITICAL, subject="prod/kafka", summary=EVIL, objects=(finding,)
     )
-    show_survey(conclude([result], {}, NOW), output, command="check", verbose=verbose, stream=stream)
+    show_survey(summarize_results([result], {}, NOW), output, command="check", verbose=verbose, stream=stream)
 
 
 def table(stream: TextIO, output: str) -> None:
@@ -61,7 +61,9 @@ def change(stream: TextIO) -> None:
 
 
 def explained(stream: TextIO) -> None:
-    one = Explained(subject="prod/kafka", code="X", severity=Severity.CRITICAL, objects=(EVIL,), detail=EVIL, hint=None)
+    one = Explanation(
+        subject="prod/kafka", code="X", severity=Severity.CRITICAL, objects=(EVIL,), detail=EVIL, hint=None
+    )
     write_why([one], [EVIL], verbose=1, stream=stream)
 
 
@@ -104,6 +106,6 @@ def test_an_error_says_it_without_its_codes(capsys) -> None:
 
 def test_what_people_write_stays_as_it_is() -> None:
     for text in ("größer", "日本語", "12\u00a0MB", "a b", "\N{SNOWMAN}"):
-        assert shown(text) == text
-    assert shown("a\nb") == "a\\nb"
-    assert shown("a\nb\x1b", lines=True) == "a\nb\\x1b"
+        assert sanitize(text) == text
+    assert sanitize("a\nb") == "a\\nb"
+    assert sanitize("a\nb\x1b", lines=True) == "a\nb\\x1b"

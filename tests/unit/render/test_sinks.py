@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bdops.core.checks import CheckResult, Finding, LowIsBad, Metric, Severity
-from bdops.core.conclusion import Survey, conclude
+from bdops.core.conclusion import Survey, summarize_results
 from bdops.errors import OperationFailed
 from bdops.render.checks import show_survey
 from bdops.render.nagios import nagios_text
@@ -19,7 +19,7 @@ NOW = datetime(2026, 3, 1, 12, tzinfo=UTC)
 
 
 def survey(*results: CheckResult, at: datetime = NOW) -> Survey:
-    return conclude(results, {}, at)
+    return summarize_results(results, {}, at)
 
 
 UNDER = CheckResult(

@@ -11,17 +11,17 @@ from types import SimpleNamespace
 from typing import Any
 
 from bdops.arguments import as_json
-from bdops.core.actor import Act
+from bdops.core.actor import Action
 from bdops.core.plan import Step, Target
 from bdops.errors import FailedCleanly, OperationFailed
-from bdops.snapshots.arguments import Creation, ServerDrill
-from bdops.snapshots.census import Census, Measure
-from bdops.snapshots.file_vault import FileVault
-from bdops.snapshots.folder import FILE, SHA256, SnapshotFolder
-from bdops.snapshots.planning import Pruning, holding, plan_prune
-from bdops.snapshots.record import DRILL, MARK, Reliance, SnapshotRecord
+from bdops.snapshots.arguments import CreateArgs, TempServerArgs
+from bdops.snapshots.census import Measurement, Measurements
+from bdops.snapshots.file_vault import FileRepository
+from bdops.snapshots.folder import FILE, SHA256, SnapshotDirectory
+from bdops.snapshots.planning import PrunePlan, plan_hold, plan_prune
+from bdops.snapshots.record import MARK, RESTORE_TEST, Reliance, SnapshotRecord
 from bdops.snapshots.retention import parse_keep
-from bdops.snapshots.targets import drill_target
+from bdops.snapshots.targets import restore_test_target
 
 Tables = Mapping[str, tuple[str, Sequence[int]]]
 """By name: the table's ID, and its rows."""
@@ -29,10 +29,12 @@ CONTEXT: Any = SimpleNamespace(say=lambda text: None, accepts=lambda rule: False
 NO_CLUSTER: Any = None
 
 
-class TableVault(FileVault):
-    def census_of(self, record: SnapshotRecord) -> Census:
+class TableVault(FileRepository):
+    def census_of(self, record: SnapshotRecord) -> Measurements:
         tables = record.state["tables"].items()
-        return Census([Measure(f"table {name}", "rows", rows, id) for name, (id, rows) in tables], lists_all="table ")
+        return Measurements(
+            [Measurement(f"table {name}", "rows", rows, id) for name, (id, rows) in tables], lists_all="table "
+        )
 
 
 class OpaqueVault(TableVault):
@@ -43,13 +45,13 @@ class OpaqueVault(TableVault):
 
     def restore_tests(self, reliances: Sequence[Reliance], at: datetime) -> Sequence[Target]:
         return [
-            Target(name=one.kept.id, acts=(DRILL,), args=as_json(_drill(one.kept.id, self.files.folder)))
+            Target(name=one.kept.id, acts=(RESTORE_TEST,), args=as_json(_drill(one.kept.id, self.files.folder)))
             for one in reliances
         ]
 
-    def act(self, step: Step, name: str) -> Act:
-        if name == DRILL:
-            return self.testing(Act(lambda step, _: self.files.verify(self.files.existing(step.name))))
+    def act(self, step: Step, name: str) -> Action:
+        if name == RESTORE_TEST:
+            return self.testing(Action(lambda step, _: self.files.verify(self.files.existing(step.name))))
         return TableVault.act(self, step, name)
 
 
@@ -61,7 +63,7 @@ class Shelf:
     vault: TableVault = field(init=False)
 
     def __post_init__(self) -> None:
-        self.vault = self.kind(SnapshotFolder(self.path, "kafka", "prod"), NO_CLUSTER)
+        self.vault = self.kind(SnapshotDirectory(self.path, "kafka", "prod"), NO_CLUSTER)
 
     def names(self) -> set[str]:
         return {file.stem for file in self.path.glob("*.metadata")}
@@ -77,7 +79,7 @@ class Shelf:
             self.vault.files.create(creation, make)
 
         self.now += timedelta(minutes=1)
-        creation = Creation(id=name, destination=str(self.path), by="ops", **more)
+        creation = CreateArgs(id=name, destination=str(self.path), by="ops", **more)
         self.vault.creation(perform).perform(_step(name, (), as_json(creation)), CONTEXT)
 
     def fail_restore_test(self, name: str, *limits: str) -> None:
@@ -86,7 +88,7 @@ class Shelf:
 
         args = self._restore_test(name, limits).args
         try:
-            self.vault.testing(Act(restore)).perform(_step(name, (), args), CONTEXT)
+            self.vault.testing(Action(restore)).perform(_step(name, (), args), CONTEXT)
         except FailedCleanly:
             return
         raise AssertionError("the restore test has passed")
@@ -96,12 +98,12 @@ class Shelf:
 
     def _restore_test(self, name: str, limits: Sequence[str]) -> Target:
         at = datetime.now(UTC) + timedelta(hours=1)
-        return drill_target(self.vault.files.existing(name), _drill(name, self.path), "", at, limits=limits)
+        return restore_test_target(self.vault.files.existing(name), _drill(name, self.path), "", at, limits=limits)
 
     def hold(self, name: str, reason: str | None) -> None:
-        self.run(holding(self.vault, name, reason).targets)
+        self.run(plan_hold(self.vault, name, reason).targets)
 
-    def plan(self, keep: str = "1y", min_good: int = 1, **options: Any) -> Pruning:
+    def plan(self, keep: str = "1y", min_good: int = 1, **options: Any) -> PrunePlan:
         options = {"match": None, "forget_deleted": False, **options}
         return plan_prune(self.vault, "prod", parse_keep(keep), min_good=min_good, now=self.now, **options)
 
@@ -118,8 +120,8 @@ class Shelf:
                 assert act.progress is None or act.progress(None, step, {}).done
 
 
-def _drill(name: str, path: Path) -> ServerDrill:
-    return ServerDrill(id=name, destination=str(path), java="", class_path="", folder=str(path / "test"))
+def _drill(name: str, path: Path) -> TempServerArgs:
+    return TempServerArgs(id=name, destination=str(path), java="", class_path="", folder=str(path / "test"))
 
 
 def _step(name: str, acts: tuple[str, ...], args: Mapping[str, Any]) -> Step:

@@ -9,25 +9,25 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.snapshots.census import MAX_UNCERTAIN, Census, Measure
+from bdops.snapshots.census import MAX_UNCERTAIN, Measurement, Measurements
 from bdops.snapshots.planning import plan_prune
 from bdops.snapshots.record import SnapshotRecord, with_mark
 from bdops.snapshots.retention import parse_keep
 from tests.unit.snapshots.test_planning import NOON, ONE, Saved
 
-TMP = Measure("directory tmp", "files", 100, part=True)
-ROOT = Measure("/data", "files", 100)
+TMP = Measurement("directory tmp", "files", 100, part=True)
+ROOT = Measurement("/data", "files", 100)
 
 
 @dataclass(frozen=True)
 class Measured(Saved):
-    measures: Mapping[str, Sequence[Measure]] = field(default_factory=dict)
+    measures: Mapping[str, Sequence[Measurement]] = field(default_factory=dict)
 
-    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
-        return {record.id: Census(self.measures[record.id], lists_all="directory ") for record in records}
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
+        return {record.id: Measurements(self.measures[record.id], lists_all="directory ") for record in records}
 
 
-def left_of(history: Iterable[Sequence[Measure]], *, forget_deleted: bool = False) -> list[int]:
+def left_of(history: Iterable[Sequence[Measurement]], *, forget_deleted: bool = False) -> list[int]:
     measures = {str(number): found for number, found in enumerate(history)}
     records: dict[str, SnapshotRecord] = {}
     for id in measures:
@@ -56,8 +56,8 @@ def test_forget_deleted_drops_all_snapshots_of_a_deleted_part(forget_deleted: bo
 def test_churn_of_many_parts_keeps_few_snapshots_and_hides_no_slow_decline() -> None:
     chance = random.Random(1)
 
-    def snapshot(number: int) -> list[Measure]:
-        churn = (Measure(f"directory {n}", "files", chance.randint(970, 1000), part=True) for n in range(40))
+    def snapshot(number: int) -> list[Measurement]:
+        churn = (Measurement(f"directory {n}", "files", chance.randint(970, 1000), part=True) for n in range(40))
         return [*churn, replace(TMP, amount=1000 - 10 * max(0, number - 30))]
 
     left = left_of(map(snapshot, range(60)))
@@ -65,12 +65,12 @@ def test_churn_of_many_parts_keeps_few_snapshots_and_hides_no_slow_decline() -> 
 
 
 @pytest.mark.parametrize(("measure", "left"), [(ROOT, [1, 4]), (TMP, [1, 2, 4])])
-def test_the_snapshot_before_a_wipe_and_refill_stays(measure: Measure, left: list[int]) -> None:
+def test_the_snapshot_before_a_wipe_and_refill_stays(measure: Measurement, left: list[int]) -> None:
     assert left_of([replace(measure, refilled=number == 2)] for number in range(5)) == left
 
 
 @pytest.mark.parametrize("measure", [ROOT, TMP])
-def test_data_that_is_replaced_before_each_snapshot_keeps_only_the_first(measure: Measure) -> None:
+def test_data_that_is_replaced_before_each_snapshot_keeps_only_the_first(measure: Measurement) -> None:
     assert left_of([replace(measure, refilled=number > 0)] for number in range(20))[-2:] in ([0, 19], [1, 19])
 
 

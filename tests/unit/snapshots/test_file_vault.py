@@ -11,7 +11,7 @@ import pytest
 
 from bdops.components.hive.snapshots.vault import HiveVault
 from bdops.errors import ConfigError, OperationFailed, Refused
-from bdops.snapshots.planning import creation, plan_prune
+from bdops.snapshots.planning import plan_creation, plan_prune
 from bdops.snapshots.record import SnapshotRecord
 from bdops.snapshots.retention import parse_keep
 from tests.unit.snapshots.test_folder import NEW, folder, made
@@ -58,10 +58,10 @@ def test_a_dump_with_somebodys_notes_is_not_pruned(vault: HiveVault, notes: byte
 
 
 def test_a_dump_made_by_hand_is_not_replaced(vault: HiveVault) -> None:
-    assert creation(vault, NEW, "").targets
+    assert plan_creation(vault, NEW, "").targets
     (vault.files.folder / "one.metadata").write_text("mine")
     with pytest.raises(Refused, match="is there already"):
-        creation(vault, NEW, "")
+        plan_creation(vault, NEW, "")
 
 
 def ended(vault: HiveVault, how: str) -> Path:

@@ -14,32 +14,32 @@ import pytest
 from bdops.components.hdfs.snapshots.drill import UNHURRIED
 from bdops.components.hdfs.snapshots.image import ImageVault
 from bdops.components.kafka.snapshots.vault import KafkaVault
-from bdops.core.actor import Act
+from bdops.core.actor import Action
 from bdops.core.model import Deployment
 from bdops.core.plan import Step
 from bdops.errors import BdopsError, ConfigError, FailedCleanly, OperationFailed, Unreachable, UsageError
 from bdops.registry import settings
 from bdops.snapshots import claims
-from bdops.snapshots.arguments import Creation, OfSnapshot
-from bdops.snapshots.file_vault import FileVault
-from bdops.snapshots.folder import FILE, SHA256, SnapshotFolder, checked_name
+from bdops.snapshots.arguments import CreateArgs, SnapshotArgs
+from bdops.snapshots.file_vault import FileRepository
+from bdops.snapshots.folder import FILE, SHA256, SnapshotDirectory, validate_name
 from bdops.snapshots.holds import hold_before_losses
-from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, DRILL, MARK, SnapshotRecord
-from bdops.snapshots.reports import records_report, verified_files
-from bdops.snapshots.targets import drill_target
+from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, MARK, RESTORE_TEST, SnapshotRecord
+from bdops.snapshots.reports import records_report, verification_report
+from bdops.snapshots.targets import restore_test_target
 
 CONTEXT: Any = None
 """Acts of a folder ask nothing of the engine."""
 AT = datetime(2026, 3, 1, 2, 0, tzinfo=UTC)
-NEW = Creation(id="one", destination="/b", by="ops")
+NEW = CreateArgs(id="one", destination="/b", by="ops")
 
 
-def folder(path: Path, cluster: str = "prod") -> SnapshotFolder:
-    return SnapshotFolder(path / "backups", "kafka", cluster)
+def folder(path: Path, cluster: str = "prod") -> SnapshotDirectory:
+    return SnapshotDirectory(path / "backups", "kafka", cluster)
 
 
 def made(
-    where: SnapshotFolder, name: str = "one", data: bytes = b"some bytes", suffix: str = ".metadata", **more: object
+    where: SnapshotDirectory, name: str = "one", data: bytes = b"some bytes", suffix: str = ".metadata", **more: object
 ) -> SnapshotRecord:
     size, digest = where.write_file(f"{name}{suffix}", [data[:4], data[4:]])
     record = SnapshotRecord(
@@ -60,7 +60,7 @@ def step(**more: object) -> Step:
     return Step(id="1", component="kafka", name="one", acts=(CREATE,), args={"id": "one", "destination": "/b", **more})
 
 
-def seen(act: Act, of: Step) -> bool:
+def seen(act: Action, of: Step) -> bool:
     assert act.progress is not None
     return act.progress(None, of, {}).done
 
@@ -173,12 +173,12 @@ def test_what_must_stay_since_the_plan_was_made_is_not_deleted(
         where.write(replace(planned, **meanwhile))
     going = step(taken_at=planned.taken_at.isoformat())
     with pytest.raises(OperationFailed) as raised:
-        FileVault(where, CONTEXT).act(going, DELETE).perform(going, CONTEXT)
+        FileRepository(where, CONTEXT).act(going, DELETE).perform(going, CONTEXT)
     assert raised.value.code == code
     assert where.find("one") is not None
     made(where, "another")
     where.write(planned)
-    FileVault(where, CONTEXT).act(going, DELETE).perform(going, CONTEXT)
+    FileRepository(where, CONTEXT).act(going, DELETE).perform(going, CONTEXT)
     assert where.find("one") is None
 
 
@@ -209,7 +209,7 @@ def test_what_is_unfinished_is_discarded_and_what_is_whole_stays(tmp_path: Path)
 @pytest.mark.parametrize("name", ["", "a.b", "../x", "-x", "a b", "x" * 300])
 def test_names_are_fit_for_files(name: str) -> None:
     with pytest.raises(UsageError):
-        checked_name(name)
+        validate_name(name)
 
 
 @pytest.mark.parametrize("component", ["kafka", "zk"])
@@ -217,7 +217,7 @@ def test_what_is_anothers_is_never_written_over_nor_discarded(component: str, tm
     """Two clusters, or two components of one, in one folder, and a snapshot of the same name."""
     theirs = folder(tmp_path)
     made(theirs)
-    mine = SnapshotFolder(theirs.folder, component, "test" if component == "kafka" else "prod")
+    mine = SnapshotDirectory(theirs.folder, component, "test" if component == "kafka" else "prod")
     before = {p.name: p.read_bytes() for p in theirs.folder.iterdir()}
     for write in (lambda: mine.write_file("one.metadata", [b"mine"]), lambda: made(mine)):
         with pytest.raises(OperationFailed) as raised:
@@ -234,7 +234,7 @@ def test_what_is_anothers_is_never_written_over_nor_discarded(component: str, tm
 def test_what_a_drill_has_put_here_goes_with_its_end_and_with_its_job(tmp_path: Path) -> None:
     where = folder(tmp_path)
     server = {"folder": str(tmp_path / "drill"), "java": "java", "class_path": ""}
-    drilled = replace(step(**server), acts=(DRILL, COMPARE, MARK, CLEAN_UP))
+    drilled = replace(step(**server), acts=(RESTORE_TEST, COMPARE, MARK, CLEAN_UP))
     act = where.act(CLEAN_UP)
     assert act.abandon is not None
     for end in (lambda: act.perform(drilled, CONTEXT), lambda: act.abandon(drilled)):
@@ -363,7 +363,7 @@ def test_a_proof_is_not_noted_of_another_snapshot_of_that_name(tmp_path: Path) -
     where = folder(tmp_path)
     made(where)
     (planned,) = where.records()
-    drill: Any = drill_target(planned, OfSnapshot(id=planned.id, destination=planned.destination), "", AT)
+    drill: Any = restore_test_target(planned, SnapshotArgs(id=planned.id, destination=planned.destination), "", AT)
     where.write(replace(planned, taken_at=planned.taken_at + timedelta(hours=1)))
     with pytest.raises(OperationFailed, match="is gone"):
         where.act(MARK).perform(drill, CONTEXT)
@@ -380,7 +380,7 @@ def test_a_failed_drill_is_noted_until_one_succeeds(tmp_path: Path) -> None:
     (server := tmp_path / "server").mkdir()
     context: Any = SimpleNamespace(say=print)
     with pytest.raises(FailedCleanly):
-        vault.testing(Act(differ)).perform(step(java="", class_path="", folder=str(server)), context)
+        vault.testing(Action(differ)).perform(step(java="", class_path="", folder=str(server)), context)
     (row,) = records_report(vault.records(), AT, "").tables[0].rows
     assert (row["counts"], row["error"], server.exists()) == (False, "its last drill failed: it differs", False)
     vault.mark("one", {"kind": "proved", "at": AT.isoformat(), "how": "restored"})
@@ -388,7 +388,7 @@ def test_a_failed_drill_is_noted_until_one_succeeds(tmp_path: Path) -> None:
 
 
 def test_a_folder_that_is_not_there_is_not_called_whole(tmp_path: Path) -> None:
-    assert verified_files(folder(tmp_path), None, lambda record: {}, ()).status == "unknown"
+    assert verification_report(folder(tmp_path), None, lambda record: {}, ()).status == "unknown"
 
 
 @pytest.mark.parametrize(("size", "hold", "is_told"), [(5, None, False), (4, None, True), (4, "audit", False)])

@@ -12,36 +12,36 @@ from pathlib import Path
 
 import pytest
 
-from bdops.snapshots.folder import FILE, SHA256, SnapshotFolder
+from bdops.snapshots.folder import FILE, SHA256, SnapshotDirectory
 from bdops.snapshots.record import SnapshotRecord
 from tests.unit.snapshots.test_folder import NEW, folder, made, step
 
 KILLED = 9
 WHOLE = ["one.json", "one.metadata"]
-Work = Callable[[SnapshotFolder], object]
+Work = Callable[[SnapshotDirectory], object]
 
 
-def written(where: SnapshotFolder, asked: SnapshotRecord) -> SnapshotRecord:
+def written(where: SnapshotDirectory, asked: SnapshotRecord) -> SnapshotRecord:
     size, digest = where.write_file("one.metadata", [b"data"])
     return replace(asked, status="complete", size_bytes=size, state={FILE: "one.metadata", SHA256: digest})
 
 
-def create(where: SnapshotFolder) -> None:
+def create(where: SnapshotDirectory) -> None:
     if not where.created("one").done:
         where.create(NEW, lambda asked: written(where, asked))
 
 
-def abort(where: SnapshotFolder) -> None:
+def abort(where: SnapshotDirectory) -> None:
     if not where.created("one").done:
         where.discard_unfinished("one")
 
 
-def remove(where: SnapshotFolder) -> None:
+def remove(where: SnapshotDirectory) -> None:
     if not where.removed("one").done:
         where.remove("one")
 
 
-def remove_on_a_full_disk(where: SnapshotFolder) -> None:
+def remove_on_a_full_disk(where: SnapshotDirectory) -> None:
     def refuse(event: str, args: tuple[int, ...]) -> None:
         if event == "open" and args[2] & os.O_CREAT:
             raise OSError(errno.ENOSPC, "No space left on device")
@@ -50,12 +50,12 @@ def remove_on_a_full_disk(where: SnapshotFolder) -> None:
     remove(where)
 
 
-def abort_removal(where: SnapshotFolder) -> None:
+def abort_removal(where: SnapshotDirectory) -> None:
     if abandon := where.deletion(lambda step, context: None).abandon:
         abandon(step())
 
 
-def is_killed(work: Work, where: SnapshotFolder, at: int) -> bool:
+def is_killed(work: Work, where: SnapshotDirectory, at: int) -> bool:
     """`os._exit` runs no `finally`, as after SIGKILL."""
     if pid := os.fork():
         code = os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1])

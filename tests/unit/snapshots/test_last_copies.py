@@ -11,7 +11,7 @@ import pytest
 
 from bdops.errors import OperationFailed, Refused, StateUnknown
 from bdops.snapshots.record import SnapshotRecord, newest_good
-from bdops.snapshots.restore_tests import open_failure
+from bdops.snapshots.restore_tests import unresolved_failure
 from tests.unit.snapshots.shelf import Shelf, TableVault
 
 
@@ -118,10 +118,10 @@ def test_a_failed_restore_test_keeps_the_snapshot_before_and_is_reported_until_a
     assert shelf.prune() == {"intact", "damaged"}
     passed = {"kind": "proved", "at": "2100-01-01T00:00:00+00:00", "how": "restored"}
     shelf.vault.mark("intact", passed)
-    assert open_failure(shelf.vault.records()) == "the drill of damaged failed: the restored copy differs"
+    assert unresolved_failure(shelf.vault.records()) == "the drill of damaged failed: the restored copy differs"
     create(shelf, newer=5)
     shelf.vault.mark("newer", passed)
-    assert open_failure(shelf.vault.records()) is None
+    assert unresolved_failure(shelf.vault.records()) is None
 
 
 @pytest.mark.parametrize("tested", ["damaged", "newer"])
@@ -146,7 +146,7 @@ def test_only_a_restore_test_that_covers_a_failure_clears_it(
     for limits in failures:
         shelf.fail_restore_test("damaged", *limits)
     shelf.pass_restore_test(tested, *passed)
-    assert (open_failure(shelf.vault.records()) is None) == cleared
+    assert (unresolved_failure(shelf.vault.records()) is None) == cleared
     assert shelf.vault.files.existing("damaged").trusted == (cleared and tested == "damaged")
 
 

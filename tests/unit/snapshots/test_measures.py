@@ -26,7 +26,7 @@ from bdops.components.kafka.snapshots.content import Metadata
 from bdops.components.kafka.snapshots.planning import drill as kafka_drill
 from bdops.core.model import Deployment
 from bdops.errors import OperationFailed, StateUnknown
-from bdops.snapshots.arguments import ServerDrill
+from bdops.snapshots.arguments import TempServerArgs
 from bdops.snapshots.census import drops
 from bdops.snapshots.confirmation import reliances
 from bdops.snapshots.record import SnapshotRecord, newest_good
@@ -156,7 +156,7 @@ def test_a_kafka_restore_test_of_some_topics_clears_no_failure(tmp_path: Path, t
     topics = {name: {"id": name, "configs": {}, "internal": False, "partitions": ()} for name in ("orders", "audit")}
     metadata = Metadata(cluster="c", cluster_id="1", taken_at=NOON, parts={"topics": topics})
     vault.files.write(replace(vault._written(ONE, metadata, 0), failed_drill="audit differs"))
-    server = ServerDrill(id="one", destination=vault.destination, java="", class_path="", folder="")
+    server = TempServerArgs(id="one", destination=vault.destination, java="", class_path="", folder="")
     (target,) = kafka_drill(vault, "one", topic, NOON, lambda record: server).targets
     vault.mark("one", target.args["mark"])
     assert vault.files.existing("one").trusted == cleared

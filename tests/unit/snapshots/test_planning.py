@@ -8,17 +8,17 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.core.actor import Act
+from bdops.core.actor import Action
 from bdops.core.plan import Step, Target
 from bdops.errors import Refused, UsageError
-from bdops.snapshots.census import Census
-from bdops.snapshots.planning import Occasion, create, holding, of_age, parts_of, plan_prune
+from bdops.snapshots.census import Measurements
+from bdops.snapshots.planning import RequestInfo, create, of_age, plan_hold, plan_prune, select_parts
 from bdops.snapshots.record import Reliance, SnapshotRecord
 from bdops.snapshots.reports import pruning_report
 from bdops.snapshots.retention import parse_keep
 
 NOON = datetime(2026, 11, 26, 12, tzinfo=UTC)
-ASKED = Occasion("anna", "before the move", NOON)
+ASKED = RequestInfo("anna", "before the move", NOON)
 ONE = SnapshotRecord(id="prod-20261101-040000", destination="s3", what=("a",), taken_at=NOON, status="complete")
 
 
@@ -35,7 +35,7 @@ class Saved:
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
         return {}
 
-    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
         return {}
 
     def confirm(self, record: SnapshotRecord) -> None:
@@ -47,10 +47,10 @@ class Saved:
     def mark(self, id: str, mark: Mapping[str, str]) -> None:
         raise NotImplementedError
 
-    def why_oldest_alone(self) -> str | None:
+    def deletion_order_constraint(self) -> str | None:
         return None
 
-    def act(self, step: Step, name: str) -> Act:
+    def act(self, step: Step, name: str) -> Action:
         raise NotImplementedError
 
 
@@ -70,16 +70,16 @@ def test_a_new_one_notes_who_asked_and_why_and_takes_no_name_that_is_taken() -> 
 
 
 def test_a_hold_has_its_reason_and_a_release_none() -> None:
-    held, released = (holding(Saved((ONE,)), "prod", reason).targets[0] for reason in ("audit", None))
+    held, released = (plan_hold(Saved((ONE,)), "prod", reason).targets[0] for reason in ("audit", None))
     assert held.args["mark"] == {"kind": "hold", "reason": "audit"}
     assert released.args["mark"] == {"kind": "hold"}
 
 
 def test_parts_come_in_their_own_order() -> None:
-    assert parts_of(["b", "a"], ("a", "b", "c"), ("a",)) == ("a", "b")
-    assert parts_of(None, ("a", "b", "c"), ("a",)) == ("a",)
+    assert select_parts(["b", "a"], ("a", "b", "c"), ("a",)) == ("a", "b")
+    assert select_parts(None, ("a", "b", "c"), ("a",)) == ("a",)
     with pytest.raises(UsageError, match="--part d"):
-        parts_of(["d"], ("a",), ("a",))
+        select_parts(["d"], ("a",), ("a",))
 
 
 def test_ages_are_limits_on_both_sides() -> None:

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from bdops.core.actor import Act
+from bdops.core.actor import Action
 from bdops.core.plan import Step
 from bdops.errors import FailedCleanly, OperationFailed
 from bdops.snapshots import restore_tests
@@ -18,7 +18,9 @@ def test_only_a_prune_without_room_names_the_way_around_its_test(args: dict[str,
     def restore(step: Step, context: object) -> None:
         raise OperationFailed("no node may take it", code="RESTORE_NOT_ALLOCATED")
 
-    act = restore_tests.testing(Act(restore), lambda id, mark: pytest.fail("marked"), lambda step, context: None)
+    act = restore_tests.recording_failures(
+        Action(restore), lambda id, mark: pytest.fail("marked"), lambda step, context: None
+    )
     step = Step(id="1", component="es", name="n1", acts=(), args={"id": "n1", "destination": "backups", **args})
     with pytest.raises(FailedCleanly) as failure:
         act.perform(step, CONTEXT)

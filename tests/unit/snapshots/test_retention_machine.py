@@ -16,7 +16,7 @@ import pytest
 
 from bdops.errors import OperationFailed, Refused
 from bdops.snapshots.folder import FILE
-from bdops.snapshots.resuming import saved_for
+from bdops.snapshots.resuming import pre_restore_reason
 from tests.unit.snapshots.shelf import OpaqueVault, Shelf, TableVault
 
 SEEDS, STEPS = int(os.environ.get("BDOPS_TEST_SEEDS", "6")), 50
@@ -92,7 +92,7 @@ class Machine:
 
     def restore(self) -> None:
         source = self.any_intact()
-        self.must_stay.add(self.create(reason=saved_for(source)))
+        self.must_stay.add(self.create(reason=pre_restore_reason(source)))
         self.tables = {name: (id, rows) for name, (id, rows) in json.loads(self.file(source).read_text()).items()}
         self.create()
 

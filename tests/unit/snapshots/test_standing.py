@@ -15,15 +15,15 @@ from bdops.components.zk.state import ZkState
 from bdops.core.checks import Severity, run_checks
 from bdops.core.model import Deployment
 from bdops.registry import component, settings
-from bdops.snapshots.folder import FILE, SHA256, SnapshotFolder
-from bdops.snapshots.places import default_folder
+from bdops.snapshots.folder import FILE, SHA256, SnapshotDirectory
+from bdops.snapshots.places import default_directory
 from bdops.snapshots.record import IN_PART, SnapshotRecord
-from bdops.snapshots.standing import MADE_AT, SnapshotStanding, failed_of, read_snapshots
+from bdops.snapshots.standing import MADE_AT, SnapshotStatus, failure_verdict, read_snapshots
 from tests.unit.snapshots.shelf import Shelf
 
 AT = datetime(2026, 3, 1, 2, 0, tzinfo=UTC)
 STATES: dict[str, Any] = {"kafka": KafkaState, "zk": ZkState}
-GOOD = SnapshotStanding(folder="/backup", good=3, newest="n", newest_at=AT - timedelta(hours=5), proved_at=AT)
+GOOD = SnapshotStatus(folder="/backup", good=3, newest="n", newest_at=AT - timedelta(hours=5), proved_at=AT)
 
 of_each = pytest.mark.parametrize("name", STATES)
 
@@ -32,7 +32,7 @@ of_each = pytest.mark.parametrize("name", STATES)
 @pytest.mark.parametrize(
     ("backups", "expected"),
     [
-        (SnapshotStanding(), ["ok", "ok", "ok"]),
+        (SnapshotStatus(), ["ok", "ok", "ok"]),
         (GOOD, ["ok", "ok", "ok"]),
         (replace(GOOD, newest=None, newest_at=None), ["critical", "ok", "ok"]),
         (replace(GOOD, newest=None, newest_at=None, failed="n: partial"), ["critical", "warning", "ok"]),
@@ -44,10 +44,10 @@ of_each = pytest.mark.parametrize("name", STATES)
         (replace(GOOD, proved_at=AT - timedelta(days=9), proved_max_age_d=7), ["ok", "ok", "warning"]),
         (replace(GOOD, proved_at=AT - timedelta(days=15), proved_max_age_d=7), ["ok", "ok", "critical"]),
         (replace(GOOD, proved_at=None, proved_max_age_d=7), ["ok", "ok", "warning"]),
-        (SnapshotStanding(folder="/backup", error="Permission denied"), ["unknown", "unknown", "unknown"]),
+        (SnapshotStatus(folder="/backup", error="Permission denied"), ["unknown", "unknown", "unknown"]),
     ],
 )
-def test_how_they_stand(name: str, backups: SnapshotStanding, expected: list[str]) -> None:
+def test_how_they_stand(name: str, backups: SnapshotStatus, expected: list[str]) -> None:
     state = STATES[name](cluster="prod", taken_at=AT, backups=backups)
     found = {r.code: r.severity.value for r in run_checks(component(name).checks, state, component=name)}
     assert [found[f"{name.upper()}_BACKUP_{code}"] for code in ("AGE", "FAILED", "PROVED_AGE")] == expected
@@ -55,13 +55,13 @@ def test_how_they_stand(name: str, backups: SnapshotStanding, expected: list[str
 
 @of_each
 def test_it_is_read_from_the_folder_of_the_inventory(name: str, tmp_path: Path) -> None:
-    def standing(path: Path | None) -> SnapshotStanding:
+    def standing(path: Path | None) -> SnapshotStatus:
         mine = settings(name).type(snapshot_dir=str(path) if path else None, snapshot_max_age_h=5)
         return read_snapshots(Deployment(cluster="prod", component=name, instances=(), settings=mine), timeout_s=20)
 
-    assert standing(None) == SnapshotStanding()
+    assert standing(None) == SnapshotStatus()
     assert standing(tmp_path / "none").newest is None
-    folder = SnapshotFolder(tmp_path / "backups", name, "prod")
+    folder = SnapshotDirectory(tmp_path / "backups", name, "prod")
     for id, status, hours in (("old", "complete", 9), ("new", "complete", 5), ("bad", "failed", 1)):
         size, digest = folder.write_file(f"{id}.data", [b"x"])
         folder.write(
@@ -97,11 +97,11 @@ def test_it_is_read_from_the_folder_of_the_inventory(name: str, tmp_path: Path) 
 
 
 def test_images_stand_as_old_as_their_checkpoints_and_the_last_is_the_one_that_was_made_last(tmp_path: Path) -> None:
-    def standing() -> SnapshotStanding:
+    def standing() -> SnapshotStatus:
         mine = settings("hdfs").type(image_dir=str(tmp_path), image_max_age_h=5, backup_proved_max_age_d=7)
         return image_snapshots(Deployment(cluster="prod", component="hdfs", instances=(), settings=mine), timeout_s=20)
 
-    folder = SnapshotFolder(tmp_path, "hdfs", "prod")
+    folder = SnapshotDirectory(tmp_path, "hdfs", "prod")
 
     def write(id: str, *, checkpoint_h: int, fetched_h: int, error: str | None = None) -> None:
         size, digest = folder.write_file(f"{id}.fsimage", [b"x"])
@@ -134,11 +134,11 @@ def test_a_failed_restore_test_in_the_default_folder_is_reported(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("BDOPS_STATE_DIR", str(tmp_path))
-    shelf = Shelf(default_folder("prod", "kafka"))
+    shelf = Shelf(default_directory("prod", "kafka"))
     shelf.create("one", {})
     shelf.fail_restore_test("one")
     deployment = Deployment(cluster="prod", component="kafka", instances=(), settings=settings("kafka").type())
-    (finding,) = failed_of(read_snapshots(deployment, timeout_s=20)).findings
+    (finding,) = failure_verdict(read_snapshots(deployment, timeout_s=20)).findings
     assert (finding.severity, finding.detail) == (
         Severity.WARNING,
         "the drill of one failed: the restored copy differs",

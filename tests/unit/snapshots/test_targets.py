@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from bdops.errors import OperationFailed, Refused, UsageError
-from bdops.snapshots.arguments import Deletion
-from bdops.snapshots.record import IN_PART, SnapshotRecord, for_retention, left_out_since, marked
+from bdops.snapshots.arguments import DeleteArgs
+from bdops.snapshots.record import IN_PART, SnapshotRecord, for_retention, left_out_since, mark_progress
 from bdops.snapshots.retention import decide, parse_keep
 from bdops.snapshots.targets import find_good, find_record, require_new, require_unneeded
 
@@ -36,7 +36,7 @@ def test_a_name_that_is_taken_is_refused_whatever_became_of_the_snapshot() -> No
 
 
 def test_what_is_held_or_needed_or_the_last_or_another_one_must_not_go() -> None:
-    planned = Deletion(id="one", destination="s3", taken_at=NOON.isoformat())
+    planned = DeleteArgs(id="one", destination="s3", taken_at=NOON.isoformat())
     good = replace(TWO, status="complete")
     require_unneeded(ONE, [ONE, good], planned)
     require_unneeded(TWO, [ONE, TWO], replace(planned, taken_at=None))
@@ -70,8 +70,8 @@ def test_what_is_held_or_needed_or_the_last_or_another_one_must_not_go() -> None
     ],
 )
 def test_a_mark_is_noted_when_the_record_says_just_that(noted: Any, wanted: dict[str, str], done: bool) -> None:
-    assert marked(replace(ONE, **noted), wanted).done is done
-    assert marked(None, wanted).done
+    assert mark_progress(replace(ONE, **noted), wanted).done is done
+    assert mark_progress(None, wanted).done
 
 
 def test_a_snapshot_of_all_there_is_stays_for_what_newer_ones_have_no_more() -> None:

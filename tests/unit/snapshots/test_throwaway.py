@@ -48,9 +48,9 @@ def argv(folder: Path, code: str) -> list[str]:
 def test_it_is_seen_as_soon_as_it_was_started_and_gone_after_its_end(folder: Path) -> None:
     child = throwaway.launch(folder, argv(folder, SLEEP))
     assert throwaway.processes(folder) == [child.pid]
-    assert not throwaway.removed(folder).done
+    assert not throwaway.removal_progress(folder).done
     throwaway.remove(folder)
-    assert throwaway.removed(folder).done
+    assert throwaway.removal_progress(folder).done
     assert child.wait(10) == -signal.SIGTERM
     throwaway.remove(folder)
 
@@ -84,7 +84,7 @@ def test_a_neighbour_is_left_alone(folder: Path, tmp_path: Path) -> None:
 def test_one_that_serves_is_waited_for(folder: Path) -> None:
     throwaway.launch(folder, argv(folder, "import time; time.sleep(0.3); print('up', flush=True); time.sleep(600)"))
     context = Context()
-    throwaway.await_serving(
+    throwaway.wait_until_serving(
         folder,
         lambda: "up" in throwaway.log_tail(folder),
         context,  # type: ignore[arg-type]
@@ -107,7 +107,7 @@ def test_one_that_does_not_serve_is_named_with_the_end_of_its_log(
 ) -> None:
     throwaway.launch(folder, argv(folder, code))
     with pytest.raises(OperationFailed) as raised:
-        throwaway.await_serving(
+        throwaway.wait_until_serving(
             folder,
             lambda: False,
             Context(),  # type: ignore[arg-type]

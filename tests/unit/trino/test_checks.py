@@ -11,7 +11,7 @@ import pytest
 from bdops.components.trino import lists
 from bdops.components.trino.state import Catalog, Ended, Failure, Memory, Query, TrinoState
 from bdops.core.checks import Severity
-from bdops.core.why import Causes, Problem, problems_of
+from bdops.core.why import CauseGraph, Problem, find_problems
 from bdops.readings.state_file import load_state
 from bdops.registry import causation
 from tests.unit.trino.kit import GIB, results, state_of, with_server, wrong
@@ -23,7 +23,7 @@ OLD = Query(id="20260301_080000_00001_abcde", state="RUNNING", user="anna", grou
 
 def chain(state: TrinoState) -> list[str]:
     """From the one symptom to its last cause."""
-    causes = Causes(problems_of(results(state).values()), causation())
+    causes = CauseGraph(find_problems(results(state).values()), causation())
     found = causes.explain(causes.symptoms())
     codes = []
     while found:
@@ -175,8 +175,8 @@ def test_why_goes_from_a_catalog_to_the_metastore_of_a_cluster_that_is_used(
     state = state_of(
         "active", catalogs=(Catalog(name="shop", connector=connector, probe=probe, seconds=9, error=error),)
     )
-    (symptom,) = problems_of([results(state)["CATALOG"]])
+    (symptom,) = find_problems([results(state)["CATALOG"]])
     there = Problem("lake/hive", cause or "HIVE_METASTORE_DOWN", "sql1", Severity.CRITICAL, "it is wrong")
-    found = Causes([symptom, there], causation(), {"prod": ("lake",)}).of(symptom)
+    found = CauseGraph([symptom, there], causation(), {"prod": ("lake",)}).of(symptom)
     assert [link.cause.code for link in found] == ([cause] if cause else [])
-    assert Causes([symptom, there], causation()).of(symptom) == ()
+    assert CauseGraph([symptom, there], causation()).of(symptom) == ()

@@ -13,7 +13,7 @@ from bdops.components.trino.gates import gate_facts
 from bdops.components.trino.kill import kill_targets
 from bdops.components.trino.standing import serving
 from bdops.components.trino.state import Query, TrinoState
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.core.plan import Step, steps_in_waves
 from bdops.errors import UsageError
 from tests import servers
@@ -25,7 +25,7 @@ QUERY = Query(id="q1", state="RUNNING", user="anna", kind="INSERT", elapsed_s=60
 
 
 def against(state: TrinoState, *numbers: int) -> dict[str, str]:
-    reasons = judge(gate_facts(state), [name_of(n) for n in numbers]).reasons
+    reasons = evaluate(gate_facts(state), [name_of(n) for n in numbers]).reasons
     return {r.rule.removeprefix("TRINO_"): r.verdict.value for r in reasons}
 
 

@@ -19,7 +19,7 @@ from bdops.components.yarn.component import COMPONENT
 from bdops.components.yarn.draining import KEY, Drainer
 from bdops.components.yarn.exclude import of_others
 from bdops.components.yarn.state import IncludeFile, YarnState
-from bdops.core.actor import Borrowed, KeptFile
+from bdops.core.actor import AccessFile, Override
 from bdops.core.gate import SERVER_RUNS
 from bdops.core.model import Host, Instance
 from bdops.core.plan import Step
@@ -41,9 +41,9 @@ RESTART = Step(id="1", component="yarn", name=nm(4), instance=nm(4), acts=TARGET
 
 def test_servers_that_only_a_shut_port_lets_go_are_told_to_the_plan() -> None:
     state = changed(changed(HEALTHY, "managers", 1, ha_state=None, **GONE), "nodemanagers", 4, **GONE)
-    assert list(ACTOR.taken_for_down(state)) == [rm(1), nm(4)]
+    assert list(ACTOR.presumed_down(state)) == [rm(1), nm(4)]
     # One that is drained shuts its ports long before it ends.
-    assert list(ACTOR.taken_for_down(changed(state, "nodes", 4, state="DECOMMISSIONED"))) == [rm(1)]
+    assert list(ACTOR.presumed_down(changed(state, "nodes", 4, state="DECOMMISSIONED"))) == [rm(1)]
     assert SERVER_RUNS in COMPONENT.gate_rules
 
 
@@ -60,7 +60,7 @@ def test_a_restart_under_way_does_not_take_back_a_drain_of_somebody_else(
     ours: bool, accepted: bool, refused: bool
 ) -> None:
     drained = changed(changed(HEALTHY, "nodes", 4, state="DECOMMISSIONED"), "nodemanagers", 4, **GONE)
-    context: Any = SimpleNamespace(accepts=lambda rule: accepted, has_set=lambda object, key: ours)
+    context: Any = SimpleNamespace(accepts=lambda rule: accepted, has_override=lambda object, key: ours)
     drainer = Drainer(NO_POOL, DEPLOYMENT, lambda: drained)
     if refused:
         with pytest.raises(OperationFailed, match="somebody else"):
@@ -86,7 +86,7 @@ def test_an_exclude_file_that_is_a_namenode_s_too_is_found_also_by_a_link(host: 
 
     def found(server: Instance, path: Path | None) -> dict[str, str]:
         with SshPool([host]) as pool:
-            kept = KeptFile(server=server, path=str(path) if path else None, error=None if path else "no answer")
+            kept = AccessFile(server=server, path=str(path) if path else None, error=None if path else "no answer")
             return of_others(pool, manager, str(ours), [kept])
 
     assert [list(found(namenode, path)) for path in (ours, link, other, None)] == [
@@ -134,7 +134,7 @@ def test_a_drain_by_the_namenode_s_file_is_refused_on_the_command_line(host: Hos
     assert (done.returncode, "prod/hdfs/node1/namenode goes by" in done.stdout) == (5, True), done.stdout
 
 
-ADDED = Borrowed(
+ADDED = Override(
     component="yarn", object="o", key=KEY, previous=None, value=json.dumps({"gone": ("/exclude", ["node4.lab.test"])})
 )
 

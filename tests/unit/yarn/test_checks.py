@@ -10,12 +10,12 @@ from typing import Any
 import pytest
 
 from bdops.components.yarn import lists, waiting
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.standing import NODE_ADDRESS, workers
 from bdops.components.yarn.state import App, Ended, Expected, Node, Queue, YarnState
 from bdops.core.checks import Severity
-from bdops.core.log_messages import why_ended
-from bdops.core.why import Causes, Explained, Problem, problems_of
+from bdops.core.log_messages import find_exit_cause
+from bdops.core.why import CauseGraph, Explanation, Problem, find_problems
 from bdops.errors import StateUnknown, UsageError
 from bdops.registry import causation
 from tests.unit.yarn.kit import GONE, HEALTHY, changed, nm, not_ok, results, with_setting
@@ -156,18 +156,18 @@ def test_thousands_of_nodes_and_applications_are_judged_quickly() -> None:
 
 def test_a_log_tells_why_a_node_has_ended() -> None:
     line = "WARN NodeStatusUpdaterImpl: Message from ResourceManager: Disallowed NodeManager nodeId"
-    assert (found := why_ended([line], MESSAGES))
+    assert (found := find_exit_cause([line], LOG_RULES))
     assert "undrain" in found[0].advice
 
 
-def told(state: YarnState, *details: str) -> tuple[Explained, ...]:
+def told(state: YarnState, *details: str) -> tuple[Explanation, ...]:
     """What `why` says, with a finding of the service of the first, second, ... NodeManager, and of its disk."""
-    problems = list(problems_of(results(state).values()))
+    problems = list(find_problems(results(state).values()))
     for n, detail in enumerate(details, 1):
         problems.append(Problem("prod/host", "HOST_SERVICE", f"yarn/node{n}", Severity.CRITICAL, detail, (nm(n),)))
         disk = (f"node{n}:/data", Severity.CRITICAL, f"9{n} % full", (f"prod/node{n}",))
         problems.append(Problem("prod/host", "HOST_DISK_USE", *disk))
-    causes = Causes(problems, causation())
+    causes = CauseGraph(problems, causation())
     return causes.explain(causes.symptoms())
 
 

@@ -9,7 +9,7 @@ import pytest
 from bdops.components.yarn import containers, draining, gates, restart, standing
 from bdops.components.yarn.settings import YarnRules
 from bdops.components.yarn.state import Node, YarnState
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.errors import Refused
 from tests.unit.yarn.kit import GONE, HEALTHY, changed, nm, rm, with_setting
 
@@ -18,7 +18,7 @@ LISTED = changed(DRAINING, "excluded", 2, names=("node3.lab.test", "node4.lab.te
 
 
 def against(state: YarnState, instance: str) -> list[str]:
-    return [r.rule for r in judge(gates.restart_facts(state, YarnRules()), [instance]).reasons]
+    return [r.rule for r in evaluate(gates.restart_facts(state, YarnRules()), [instance]).reasons]
 
 
 def test_no_plain_line_goes_into_the_standbys_xml_file() -> None:

@@ -12,7 +12,7 @@ from bdops.components.yarn.containers import is_loss
 from bdops.components.yarn.draining import left
 from bdops.components.yarn.settings import YarnRules
 from bdops.components.yarn.state import Totals, YarnState
-from bdops.core.gate import judge
+from bdops.core.gate import evaluate
 from bdops.core.plan import steps_in_waves
 from bdops.errors import UsageError
 from tests.unit.yarn.kit import GONE, HEALTHY, changed, nm, rm, with_setting
@@ -63,7 +63,7 @@ def no_file(state: YarnState) -> YarnState:
     ],
 )
 def test_the_gate_of_a_restart(state: YarnState, going: list[str], rules: list[str]) -> None:
-    assert [r.rule for r in judge(gates.restart_facts(state, YarnRules()), going).reasons] == rules
+    assert [r.rule for r in evaluate(gates.restart_facts(state, YarnRules()), going).reasons] == rules
 
 
 @pytest.mark.parametrize(
@@ -78,7 +78,7 @@ def test_the_gate_of_a_restart(state: YarnState, going: list[str], rules: list[s
     ],
 )
 def test_can_stop_and_a_drain_agree(state: YarnState, rules: list[str]) -> None:
-    assert [r.rule for r in judge(gates.stop_facts(state), [nm(4)]).reasons] == rules
+    assert [r.rule for r in evaluate(gates.stop_facts(state), [nm(4)]).reasons] == rules
     assert [r.rule for r in gates.drain_reasons(state, [nm(4)])] == rules
 
 

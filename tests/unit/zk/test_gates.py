@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from bdops.components.zk.component import COMPONENT
 from bdops.components.zk.gates import RULES, gate_facts
 from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
-from bdops.core.gate import Answer, Permission, judge
+from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.core.waves import largest_safe_set
 from bdops.readings.state_file import load_state
 from tests.unit.zk.kit import ERRORS, Condition, change, name_of, state_of
@@ -27,11 +27,11 @@ def saved(name: str) -> ZkState:
     return load_state(DATA / f"{name}.json", {"zk": ZkState})
 
 
-def ask(state: ZkState, *numbers: int, accepted: tuple[str, ...] = ()) -> Answer:
-    return judge(gate_facts(state), [name_of(n) for n in numbers], accepted)
+def ask(state: ZkState, *numbers: int, accepted: tuple[str, ...] = ()) -> GateResult:
+    return evaluate(gate_facts(state), [name_of(n) for n in numbers], accepted)
 
 
-def told(answer: Answer) -> set[tuple[str, str, bool]]:
+def told(answer: GateResult) -> set[tuple[str, str, bool]]:
     """Rule, verdict and whether it may be accepted, of every reason."""
     return {(r.rule, r.verdict.value, r.acceptable) for r in answer.reasons}
 
@@ -308,7 +308,7 @@ def test_no_saved_state_breaks_the_gate_and_what_is_down_costs_nothing() -> None
         assert facts.names == {e.name for e in state.expected or ()} | {s.name for s in state.servers or ()}
         for server in state.servers or ():
             if server.error_code == "ZK_REFUSED":
-                assert judge(facts, [server.name]).verdict is Permission.OK, file.stem
+                assert evaluate(facts, [server.name]).verdict is Permission.OK, file.stem
 
 
 def test_the_component_asks_the_same_gate() -> None:
@@ -376,7 +376,7 @@ def test_what_is_ok_never_takes_the_quorum_whatever_risks_are_accepted(
     majority = voters_of(conditions) // 2 + 1
     for size in range(1, len(everyone) + 1):
         for gone in combinations(everyone, size):
-            if judge(facts, [name_of(n) for n in gone], accepted).verdict is not Permission.OK:
+            if evaluate(facts, [name_of(n) for n in gone], accepted).verdict is not Permission.OK:
                 continue
             # One that looks for a leader tells no configuration, so strangers are not known. No quorum is left to lose.
             known = voters_of(conditions) - conditions.count("stranger")
@@ -395,7 +395,7 @@ def test_what_is_not_known_forbids_stopping_anyone_else(conditions: list[Conditi
     unknown = {n for n, c in enumerate(conditions, start=1) if c in doubtful}
     for n in candidates(conditions):
         if unknown - {n} and not conditions[n - 1].endswith("refused"):
-            assert judge(facts, [name_of(n)]).verdict is Permission.UNKNOWN, (conditions, n)
+            assert evaluate(facts, [name_of(n)]).verdict is Permission.UNKNOWN, (conditions, n)
 
 
 @settings(deadline=None)

@@ -14,7 +14,7 @@ from bdops.components.zk.actor import ZkActor
 from bdops.components.zk.gates import gate_facts
 from bdops.components.zk.settings import Settings, ZkRestartRules
 from bdops.components.zk.state import ExpectedServer, ZkState
-from bdops.core.actor import Borrowed
+from bdops.core.actor import Override
 from bdops.core.model import Deployment, Host, Instance
 from bdops.core.plan import Step, steps_in_waves
 from bdops.hosts.ssh import SshPool
@@ -192,13 +192,13 @@ class TestActor:
     def test_the_limit_that_the_state_brings_from_the_settings_counts(self) -> None:
         state = state_of("leader", "follower", "behind", missing=50)
         strict = replace(state, max_behind=10)
-        assert actor_of().back(state, replace(self.step, instance=name_of(3)), "restart", {}).done
-        assert not actor_of().back(strict, replace(self.step, instance=name_of(3)), "restart", {}).done
+        assert actor_of().verify_started(state, replace(self.step, instance=name_of(3)), "restart", {}).done
+        assert not actor_of().verify_started(strict, replace(self.step, instance=name_of(3)), "restart", {}).done
         assert actor_of().gate(strict, {}).budgets != actor_of().gate(state, {}).budgets
 
     def test_nothing_is_borrowed_so_that_nothing_can_be_put_back(self) -> None:
         with pytest.raises(AssertionError, match="lends nothing"):
-            actor_of().restore(Borrowed(component="zk", object="x", key="y", previous=None, value="z"))
+            actor_of().restore(Override(component="zk", object="x", key="y", previous=None, value="z"))
 
 
 class TestConfig:

@@ -39,7 +39,7 @@ from bdops.components.zk.snapshots.transactions import (
 )
 from bdops.hosts.outcomes import Completed
 from bdops.hosts.ssh_command import OnOutput
-from bdops.snapshots.folder import SnapshotFolder
+from bdops.snapshots.folder import SnapshotDirectory
 
 FILES = Path(__file__).parent / "data" / "server"
 LOGS = [(FILES / name).read_bytes() for name in ("log.100000001", "log.10000000a")]
@@ -256,7 +256,7 @@ def test_a_server_tells_how_far_it_is_when_its_snapshot_is_whole(
 
 
 def test_copies_of_two_clusters_in_one_folder_are_apart_and_killed_ones_go_with_their_snapshot(tmp_path: Path) -> None:
-    one, other = (SnapshotFolder(tmp_path / "shared", "zk", cluster) for cluster in ("one", "other"))
+    one, other = (SnapshotDirectory(tmp_path / "shared", "zk", cluster) for cluster in ("one", "other"))
     with one.copies("a") as mine, other.copies("a") as theirs:
         (mine / "snapshot.0").write_bytes(b"1")
         assert not list(theirs.iterdir())

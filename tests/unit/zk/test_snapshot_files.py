@@ -25,7 +25,7 @@ from bdops.components.zk.snapshots.vault import Tee, Top, ZkVault, chunks, diffe
 from bdops.components.zk.state import Server, ZkState
 from bdops.core.model import Deployment
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable, UsageError
-from bdops.snapshots.folder import FILE, SHA256, SnapshotFolder
+from bdops.snapshots.folder import FILE, SHA256, SnapshotDirectory
 from bdops.snapshots.record import SnapshotRecord
 from tests.unit.zk.test_snapshot_format import SMALL, Node, node, trees
 
@@ -276,7 +276,7 @@ def admin_server(status: int, body: bytes, announced: int) -> Iterator[Endpoint]
 
 
 def test_a_server_that_stops_in_the_middle_leaves_no_file(tmp_path: Path) -> None:
-    folder = SnapshotFolder(tmp_path, "zk", "prod")
+    folder = SnapshotDirectory(tmp_path, "zk", "prod")
     for end in (0, 100, len(SMALL) - 1):
         with (
             admin_server(200, SMALL[:end], len(SMALL)) as endpoint,

@@ -17,11 +17,11 @@ from bdops.core.plan import GATE, Target
 from bdops.errors import ConfigError
 from bdops.inventory.load import load_inventory
 from bdops.registry import settings
-from bdops.snapshots.planning import Occasion
+from bdops.snapshots.planning import RequestInfo
 from bdops.snapshots.record import COMPARE, CREATE, RESTORE, SnapshotRecord
 from tests.unit.zk.kit import state_of
 
-ASKED = Occasion("anna", None, datetime(2026, 3, 1, 4, 5, 6, tzinfo=UTC))
+ASKED = RequestInfo("anna", None, datetime(2026, 3, 1, 4, 5, 6, tzinfo=UTC))
 ONE = SnapshotRecord(
     id="one",
     destination="/backup",

@@ -15,7 +15,7 @@ from bdops.components.zk.gates import gate_facts
 from bdops.components.zk.state import ZkState
 from bdops.components.zk.votes import Votes
 from bdops.core.checks import Severity
-from bdops.core.gate import Permission, judge
+from bdops.core.gate import Permission, evaluate
 from bdops.readings.state_file import load_state
 from tests.answers import checks_of
 from tests.unit.zk.kit import Condition, change, name_of, state_of
@@ -62,7 +62,7 @@ def weighted(*weights: int, conditions: tuple[Condition, ...] = ("leader", "foll
 
 
 def answers(state: ZkState, *numbers: int, accepted: tuple[str, ...] = ()) -> tuple[Permission, set[str]]:
-    answer = judge(gate_facts(state), [name_of(n) for n in numbers], accepted)
+    answer = evaluate(gate_facts(state), [name_of(n) for n in numbers], accepted)
     return answer.verdict, {r.rule for r in answer.reasons}
 
 
@@ -118,14 +118,14 @@ def test_status_check_and_gate_give_one_answer_on_every_saved_state(file: Path) 
     if told:
         assert (len(status["voters"]), len(up)) == (told["voters_configured"], told["voters_caught_up"])
     may_stop = status["may_stop"]
-    alone = [judge(facts, [name]).verdict for name in up]
+    alone = [evaluate(facts, [name]).verdict for name in up]
     if may_stop:
         assert quorum.severity is Severity.OK
-        assert all(judge(facts, gone).verdict is Permission.OK for gone in combinations(up, may_stop))
-        assert all(judge(facts, gone).verdict is not Permission.OK for gone in combinations(up, may_stop + 1))
+        assert all(evaluate(facts, gone).verdict is Permission.OK for gone in combinations(up, may_stop))
+        assert all(evaluate(facts, gone).verdict is not Permission.OK for gone in combinations(up, may_stop + 1))
     elif up:
         assert (Permission.UNKNOWN in alone) == (may_stop is None)
         assert set(alone) != {Permission.OK}
-    against = {r.rule for name in up for r in judge(facts, [name]).reasons}
+    against = {r.rule for name in up for r in evaluate(facts, [name]).reasons}
     if against & {"ZK_QUORUM", "ZK_NO_SPARE", "ZK_WEIGHTED", "ZK_STATE_UNREAD"}:
         assert quorum.severity is not Severity.OK

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from bdops.components.doris import standing
-from bdops.components.doris.log_lines import MESSAGES
+from bdops.components.doris.log_lines import LOG_RULES
 from bdops.components.doris.names import identifier
 from bdops.components.doris.state import DorisState, OpenLoad, short
 from bdops.core.checks import WORTH_A_LOOK
-from bdops.core.log_messages import reading, told_by
-from bdops.core.units import format_duration, listed
+from bdops.core.log_messages import interpret_unknown_error, match_error
+from bdops.core.units import format_duration, format_list
 
 LONG_OPEN_S = 600
 """The default timeout of a stream load."""
@@ -32,17 +32,17 @@ CANCELLED_AS = {"schema change": "COLUMN", "rollup": "ROLLUP"}
 
 def for_error(error: str | None) -> str | None:
     """The advice for an error that bdops knows. For a vague one a check knows the next step better."""
-    known = told_by(error or "", MESSAGES)
+    known = match_error(error or "", LOG_RULES)
     return f"{known.hint}." if known and not known.wraps else None
 
 
 def for_failure(*errors: str | None, otherwise: str) -> str:
     """The advice for the first of these errors that bdops knows. Else what their words tell, and the usual look."""
-    told = [(error, told_by(error, MESSAGES)) for error in errors if error]
-    vague = MESSAGES.troubles()["vague"] if told else ()
+    told = [(error, match_error(error, LOG_RULES)) for error in errors if error]
+    vague = LOG_RULES.troubles()["vague"] if told else ()
     if sure := next((known for _, known in told if known and known not in vague), None):
         return f"{sure.hint}."
-    clues = next(filter(None, (reading(error, MESSAGES).sentences for error, _ in told)), ())
+    clues = next(filter(None, (interpret_unknown_error(error, LOG_RULES).sentences for error, _ in told)), ())
     family = next(filter(None, map(for_error, errors)), otherwise)
     return "\n".join((*clues, family))
 
@@ -86,7 +86,7 @@ def busy_compacting(state: DorisState, backends: Iterable[str]) -> str:
     """Those of these BEs that have much to merge, in words. The master keeps the last score of one that is down."""
     master = standing.master_figures(state)
     scores = master.compaction if master else {}
-    return listed((f"{short(be)} (score {scores[be]})" for be in backends if scores.get(be, 0) >= BUSY_SCORE), 3)
+    return format_list((f"{short(be)} (score {scores[be]})" for be in backends if scores.get(be, 0) >= BUSY_SCORE), 3)
 
 
 def wait_for_each_other(state: DorisState, database: str) -> str | None:
@@ -135,6 +135,6 @@ def _if_orphaned(state: DorisState, load: OpenLoad) -> str:
     if not names or load.status != "PREPARE":
         return ""
     return (
-        f".\n{listed(names, 3)} restarted after the load began. Does `SHOW TRANSACTION` name such a BE as its "
+        f".\n{format_list(names, 3)} restarted after the load began. Does `SHOW TRANSACTION` name such a BE as its "
         "`Coordinator`? Then that BE has forgotten the load, which may stay open until its timeout"
     )

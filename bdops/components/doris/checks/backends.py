@@ -17,7 +17,7 @@ from bdops.components.doris.checks.frontends import without_master
 from bdops.components.doris.checks.in_use import short_of_memory
 from bdops.components.doris.state import Backend, DorisState, short
 from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Severity, Threshold, Verdict, with_step
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 STAYS_EMPTY = (
     "`SHOW PROC '/cluster_balance/history_tablets'` shows whether tablets move there, or why not.\n"
@@ -120,7 +120,9 @@ def _compaction(state: DorisState, limits: Limits) -> Verdict | None:
     if findings and (cancelled := _cancelled_changes(state, _named(state, findings))):
         hint = f"{hint}\nA change of {cancelled} was cancelled. {LEFT_BY_A_CHANGE}"
     if tight := [short(name) for name in short_of_memory(state) if any(name in found.blames for found in findings)]:
-        hint = f"{listed(tight, 3)} is also short of memory, which a backlog makes worse. {PAUSED_BY_MEMORY}\n{hint}"
+        hint = (
+            f"{format_list(tight, 3)} is also short of memory, which a backlog makes worse. {PAUSED_BY_MEMORY}\n{hint}"
+        )
     summary = f"the highest compaction score is {most}"
     if not findings and most >= HIGH_SCORE:
         summary = with_looks(summary, [f"a compaction score of {most} slows queries. Does it rise? {FEWER_LOADS}"])
@@ -139,7 +141,7 @@ def _cancelled_changes(state: DorisState, behind: list[Backend]) -> str:
     since = (
         job for job in changes if not job.ended_at or standing.age_s(state, job.ended_at) < max(starts, default=inf)
     )
-    return listed(sorted({f"{job.database}.{job.name}" for job in since}), 3)
+    return format_list(sorted({f"{job.database}.{job.name}" for job in since}), 3)
 
 
 def _named(state: DorisState, findings: tuple[Finding, ...]) -> list[Backend]:
@@ -149,11 +151,14 @@ def _named(state: DorisState, findings: tuple[Finding, ...]) -> list[Backend]:
 def _for_compaction(state: DorisState, findings: tuple[Finding, ...], backends: int) -> str:
     built = [job for job in state.jobs or () if job.kind in ("schema change", "rollup") and job.state == "RUNNING"]
     if built:
-        names = listed((f"{job.database}.{job.name}" for job in built), 1)
+        names = format_list((f"{job.database}.{job.name}" for job in built), 1)
         return f"{names} is being rebuilt, and its new tablets may not be compacted until that ends. Pause its loads"
     usual = ONE_BEHIND if len(findings) == 1 and backends >= standing.SAFE_REPLICAS else ALL_BEHIND
     if full := [be.name for be in _named(state, findings) if (be.fullest_percent or 0) >= NO_COMPACTION]:
-        return f"a disk of {listed(full, 3)} is nearly full, and compaction needs room: mend DORIS_DISK first.\n{usual}"
+        return (
+            f"a disk of {format_list(full, 3)} is nearly full, and compaction needs room: mend DORIS_DISK "
+            f"first.\n{usual}"
+        )
     counts = [loads.done for loads in state.loads or ()]
     if not counts or None in counts:
         return usual
@@ -192,7 +197,7 @@ def _of_note(state: DorisState, most: int) -> Iterator[str]:
     takers = standing.takers(state)
     in_use = {be.group for be in state.backends or () if be.tablets}  # also by a BE that leaves or is down
     for group in sorted({be.group for be in takers} - in_use) if most else ():
-        names = listed((be.name for be in takers if be.group == group), 3)
+        names = format_list((be.name for be in takers if be.group == group), 3)
         yield f"{names}: no tablet comes to the group {group} until a table's `replication_allocation` names that tag"
     yield from of_balance(state)
 

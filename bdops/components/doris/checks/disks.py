@@ -16,7 +16,7 @@ from bdops.components.doris.checks.looks import of_data
 from bdops.components.doris.names import backend
 from bdops.components.doris.state import Backend, Disk, DorisState
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, with_step
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 NO_DISKS = "the BE has told no disk, so it takes no replica"
 FIND_DISKS = (
@@ -165,7 +165,7 @@ def _for_disks(state: DorisState, backends: list[Backend], limit: Threshold) -> 
         if advice == TRASH:
             size = format_size(sum(be.trash_bytes or 0 for be in those))
             text = KEEP_TRASH if _may_have_lost_tablets(state) else TRASH
-            yield text.format(size=size, backends=listed((be.name for be in those), 3), addresses=addresses)
+            yield text.format(size=size, backends=format_list((be.name for be in those), 3), addresses=addresses)
         elif advice == WITHIN:
             yield WITHIN.format(addresses=addresses)
         else:

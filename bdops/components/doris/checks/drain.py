@@ -25,7 +25,7 @@ from bdops.components.doris.checks.scheduler import (
 )
 from bdops.components.doris.state import Backend, Database, DorisState, Repair
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 RECYCLE_BIN = (
     "`SHOW CATALOG RECYCLE BIN` lists them, and they go after `catalog_trash_expire_second`, a day by default.\n"
@@ -89,7 +89,7 @@ def _drain(state: DorisState, limits: Limits) -> Verdict:
     if not leaving:
         return Verdict("no BE is being decommissioned")
     if state.shares_storage:
-        said = f"{listed(be.name for be in leaving)} being decommissioned; bdops cannot tell whether that gets on"
+        said = f"{format_list(be.name for be in leaving)} being decommissioned; bdops cannot tell whether that gets on"
         return Verdict(said, severity=Severity.UNKNOWN, hint=SHARED_STORAGE)
     stuck = {be: causes for be in leaving if be.tablets and (causes := _causes(state, be))}
     findings = tuple(
@@ -101,14 +101,14 @@ def _drain(state: DorisState, limits: Limits) -> Verdict:
         for be, (first, *_) in stuck.items()
     )
     left = sum(be.tablets for be in leaving)
-    summary = f"{listed(be.name for be in leaving)} being decommissioned, {plural(left, 'tablet')} left"
+    summary = f"{format_list(be.name for be in leaving)} being decommissioned, {plural(left, 'tablet')} left"
     if not left:
         summary = with_looks(summary, [NOT_DROPPED.format(why=_why_listed(state))])
     elif not stuck:
         said = f"{summary}. The scheduler is at work: ask again, and see whether that falls"
         if (waiting := queued(state)) >= LONG_QUEUE:
             said = f"{said}. At least {waiting:,} wait for their turn. {' '.join(MORE_SLOTS.splitlines())}"
-        look = in_one_line(THE_LOOK.format(be=listed((be.name for be in leaving), 3)))
+        look = in_one_line(THE_LOOK.format(be=format_list((be.name for be in leaving), 3)))
         if any(repair.state == "FINISHED" for repair in state.repairs or ()):
             look = f"{look}. {BEHIND_LOADS}"
         summary = with_looks(summary, [f"{said}. Does it not fall? {look}"])
@@ -126,7 +126,7 @@ def _advice(state: DorisState, stuck: dict[Backend, list[Cause]]) -> Iterator[st
     yield from (first.step for first, *_ in stuck.values())
     yield from (f"Also: {one.seen}: {one.step}" for _, *others in stuck.values() for one in others if one.step)
     if doubtful := [be.name for be, (first, *_) in stuck.items() if first.step and not first.is_sure]:
-        yield THE_LOOK.format(be=listed(doubtful, 3))
+        yield THE_LOOK.format(be=format_list(doubtful, 3))
         yield if_no_cause(state, WAY_ROUND)
 
 
@@ -170,7 +170,9 @@ def _cannot_end(state: DorisState, be: Backend, takers: list[Backend]) -> Iterat
 
 def _little_room(state: DorisState, takers: list[Backend], step: str) -> Iterator[Cause]:
     if not any(standing.has_room(state, one) for one in takers):
-        names = listed((f"{one.name}:{d.path}" for one in takers for d in standing.disks_of(state, one) if d.online), 3)
+        names = format_list(
+            (f"{one.name}:{d.path}" for one in takers for d in standing.disks_of(state, one) if d.online), 3
+        )
         seen = f"all disks that could take them are over {standing.watermark(state):.0f} % full ({names})"
         if any(
             (d.used_percent or 0) <= standing.watermark(state) and d.online
@@ -187,7 +189,8 @@ def _too_few_hosts(state: DorisState, be: Backend) -> Iterator[Cause]:
     needs = {one.table: one.most_replicas or one.replicas or 0 for one in state.spreads or () if one.may_be_on(be.id)}
     if tables := [table for table, replicas in needs.items() if replicas > hosts]:
         seen = (
-            f"{plural(hosts, 'host')} will stay, too few for the {max(needs.values())} replicas of {listed(tables, 3)}"
+            f"{plural(hosts, 'host')} will stay, too few for the {max(needs.values())} replicas of "
+            f"{format_list(tables, 3)}"
         )
         yield Cause(seen, MORE_HOSTS, is_sure=True)
 
@@ -198,7 +201,11 @@ def _for_its_words(state: DorisState, repair: Repair, takers: list[Backend]) -> 
         return load
     if "dest path" in (repair.error or "") and len(takers) < standing.SAFE_REPLICAS:
         dead = [be.name for be in standing.dead_holders(state) if not be.draining]
-        first = f"start {listed(dead, 3)}: too few BEs are left" if dead else f"fewer than three BEs stay. {MORE_HOSTS}"
+        first = (
+            f"start {format_list(dead, 3)}: too few BEs are left"
+            if dead
+            else f"fewer than three BEs stay. {MORE_HOSTS}"
+        )
         return f"{first}.\n{for_the_scheduler(repair)}"
     return with_hosts(repair, takers)
 
@@ -215,9 +222,13 @@ def _in_the_way(state: DorisState, be: Backend, takers: list[Backend]) -> Iterat
     yield from _held_by_jobs(state)
     full = [one for one in takers if not standing.takes_repairs(state, one)]
     if full and standing.hosts_of([one for one in takers if one not in full]) < standing.SAFE_REPLICAS:
-        yield Cause(f"no room on {listed((one.name for one in full), 3)}, and the others may have a replica", MAKE_ROOM)
+        yield Cause(
+            f"no room on {format_list((one.name for one in full), 3)}, and the others may have a replica", MAKE_ROOM
+        )
     if silent := [one.name for one, _ in standing.unreported(state)]:
-        yield Cause(f"no reports come from {listed(silent, 3)}", "the master needs them for a move: see DORIS_BE_DOWN")
+        yield Cause(
+            f"no reports come from {format_list(silent, 3)}", "the master needs them for a move: see DORIS_BE_DOWN"
+        )
     if behind := sum(db.counts.get("VersionIncomplete", 0) for db in state.databases or ()):
         step = "Doris repairs a tablet before it moves it: see DORIS_TABLETS_UNHEALTHY"
         yield Cause(f"{plural(behind, 'tablet')} with a replica that misses versions", step)
@@ -227,7 +238,7 @@ def _in_the_way(state: DorisState, be: Backend, takers: list[Backend]) -> Iterat
 def _held_by_jobs(state: DorisState) -> Iterator[Cause]:
     kinds = ("schema change", "rollup", "restore", "table state")
     jobs = [job for job in state.jobs or () if job.kind in kinds and job.state not in (None, "CANCELLED")]
-    if names := listed((f"{job.database}.{job.name} ({job.state})" for job in jobs), 3):
+    if names := format_list((f"{job.database}.{job.name} ({job.state})" for job in jobs), 3):
         step = "tablets that a job makes or changes may stay until it has ended: see DORIS_JOBS"
         yield Cause(f"tables are being changed or restored: {names}", step)
 
@@ -246,9 +257,9 @@ def _passed_over(state: DorisState, be: Backend) -> Iterator[Cause]:
     yield from _held_by_jobs(state)
     if tables := [one.table for one in state.spreads or () if be.id in (one.leaving or one.backends or ())]:
         step = NOT_COLOCATED if state.colocations == () else STILL_IN_USE
-        yield Cause(f"it has replicas of {listed(tables, 3)}, and Doris does not try to move them", step)
+        yield Cause(f"it has replicas of {format_list(tables, 3)}, and Doris does not try to move them", step)
         if views := [one.table for one in state.spreads or () if one.table in tables and one.unhealthy is not None]:
-            yield Cause(f"materialized views are among them ({listed(views, 3)})", OF_VIEWS)
+            yield Cause(f"materialized views are among them ({format_list(views, 3)})", OF_VIEWS)
     else:
         seen = "Doris counts none as one to move; those of dropped tables may stay until the recycle bin lets go"
         yield Cause(seen, RECYCLE_BIN)

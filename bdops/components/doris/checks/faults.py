@@ -10,7 +10,7 @@ from bdops.components.doris import standing
 from bdops.components.doris.checks.advice import for_error
 from bdops.components.doris.state import DorisState, Member
 from bdops.core.checks import Check, Limits, Severity, Verdict, first_advice, with_step
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 MAINTAINED = (2, 0)
 """Older releases get no fixes."""
@@ -114,7 +114,7 @@ def _just_restarted(state: DorisState) -> str:
     """The BEs that started within an hour, while others have run for a day or more."""
     ages = {be.name: standing.age_s(state, be.started_at) for be in state.backends or () if be.alive and be.started_at}
     young = (name for name, age in ages.items() if age < HOUR_S)
-    return listed(young, 3) if max(ages.values(), default=0) >= DAY_S else ""
+    return format_list(young, 3) if max(ages.values(), default=0) >= DAY_S else ""
 
 
 def _has_plain_cause(state: DorisState, verdict: Verdict) -> bool:

@@ -10,7 +10,7 @@ from bdops.components.doris.checks.looks import of_connections
 from bdops.components.doris.standing import IMAGE_PERCENT
 from bdops.components.doris.state import DorisState, Figures, Frontend, short
 from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 USUAL_CONNECTIONS = 1024
 """The default of `qe_max_connection`."""
@@ -96,7 +96,7 @@ def _heap(state: DorisState, limits: Limits) -> Verdict | None:
     most = round(max(shares.values()))
     high = [short(name) for name, share in shares.items() if share >= HIGH_PERCENT and not findings]
     look = (
-        f"old objects fill over {HIGH_PERCENT} % of the heap of {listed(high, 3)}. Does fe.gc.log show that after "
+        f"old objects fill over {HIGH_PERCENT} % of the heap of {format_list(high, 3)}. Does fe.gc.log show that after "
         f"collections too? Over {IMAGE_PERCENT} % the master writes no image"
     )
     looks = [look] if high else []
@@ -160,7 +160,7 @@ def _for_images(state: DorisState, master: Figures) -> str | None:
         heap = f"old objects fill {share:.0f} % of the master's heap, which makes that the likely cause"
         return in_lines((NOT_WRITTEN, heap if share >= IMAGE_PERCENT else None))
     if dead := [fe.name for fe in state.frontends or () if not fe.alive]:
-        return f"the master keeps its journal until every FE has the image. Start {listed(dead, 3)}, or drop it"
+        return f"the master keeps its journal until every FE has the image. Start {format_list(dead, 3)}, or drop it"
     if not any(master.failed.values()):
         return NOT_BEGUN
     return NOT_SENT if state.frontends and master.failed.get("image_push") else None

@@ -6,7 +6,7 @@ from bdops.components.doris.checks.advice import COMPACTS_LESS, busy_compacting,
 from bdops.components.doris.checks.looks import FOR_WHAT, of_memory
 from bdops.components.doris.state import DorisState, Memory, Query, short
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, with_step
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 LONG_S = 300
 """From then on the summary has a query."""
@@ -71,10 +71,12 @@ def _memory(state: DorisState, limits: Limits) -> Verdict | None:
     looks += of_memory(state, {one.name: limit for one in state.memory if (limit := _limit_bytes(state, one))})
     most = max(state.memory, key=lambda one: one.used_bytes)
     summary = f"{short(most.name)} uses the most, {format_size(most.used_bytes)}{_not_told(state, 'memory')}"
-    summary += f"; the limit is not known of {listed(no_limit, 3)}" if no_limit else ""
+    summary += f"; the limit is not known of {format_list(no_limit, 3)}" if no_limit else ""
     # Only a master tells the memory of the hosts. Without one, that is the trouble to tell.
     if no_limit and not state.unread.get("backends", "").startswith(DorisState.NO_LEADER):
-        looks.append(with_step(f"whether the memory of {listed(no_limit, 3)} is near its limit is not known", BY_HAND))
+        looks.append(
+            with_step(f"whether the memory of {format_list(no_limit, 3)} is near its limit is not known", BY_HAND)
+        )
     # What is not known must not hide a BE that is at its limit.
     if no_limit and not findings:
         return Verdict(with_looks(summary, first_looks(looks)), severity=Severity.UNKNOWN, hint=BY_HAND)
@@ -119,7 +121,7 @@ def _not_told(state: DorisState, reading: str) -> str:
     told = {one.name for one in (state.queries if reading == "queries" else state.memory) or ()}
     role = "fe" if reading == "queries" else "be"
     silent = [short(one.name) for one in state.expected or () if one.role == role and one.name not in told]
-    return f"; not told by {listed(silent, 3)}" if silent else ""
+    return f"; not told by {format_list(silent, 3)}" if silent else ""
 
 
 CHECKS = (

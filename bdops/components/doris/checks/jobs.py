@@ -18,7 +18,7 @@ from bdops.components.doris.checks.advice import (
 from bdops.components.doris.names import identifier
 from bdops.components.doris.state import LATE, DorisState, Job
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, with_step
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 HOUR_S = 3600
 TOLD_S = 24 * HOUR_S
@@ -133,7 +133,7 @@ def _jobs(state: DorisState, limits: Limits) -> Verdict:
     failed = sum(job.state in ("CANCELLED", "ERROR", LATE) or job.kind == "table state" for job in jobs)
     summary = f"{plural(len(jobs) - failed, 'job')} under way, {failed} failed"
     if untold := {job.database: job.error for job in state.jobs or () if not job.state}:
-        summary += f"; not told: some of {listed(untold, 3)} ({next(iter(untold.values()))})"
+        summary += f"; not told: some of {format_list(untold, 3)} ({next(iter(untold.values()))})"
     summary = with_looks(summary, first_looks([described(state, job) for job in jobs if job not in wrong]))
     if not findings and any(not job.state and not _has_no_such_jobs(state, job) for job in state.jobs or ()):
         return Verdict(summary, severity=Severity.UNKNOWN, hint=READ_THE_REST)
@@ -152,7 +152,7 @@ def _step(state: DorisState, job: Job) -> str:
         return f"It ran for a day, the default `timeout`, which old releases report so. Give it a longer one.\n{step}"
     groups = [group.name for group in state.colocations or () if not group.is_stable]
     if groups and _waits_for_tablets(job):
-        return f"{step}\nColocation groups are not stable: {listed(groups, 3)}.\n{BEHIND_GROUPS}"
+        return f"{step}\nColocation groups are not stable: {format_list(groups, 3)}.\n{BEHIND_GROUPS}"
     return step
 
 
@@ -228,7 +228,7 @@ def _advice(state: DorisState, job: Job) -> str:
         return NOT_BEGUN[job.kind].format(database=identifier(job.database))
     if job.state in OF_THE_MASTER:
         return OF_THE_MASTER[job.state]
-    if job.state != "CANCELLED" and (dead := listed((be.name for be in standing.dead_holders(state)), 3)):
+    if job.state != "CANCELLED" and (dead := format_list((be.name for be in standing.dead_holders(state)), 3)):
         return f"it may wait for a BE that is down: start {dead} first. `SHOW PROC '/tasks'` shows whose tasks are left"
     if _waits_for_tablets(job):
         return in_lines((FOR_TABLETS, _keeps_it_unstable(state, job.database))) or FOR_TABLETS
@@ -246,7 +246,7 @@ def _advice(state: DorisState, job: Job) -> str:
         step = f"{TASK_FAILS.format(shown=shown)}.\n{TO_REPOSITORY}"
     if job.kind == "backup":
         step = f"{step}.\n{CANCEL_BACKUP.format(database=identifier(job.database))}"
-    full = listed((be.name for be in state.backends or () if (be.fullest_percent or 0) >= standing.FLOODED), 3)
+    full = format_list((be.name for be in state.backends or () if (be.fullest_percent or 0) >= standing.FLOODED), 3)
     if full and job.state in WRITES:
         return f"a disk of {full} is nearly full, and this job needs room: mend DORIS_DISK first.\n{step}"
     return (
@@ -282,7 +282,7 @@ def _without_an_old_load(state: DorisState, job: Job) -> str:
 def _keeps_it_unstable(state: DorisState, database: str) -> str | None:
     counts = next((db.counts for db in state.databases or () if db.name == database), {})
     if kinds := [f"{kind} {n}" for kind, n in counts.items() if kind not in ("Oversize", standing.INCONSISTENT)]:
-        said = f"{database} has such tablets now ({listed(kinds, 3)})"
+        said = f"{database} has such tablets now ({format_list(kinds, 3)})"
         if standing.is_on(state, "disable_tablet_scheduler"):
             return f"{said}, and none is repaired while `disable_tablet_scheduler` is on"
         return f"{said}: `ADMIN REPAIR TABLE name` puts its own first"

@@ -23,7 +23,7 @@ from bdops.components.doris.checks.looks import still_heartbeats
 from bdops.components.doris.names import identifier, literal
 from bdops.components.doris.state import DorisState, Loads, OpenLoad, RoutineLoad
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 BY_HAND = "pauses routine load job"
 """In the reason of one that somebody has paused, after the user's name."""
@@ -170,7 +170,7 @@ def _holds_up_commits(state: DorisState, findings: list[Finding]) -> Iterator[st
     yield from filter(None, (wait_for_each_other(state, found.object) for found in findings))
     yield from filter(None, (for_error(found.detail) for found in findings))
     if silent := [be.name for be, _ in standing.unreported(state)]:
-        yield f"no reports come from {listed(silent, 3)}, which may not reach the master: see DORIS_BE_DOWN"
+        yield f"no reports come from {format_list(silent, 3)}, which may not reach the master: see DORIS_BE_DOWN"
     for db in state.databases or ():
         behind = db.counts.get("VersionIncomplete", 0) + db.counts.get(standing.LOST, 0)
         if behind and any(found.object == db.name for found in findings):
@@ -215,7 +215,7 @@ def _timed_out_tasks(state: DorisState, loads: Loads) -> str | None:
     names = [job.name for job in running if job.name.startswith(f"{loads.database}.") and job.aborted != 0]
     if not names or not TIMED_OUT.search(loads.reason or "") or WITHIN_DORIS.search(loads.reason or ""):
         return None
-    return f"they may be tasks of a routine load: {listed(names, 3)}.\n{NO_KAFKA}"
+    return f"they may be tasks of a routine load: {format_list(names, 3)}.\n{NO_KAFKA}"
 
 
 def _of_note(state: DorisState, loads: list[Loads], alarmed: Container[Loads]) -> Iterator[str]:
@@ -239,7 +239,7 @@ def still_open(state: DorisState, database: str, load: OpenLoad) -> str:
 def _for_lag(state: DorisState) -> str:
     """A dead BE comes first, and more tasks do not make up for it."""
     dead = [be.name for be in standing.dead_holders(state)]
-    return f"a BE is down: {listed(dead, 3)}. {ON_A_DEAD_BACKEND}" if dead else LAGS
+    return f"a BE is down: {format_list(dead, 3)}. {ON_A_DEAD_BACKEND}" if dead else LAGS
 
 
 def _make_anew(load: RoutineLoad) -> str:
@@ -268,7 +268,7 @@ def how_it_reads(state: DorisState, load: RoutineLoad) -> str:
         said = f"{load.name} has read nothing, and is still at OFFSET_END in {plural(load.at_end, 'partition')}"
         step = f"{STAYS_AT_THE_END}. If that does not help: {NO_TASK_ENDS}"
     elif load.past_the_end and not load.lag and not load.error:
-        said = f"{load.name} has an offset past the end of partition {listed(map(str, load.past_the_end), 3)}"
+        said = f"{load.name} has an offset past the end of partition {format_list(map(str, load.past_the_end), 3)}"
         step = PAST_THE_END
     elif _mostly_aborts(load):
         said, step = f"{said}; {load.aborted:,} of its tasks were aborted, {load.committed:,} committed", NO_TASK_ENDS
@@ -314,7 +314,7 @@ def _routine_loads(state: DorisState, limits: Limits) -> Verdict | None:
     paused = [one for one in jobs if one.paused]
     summary = f"{len(paused)} of {plural(len(jobs), 'routine load')} paused"
     by_hand = [one.name for one in paused if BY_HAND in (one.reason or "")]
-    looks = [f"paused by a person: {listed(by_hand, 3)}"] if by_hand else []
+    looks = [f"paused by a person: {format_list(by_hand, 3)}"] if by_hand else []
     if (last := max(jobs, key=lambda one: one.lag or 0)).lag:
         summary += f"; {last.name} is {last.lag:,} records behind"
     looks += (how_it_reads(state, one) for one in islice(filter(_stands_out, jobs), 2))
@@ -337,7 +337,7 @@ def _of_routine_load(state: DorisState, load: RoutineLoad, lag: Threshold) -> tu
         advice = for_failure(load.reason, load.error, otherwise=UNKNOWN_PAUSE)
         if not load.reason:
             advice = f"{advice}\n{LOST_REASON}" if load.error else f"{LOST_REASON}\n{advice}"
-        if dead := listed((be.name for be in state.backends or () if not be.alive), 3):
+        if dead := format_list((be.name for be in state.backends or () if not be.alive), 3):
             advice = f"{advice}\n{NO_RESUME.format(dead=dead)}"
         return Finding(load.name, Severity.WARNING, f"paused{since}: {reason}"), f"{advice}\n{THEN_RESUME}"
     error = f"; its last error was: {load.error}" if load.error else ""

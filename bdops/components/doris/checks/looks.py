@@ -8,7 +8,7 @@ from statistics import median
 
 from bdops.components.doris import standing
 from bdops.components.doris.state import Backend, DorisState, Member, short
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 DAY_S = 24 * 3600
 GIB = 2**30
@@ -44,7 +44,8 @@ def started_alone(state: DorisState, members: Sequence[Member]) -> Iterator[str]
     young = sorted((name for name, age in ages.items() if age < DAY_S), key=lambda name: ages[name])
     if young and max(ages.values()) > 2 * DAY_S:
         yield (
-            f"{listed(young, 3)} started within a day, the last {format_duration(ages[young[0]])} ago, and others long "
+            f"{format_list(young, 3)} started within a day, the last {format_duration(ages[young[0]])} "
+            f"ago, and others long "
             "before. Not planned? Its be.out or fe.log, or `dmesg -T` on its host, says why"
         )
 
@@ -101,7 +102,10 @@ def of_backends(state: DorisState) -> Iterator[str]:
         )
     local = [be.name for be in every if be.address.startswith(LOOPBACK)]
     if local and len(local) < len(every):
-        yield f"{listed(local, 3)}: listed by a loopback address, which no other host reaches. See `priority_networks`"
+        yield (
+            f"{format_list(local, 3)}: listed by a loopback address, which no other host reaches. See "
+            f"`priority_networks`"
+        )
 
 
 def of_data(state: DorisState) -> Iterator[str]:
@@ -130,7 +134,8 @@ def of_memory(state: DorisState, limits: Mapping[str, int]) -> Iterator[str]:
         allowed, has = sum(limits[be.instance or ""] for be in there), there[0].host_memory_bytes
         if has and allowed > has:
             yield (
-                f"{listed(be.name for be in there)} may use {format_size(allowed)} on a host with {format_size(has)}: "
+                f"{format_list(be.name for be in there)} may use {format_size(allowed)} on a host with "
+                f"{format_size(has)}: "
                 "lower `mem_limit`, or the kernel may kill a BE"
             )
 
@@ -145,7 +150,7 @@ def of_connections(state: DorisState) -> Iterator[str]:
         )
     if full := [short(name) for name, count in counts.items() if count in ONE_USER_FULL]:
         yield (
-            f"about 100 connections at {listed(full, 3)}, as many as one user may have by default. Are clients "
+            f"about 100 connections at {format_list(full, 3)}, as many as one user may have by default. Are clients "
             "refused? Then see `SHOW PROCESSLIST`, and make that user's pool smaller or raise `max_user_connections`"
         )
 
@@ -155,4 +160,4 @@ def of_builds(members: Sequence[Member]) -> Iterator[str]:
     builds = {member.name: (member.version or "").partition("-")[0] for member in members}
     [(usual, count)] = Counter(builds.values()).most_common(1)
     if others := [f"{name} runs {build}" for name, build in builds.items() if build != usual]:
-        yield f"{listed(others, 3)}, and {plural(count, 'server')} {usual}: was an upgrade left half done?"
+        yield f"{format_list(others, 3)}, and {plural(count, 'server')} {usual}: was an upgrade left half done?"

@@ -11,10 +11,10 @@ from functools import partial
 from bdops.components.doris import standing
 from bdops.components.doris.checks import faults, looks, quorum
 from bdops.components.doris.checks.advice import before_a_start, in_lines, with_looks
-from bdops.components.doris.log_lines import MESSAGES
+from bdops.components.doris.log_lines import LOG_RULES
 from bdops.components.doris.state import Backend, DorisState, Member, Server, short
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 JUST_STARTED_S = 900
 """Long enough for a check that runs each five minutes to see a crash that systemd has covered up."""
@@ -137,7 +137,7 @@ def _down(role: str, state: DorisState, limits: Limits) -> Verdict:
     up = sum(bool(standing.is_up(state, member)) for member in members)
     summary = f"{up} of {plural(len(members), title)} alive"
     if unknown := [member.address for member in members if not member.instance]:
-        summary += f"; not in the inventory: {listed(unknown, 3)}"
+        summary += f"; not in the inventory: {format_list(unknown, 3)}"
     if not members:
         is_down = any((server := standing.own_word(state, name)) and server.answers is False for name in strangers)
         advice = in_lines((looks.on_bridge(state), NO_BACKENDS, NOT_RUNNING * is_down)) if role == "be" else None
@@ -193,7 +193,8 @@ def _silent_backends(state: DorisState) -> Iterator[str]:
     answers = {be.name: standing.answers(state, be) for be in state.backends or ()}
     if any(answers.values()) and (silent := [name for name, said in answers.items() if said is False]):
         yield (
-            f"{listed(silent, 3)}: the HTTP port does not answer, though that of other BEs does. Stream loads need it. "
+            f"{format_list(silent, 3)}: the HTTP port does not answer, though that of other BEs does. "
+            f"Stream loads need it. "
             "Is no firewall between? Then the BE hangs, or all its `webserver_num_workers` are taken"
         )
 
@@ -228,7 +229,7 @@ def _of_dead(state: DorisState, members: Sequence[Member]) -> str | None:
 def _of_one_dead(state: DorisState, member: Member) -> str | None:
     error = member.error or ""
     # These errors are the server's own answer to the heartbeat.
-    if known := next((one for one in MESSAGES.troubles()["not_joining"] if one.lines_in(error)), None):
+    if known := next((one for one in LOG_RULES.troubles()["not_joining"] if one.lines_in(error)), None):
         return known.hint
     known_way = next((hint for words, hint in HEARTBEAT_ERRORS.items() if re.search(words, error)), None)
     if standing.answers(state, member):
@@ -314,8 +315,8 @@ def _by_own_word(state: DorisState, role: str, title: str, why: str) -> Verdict:
     refusing = [one.name for one in silent if role == "fe" and "connection refused" in (one.error or "")]
     if running := [short(one.name) for one in state.figures or () if one.name in refusing]:
         others = [short(name) for name in refusing if short(name) not in running]
-        hint = f"{listed(running, 3)}: {NO_QUERY_PORT}"
-        hint += f".\nRead the fe.log of {listed(others, 3)}, and start what does not run" * bool(others)
+        hint = f"{format_list(running, 3)}: {NO_QUERY_PORT}"
+        hint += f".\nRead the fe.log of {format_list(others, 3)}, and start what does not run" * bool(others)
     elif names[1:] and len(refusing) == len(names):
         hint = ALL_FRONTENDS
     return Verdict(summary, findings, severity=None if findings else Severity.UNKNOWN, hint=hint)
@@ -349,7 +350,7 @@ def _versions(state: DorisState, limits: Limits) -> Verdict | None:
     if not told:
         return None
     versions = sorted({(member.version or "").partition("-")[0] for member in told})
-    summary = f"the servers run {listed(versions)}"
+    summary = f"the servers run {format_list(versions)}"
     newest = max(map(standing.release, told))
     old = [member for member in told if standing.release(member) < newest]
     newest_fe = max((standing.release(m) for m in told if m in (state.frontends or ())), default=())
@@ -358,10 +359,10 @@ def _versions(state: DorisState, limits: Limits) -> Verdict | None:
     master_first = any(_is_older_than_master(state, member) for member in told)
     oldest = min(map(standing.release, told))
     if skipped := [".".join(map(str, release)) for release in RELEASES if oldest < release < newest]:
-        summary += f". The upgrade skips {listed(skipped)}: Doris's manual wants one release after the other"
+        summary += f". The upgrade skips {format_list(skipped)}: Doris's manual wants one release after the other"
     severity = Severity.WARNING if is_reversed or master_first else limits["mixed"].severity(rest_s)
     if severity is Severity.OK or not old:
-        mixed = [f"releases are mixed: {listed(versions)}"] if old else looks.of_builds(told)
+        mixed = [f"releases are mixed: {format_list(versions)}"] if old else looks.of_builds(told)
         return Verdict(with_looks(summary, (*mixed, *_away(members, told), *faults.of_age(state))))
     others = ".".join(map(str, newest))
     findings = tuple(Finding(m.name, severity, f"it runs {m.version}, and others {others}") for m in old)

@@ -7,7 +7,7 @@ from functools import partial
 from bdops.components.doris import standing
 from bdops.components.doris.state import DorisState, short
 from bdops.core.checks import ABSENT, Finding, Limits, LowIsBad, Severity, Verdict
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 NO_ELECTION = (
     "enough followers run, and elect no master. They must reach each other at `edit_log_port` (9010), by the addresses "
@@ -41,7 +41,7 @@ def verdict(state: DorisState, limits: Limits) -> Verdict:
         return _quorum_by_metrics(state)
     if camps := standing.rival_masters(state):
         findings = tuple(
-            Finding(master, Severity.CRITICAL, f"is the master for {listed(map(short, names))}", tuple(names))
+            Finding(master, Severity.CRITICAL, f"is the master for {format_list(map(short, names))}", tuple(names))
             for master, names in camps.items()
         )
         hint = (
@@ -104,7 +104,7 @@ def _for_two_followers(state: DorisState) -> str:
     voters = standing.voters(state)
     if added := [fe.name for fe in state.frontends or () if fe.votes and fe not in voters]:
         return (
-            f"added as a follower, but without a vote until it has joined: {listed(added, 3)}. Add no other.\n"
+            f"added as a follower, but without a vote until it has joined: {format_list(added, 3)}. Add no other.\n"
             "Its first start needs an empty `meta_dir` and `--helper MASTER:9010`. If it was started so, `bdops doris "
             "log fe.log` says why it stays out"
         )

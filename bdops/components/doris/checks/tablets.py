@@ -25,7 +25,7 @@ from bdops.components.doris.checks.scheduler import (
 )
 from bdops.components.doris.state import Database, DorisState, Repair
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 MANY_MOVES = 10
 MANY_REDUNDANT = 500
@@ -134,7 +134,7 @@ def _tablets(state: DorisState, limits: Limits) -> Verdict | None:
     databases = state.databases or ()
     dead = standing.dead_holders(state)
     # Doris does not say which BE a tablet misses. `why` finds the setting by its name.
-    more = f"; down: {listed((be.name for be in dead), 3)}" if dead else ""
+    more = f"; down: {format_list((be.name for be in dead), 3)}" if dead else ""
     more = more or (f"; {SCHEDULER_OFF} is on" if standing.is_on(state, SCHEDULER_OFF) else "")
     blames = tuple(name for be in dead for name in be.blames)
     findings, lost, lacking = [], 0, 0
@@ -156,7 +156,9 @@ def _tablets(state: DorisState, limits: Limits) -> Verdict | None:
     summary = f"{plural(sum(db.tablets for db in databases), 'tablet')}: {lacking} need a repair, {lost} unrecoverable"
     summary = "; ".join(filter(None, (summary + standing.of_views(state), colocation.untold(state))))
     if sourceless := colocation.without_a_source(state):
-        detail = f"Doris finds no good replica of {listed(map(str, sourceless), 3)}. This release counts none as lost"
+        detail = (
+            f"Doris finds no good replica of {format_list(map(str, sourceless), 3)}. This release counts none as lost"
+        )
         findings.append(Finding("colocated tablets", Severity.CRITICAL, detail + more, blames))
         lost += len(sourceless)
     only_views = not findings
@@ -210,7 +212,7 @@ def _beside_the_dead(state: DorisState) -> str | None:
 
 def _on_dropped_backends(state: DorisState) -> Iterator[Finding]:
     for group in state.colocations or ():
-        if gone := listed(map(str, colocation.dropped_backends(state, group)), 3):
+        if gone := format_list(map(str, colocation.dropped_backends(state, group)), 3):
             detail = f"this colocation group has buckets on a BE that was dropped ({gone}), so they lack a replica"
             yield Finding(group.name, Severity.WARNING, detail)
 
@@ -251,7 +253,7 @@ def _why_not_repaired(state: DorisState) -> str:
     most = max((be.tablets or 0 for be in takers), default=0)
     emptied = [be.name for be in takers if be.tablets is not None and be.tablets * 2 < most]
     if emptied and any(db.counts.get("ForceRedundant") for db in state.databases or ()):
-        return f"{said}\n{ADDED_AGAIN.format(names=listed(emptied, 3))}"
+        return f"{said}\n{ADDED_AGAIN.format(names=format_list(emptied, 3))}"
     return said
 
 
@@ -263,7 +265,7 @@ def _for_the_repair(state: DorisState, kinds: set[str]) -> str:
         return WRONG_TAG
     full = [be.name for be in takers if not standing.takes_repairs(state, be)]
     if "ReplicaMissing" in kinds and full and len(takers) - len(full) < standing.SAFE_REPLICAS:
-        return f"{listed(full, 3)}: no disk takes a replica, as each is too full or offline. {MAKE_ROOM}"
+        return f"{format_list(full, 3)}: no disk takes a replica, as each is too full or offline. {MAKE_ROOM}"
     if circle := circling(state):
         return ".\n".join(circle)
     if any(repair.state == "FINISHED" for repair in state.repairs or ()):
@@ -278,7 +280,7 @@ def _for_the_repair(state: DorisState, kinds: set[str]) -> str:
     if "ReplicaMissing" in kinds and (hosts := standing.hosts_of(takers)) < standing.SAFE_REPLICAS:
         return f"no BE is down, but they are on {plural(hosts, 'host')}. {MORE_HOSTS}"
     running = [f"tablet {one.tablet}" for one in state.repairs or () if one.state == "RUNNING"]
-    said = STILL_RUNS.format(tablets=listed(running, 3)) if running else NONE_DOWN
+    said = STILL_RUNS.format(tablets=format_list(running, 3)) if running else NONE_DOWN
     # Old releases count all as Unhealthy, and name the kind only in the scheduler's queue.
     if "VersionIncomplete" in kinds or any(one.need == "VERSION_INCOMPLETE" for one in state.repairs or ()):
         return f"{said}.\n{MISSES_VERSIONS}.\n{LEFT_IN_A_MOVE}"

@@ -8,7 +8,7 @@ from bdops.components.doris import standing
 from bdops.components.doris.checks.advice import for_failure, in_lines, with_looks
 from bdops.components.doris.state import DorisState, short
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 HOUR_S = 3600
 NOT_LISTED = (
@@ -27,7 +27,7 @@ def _settings_left(state: DorisState, limits: Limits) -> Verdict:
         Finding(
             key,
             Severity.CRITICAL if key == "metadata_failure_recovery" else Severity.WARNING,
-            f"true on {listed(names)}: {harms[key]}",
+            f"true on {format_list(names)}: {harms[key]}",
         )
         for key, names in on.items()
     ]

@@ -8,7 +8,7 @@ import typer
 
 from bdops.cli.component import component_app
 from bdops.cli.options import SelectorArgument, StateOption
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 
 UNVERIFIED = "Not verified on a live cluster."
 
@@ -28,7 +28,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.doris import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.status(session.state("doris", selector, state, frozenset({"figures"}))))
 
 
@@ -50,7 +50,7 @@ def tablets(
     from bdops.components.doris import lists
     from bdops.components.doris.read import EXAMPLES
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     readings = frozenset({"databases", "repairs", "quotas", "views", "colocations", EXAMPLES})
     found = session.state("doris", selector, state, readings)
     session.show(lists.tablets(found, only_problems=problems))
@@ -67,7 +67,7 @@ def doctor(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     from bdops.components.doris import lists
     from bdops.errors import ExitCode
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     report = lists.remains(session.state("doris", selector, state, frozenset()))
     session.show(report)
     if report.status == "warning":

@@ -15,7 +15,7 @@ from bdops.components.es.ageing.facts import IndexFacts
 from bdops.components.es.coverage import newest_with, of_this_cluster
 from bdops.components.es.state import EsState, Shard
 from bdops.core.patterns import matcher
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import UsageError
 
 AgeBy = Literal["name", "created", "newest", "alias"]
@@ -70,7 +70,7 @@ class Wish:
         """The patterns that find no index, whatever is excluded. Raises UsageError where that is all of them."""
         found = [p for p in self.patterns if not Wish(patterns=(p,)).names(indices)]
         if len(found) == len(self.patterns):
-            raise UsageError(f"no index matches {listed(found)}", hint=NOT_AN_INDEX)
+            raise UsageError(f"no index matches {format_list(found)}", hint=NOT_AN_INDEX)
         return found
 
     def names(self, indices: Iterable[str]) -> list[str]:

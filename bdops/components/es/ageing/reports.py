@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from bdops.components.es.ageing.choice import NONE, NOT_KNOWN, OUTDATED, WITHIN, Aged, protection, usage
 from bdops.components.es.state import EsState
 from bdops.core.result import Column, Report, Series, Table
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 _COLUMNS = (
     Column("index"),
@@ -52,7 +52,7 @@ def amount(indices: Sequence[Aged]) -> str:
 def left_alone(staying: Mapping[str, Sequence[str]]) -> Iterator[str]:
     """A line for each reason why indices stay."""
     for why, names in staying.items():
-        yield f"kept, {why}: " + (plural(len(names), "index", "indices") if why == WITHIN else listed(names, 4))
+        yield f"kept, {why}: " + (plural(len(names), "index", "indices") if why == WITHIN else format_list(names, 4))
 
 
 def without_snapshot(going: Sequence[Aged]) -> Iterator[str]:
@@ -64,7 +64,7 @@ def without_snapshot(going: Sequence[Aged]) -> Iterator[str]:
     }
     for kind, words in kinds.items():
         if names := [one.facts.name for one in going if one.snapshot == kind]:
-            yield f"{words}: {listed(names)}"
+            yield f"{words}: {format_list(names)}"
 
 
 def gauges(state: EsState, names: Sequence[str]) -> tuple[Series, ...]:

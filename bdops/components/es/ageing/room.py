@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from bdops.components.es.ageing.choice import Aged, Wish
 from bdops.components.es.standing import data_roles, roles
 from bdops.components.es.state import EsState
-from bdops.core.units import format_size, listed
+from bdops.core.units import format_list, format_size
 from bdops.errors import Refused, StateUnknown
 
 READINGS = frozenset({"servers", "members", "shards", "sizes"})
@@ -56,7 +56,7 @@ def room_of(state: EsState, indices: Sequence[Aged], wish: Wish) -> Room:
     percent = wish.over_percent or 100
     counted = [one for one in indices if one.dated_at and not any(map(wish.excludes, one.facts.known_as))]
     if untold := [one.facts.name for one in counted if one.size_bytes is None]:
-        raise StateUnknown(f"the size of {listed(untold, 3)} is not told", hint="bdops es indices list")
+        raise StateUnknown(f"the size of {format_list(untold, 3)} is not told", hint="bdops es indices list")
     names = {one.facts.name for one in counted}
     # A frozen node's cache fills its disk on purpose; its copies have no size.
     places = {(size.index, size.node) for size in state.sizes or () if size.index in names and size.store_bytes}
@@ -68,7 +68,7 @@ def room_of(state: EsState, indices: Sequence[Aged], wish: Wish) -> Room:
     least_bytes, most_bytes = _excess(state, nodes, percent)
     own_bytes = sum(one.size_bytes or 0 for one in counted)
     full = 100 * sum(disk.used_bytes for disk in disks) / sum(disk.total_bytes for disk in disks)
-    told = f"the disks of {listed(nodes, 3)} are {full:.0f} % full"
+    told = f"the disks of {format_list(nodes, 3)} are {full:.0f} % full"
     if most_bytes >= own_bytes and not wish.partly:
         raise Refused(
             f"refused, nothing was changed: {told}, and over {percent:g} % even without these {format_size(own_bytes)}",
@@ -116,7 +116,7 @@ def stays_over(
             return excess_bytes > 0
         before = excess_bytes
         wait(PAUSE_S)
-    raise StateUnknown(f"space on {listed(nodes, 3)} is still being freed", hint="try again in some minutes")
+    raise StateUnknown(f"space on {format_list(nodes, 3)} is still being freed", hint="try again in some minutes")
 
 
 def _require_one_tier(state: EsState, places: Collection[tuple[str, str]]) -> None:
@@ -179,7 +179,7 @@ def _disks(state: EsState, nodes: Collection[str]) -> list[_Seen]:
     """Raises StateUnknown."""
     disks = {server.name: server.disks or () for server in state.servers or ()}
     if untold := [node for node in nodes if not any(disk.total_bytes for disk in disks.get(node, ()))]:
-        raise StateUnknown(f"the disks of {listed(untold, 3)} are not told", hint="bdops es nodes")
+        raise StateUnknown(f"the disks of {format_list(untold, 3)} are not told", hint="bdops es nodes")
     if state.shards is None or state.sizes is None:
         raise StateUnknown("the shards and their sizes are not told", hint="bdops es status")
     hosts = {member.name: member.host for member in state.members or ()}

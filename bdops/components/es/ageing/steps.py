@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.es.ageing import room
 from bdops.components.es.ageing.choice import NONE, OUTDATED, Aged, Wish, aged, protection
 from bdops.components.es.ageing.dates import start_of_period
@@ -26,11 +26,11 @@ from bdops.components.es.client import Node
 from bdops.components.es.snapshots.indices import live_indices
 from bdops.components.es.state import EsState
 from bdops.components.es.suggestions import why_command
-from bdops.core.actor import Act, ActContext
-from bdops.core.gate import Permission, Reason, unread
+from bdops.core.actor import Action, ActionContext
+from bdops.core.gate import Permission, Reason, unknown_reason
 from bdops.core.plan import GATE, Step, Target
 from bdops.core.shell import command
-from bdops.core.units import format_duration, format_size, listed
+from bdops.core.units import format_duration, format_list, format_size
 from bdops.errors import BdopsError, OperationFailed
 
 DELETE, CLOSE, OPEN = ACTS = ("delete-index", "close-index", "open-index")
@@ -131,7 +131,7 @@ def way_back(state: EsState, steps: Sequence[Step]) -> Iterator[Target]:
         if CLOSE in step.acts and is_open.get(step.name) is False:
             yield Target(name=step.name, acts=(OPEN,), role="index", args=step.args)
         elif OPEN in step.acts and is_open.get(step.name):
-            named = replace(arguments_of(step, OfIndex), named=True)
+            named = replace(step_arguments(step, OfIndex), named=True)
             yield Target(name=step.name, acts=(GATE, CLOSE), role="index", args=as_json(named))
 
 
@@ -168,7 +168,8 @@ def against_closing(index: IndexFacts, closing: Collection[str]) -> Iterator[Rea
     for alias, members in index.open_behind.items():
         if staying := sorted(set(members).difference(closing)):
             harm = (
-                f"searches of {alias}, which also has {listed(staying, 3)}, would fail. Remove the index from it first"
+                f"searches of {alias}, which also has {format_list(staying, 3)}, would fail. Remove the index "
+                f"from it first"
             )
             yield replace(reason("ES_INDEX_ALIAS", index.name, harm), acceptable=True)
 
@@ -192,16 +193,16 @@ class Keeper:
     read: Callable[[frozenset[str]], EsState]
     entry: Callable[[], Node]
 
-    def act(self, name: str) -> Act:
-        return Act(partial(self._change, name))
+    def act(self, name: str) -> Action:
+        return Action(partial(self._change, name))
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         """By a fresh reading. Nothing speaks against an index that is gone: the act leaves its successor alone."""
-        args = arguments_of(step, OfIndex)
+        args = step_arguments(step, OfIndex)
         needs_snapshot = DELETE in step.acts and (args.in_snapshot or args.snapshot is not None)
         needed = ("indices", "running_snapshots", *(("repositories",) if needs_snapshot else ()))
         state = self.read(frozenset(needed))
-        if missing := unread(state, needed, "ES_INDEX_READING"):
+        if missing := unknown_reason(state, needed, "ES_INDEX_READING"):
             return (missing,)
         try:
             node = self.entry()
@@ -221,7 +222,7 @@ class Keeper:
             reasons += against_closing(facts, {other.name for other in job if CLOSE in other.acts})
         return (*against(state, args, facts, newest_at, documents), *reasons)
 
-    def _spared(self, args: OfIndex, node: Node, context: ActContext) -> str | None:
+    def _spared(self, args: OfIndex, node: Node, context: ActionContext) -> str | None:
         """Why an index need not go for full disks after all. Raises StateUnknown."""
         if args.over_percent is None:
             return None
@@ -232,8 +233,8 @@ class Keeper:
             return f"the disks are not over {args.over_percent:g} % any more"
         return None
 
-    def _change(self, act: str, step: Step, context: ActContext) -> None:
-        args, node = arguments_of(step, OfIndex), self.entry()
+    def _change(self, act: str, step: Step, context: ActionContext) -> None:
+        args, node = step_arguments(step, OfIndex), self.entry()
         spared = self._spared(args, node, context)
         live = live_indices(node, [args.index]).get(args.index)
         if live is None or live.uuid != args.uuid:

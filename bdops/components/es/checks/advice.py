@@ -17,7 +17,7 @@ from bdops.components.es.movement import CURES
 from bdops.components.es.standing import holds_data, may_mount_in_part, numbers, roles, versions
 from bdops.components.es.state import EsState, Explanation, Index, Shard
 from bdops.components.es.suggestions import cancel_command
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 _BY_ITSELF = ("throttled", "awaiting_info")
 _TURN_COMES_WITHIN = timedelta(minutes=10)
@@ -126,12 +126,12 @@ def _why_none_is_built(state: EsState, lost: Sequence[Shard]) -> str | None:
     long_ago = state.taken_at - _TURN_COMES_WITHIN
     old = [u for s in lost if (u := s.unassigned) and u.since and u.since < long_ago]
     if old and (full := short_of_heap(state)):
-        return f"heap is short on {listed(full, 4)}, which refuses copies: see ES_HEAP first"
+        return f"heap is short on {format_list(full, 4)}, which refuses copies: see ES_HEAP first"
     if not old or any(s.state in ("INITIALIZING", "RELOCATING") for s in state.shards or ()):
         return _held_up(state, lost)
     off = [name for name in _AT_ONCE if state.settings and state.settings.value(name) == "0"]
     if off:
-        return f"{listed(f'`{name}`' for name in off)} is 0, so no copy is ever built: set it to `null`"
+        return f"{format_list(f'`{name}`' for name in off)} is 0, so no copy is ever built: set it to `null`"
     return "no copy is being built, though these wait for their turn: `bdops es reroute retry-failed` tries again"
 
 
@@ -142,7 +142,7 @@ def _held_up(state: EsState, lost: Iterable[Shard]) -> str | None:
     ahead = [s for s in state.shards or () if s.primary and s.state == "INITIALIZING"]
     if not ahead or waited < _LONG_WAIT:
         return None
-    names, nodes = listed({s.index: 0 for s in ahead}, 3), listed({s.node: 0 for s in ahead if s.node}, 3)
+    names, nodes = format_list({s.index: 0 for s in ahead}, 3), format_list({s.node: 0 for s in ahead if s.node}, 3)
     return (
         f"primaries have had no node for {format_duration(waited.total_seconds())}, and {names} "
         f"{'is' if len({s.index for s in ahead}) == 1 else 'are'} being started before them: ask `GET "
@@ -254,7 +254,8 @@ def _no_good_copy(state: EsState, explanations: Iterable[Explanation]) -> Iterat
         return
     if all(re.match(_NOT_MISSED, e.index) for e in bad):
         yield (
-            f"what {listed({e.index: 0 for e in bad}, 3)} had is made anew, and nobody misses it: give the shard up at "
+            f"what {format_list({e.index: 0 for e in bad}, 3)} had is made anew, and nobody misses it: "
+            f"give the shard up at "
             "once by `bdops es reroute allocate-empty INDEX SHARD --node NODE`. Its sessions, locks or history are lost"
         )
         return
@@ -266,7 +267,8 @@ def _no_good_copy(state: EsState, explanations: Iterable[Explanation]) -> Iterat
         )
     else:
         yield (
-            f"no node of the inventory is away, and none has a good copy of {listed({e.index: 0 for e in bad}, 3)}: "
+            f"no node of the inventory is away, and none has a good copy of "
+            f"{format_list({e.index: 0 for e in bad}, 3)}: "
             f"bring back a node or disk that was taken out{_other_folder(state)}, or restore from a snapshot, which "
             "lacks what was written since; keep what is "
             "damaged until then. Was `path.data` of a node changed, or is one of its disks not mounted? Then put that "
@@ -288,7 +290,7 @@ def _deleted(lost: Iterable[Shard]) -> Iterator[str]:
     names = {s.index for s in lost if s.primary and s.unassigned and s.unassigned.reason == "DANGLING_INDEX_IMPORTED"}
     if names:
         yield (
-            f"a node that was away brought {listed(sorted(names), 3)} back: delete what was deleted before, and "
+            f"a node that was away brought {format_list(sorted(names), 3)} back: delete what was deleted before, and "
             "nothing else. If the masters are new, it may be all that is left of the data"
         )
 
@@ -337,7 +339,8 @@ def _set_back(state: EsState, lost: Iterable[Shard]) -> Iterator[str]:
     """No single shard can be restored: only a whole index."""
     if names := _still_written(state, lost):
         yield (
-            f"a restore in its place sets back the good shards of {listed(names, 3)} too. To keep what was written "
+            f"a restore in its place sets back the good shards of {format_list(names, 3)} too. To keep "
+            f"what was written "
             f"since the snapshot, save the files of the lost shard, {_BESIDE}"
         )
 
@@ -351,7 +354,7 @@ def _not_restored(state: EsState, restores: Sequence[Shard], explanations: Itera
     )
     anew = "delete the index that could not be restored, and restore it again"
     if names := _still_written(state, restores):
-        then = f"Only if nobody has written to {listed(names, 3)} since the restore, {anew}. Else {_BESIDE}"
+        then = f"Only if nobody has written to {format_list(names, 3)} since the restore, {anew}. Else {_BESIDE}"
     else:
         then = f"Then {anew}"
     yield f"{cause}. {then}. Without a good snapshot keep it: its other shards are there"
@@ -363,7 +366,7 @@ def _damaged(lost: Iterable[Shard]) -> Iterator[str]:
     names = {s.index: None for s in lost if _is_damaged(s)}
     if names:
         yield (
-            f"{listed(names, 3)} is damaged on its disk: restore it from a snapshot, which lacks what was written "
+            f"{format_list(names, 3)} is damaged on its disk: restore it from a snapshot, which lacks what was written "
             "since. Without one, stop the node, copy "
             "the files, and `elasticsearch-shard remove-corrupted-data` saves what can be read. The rest is lost, so "
             "use it only where no node has a good copy"
@@ -376,10 +379,10 @@ def _again(lost: Iterable[Shard], explanations: Iterable[Explanation]) -> Iterat
     every = [s for s in lost if s.unassigned and s.unassigned.failed_attempts and not _is_damaged(s)]
     failed = [s for s in every if s.index in given_up or (s.unassigned and s.unassigned.failed_attempts >= MAX_RETRIES)]
     if every and not failed and (cause := mended_by(every) or known_from_logs(every)):
-        names = listed(dict.fromkeys(s.index for s in every), 3)
+        names = format_list(dict.fromkeys(s.index for s in every), 3)
         yield f"the start of {names} failed, and is tried again by itself: {cause}"
     if failed:
-        names = listed(dict.fromkeys(s.index for s in failed), 3)
+        names = format_list(dict.fromkeys(s.index for s in failed), 3)
         cause = mended_by(failed)
         if not cause and (steps := known_from_logs(failed)):
             yield f"{names} failed: {steps}"
@@ -394,7 +397,8 @@ def _filters(state: EsState, filters: Mapping[str, str]) -> Iterator[str]:
     pinned = {name for name, why in filters.items() if "require._id" in why or "require._name" in why}
     if shrinking := sorted(pinned & {s.index for s in stuck if s.action == "shrink" and not s.error}):
         yield (
-            f"a shrink holds {listed(shrinking, 3)} on one node, and needs that filter. If it waits for replicas, set "
+            f"a shrink holds {format_list(shrinking, 3)} on one node, and needs that filter. If it waits "
+            f"for replicas, set "
             "`index.number_of_replicas` to 0 until it is done: meanwhile there is one copy alone"
         )
     indices: dict[str, list[str]] = defaultdict(list)
@@ -403,7 +407,8 @@ def _filters(state: EsState, filters: Mapping[str, str]) -> Iterator[str]:
             indices[why].append(name)
     for why, names in indices.items():
         yield (
-            f"{listed(names, 3)} may lie on too few nodes, for {why}: set that to `null` with `PUT INDEX/_settings` if "
+            f"{format_list(names, 3)} may lie on too few nodes, for {why}: set that to `null` with `PUT "
+            f"INDEX/_settings` if "
             "nobody needs it any more (a shrink leaves one behind), or add nodes that it allows"
         )
 
@@ -415,7 +420,7 @@ def _cluster_filters(state: EsState, explanations: Iterable[Explanation]) -> Ite
         return
     names = {left.name: left.whom for left in cluster_filters(state)}
     if names:
-        told = listed((f"`{name}` ({whom})" for name, whom in names.items()), 3)
+        told = format_list((f"`{name}` ({whom})" for name, whom in names.items()), 3)
         yield (
             f"copies are kept away by {told}: when no node is being drained, set that to `null` "
             "(ES_ALLOCATION_EXCLUDES)"
@@ -430,7 +435,7 @@ def fewer_copies(too_many: Mapping[str, TooMany]) -> Iterator[str]:
     tiers = sorted({t.tier for t in too_many.values() if t.tier})
     nodes = f"nodes of {' and '.join(tiers)}" if tiers else "nodes"
     later = " and ".join(sorted({_for_the_next(name) for name in too_many}))
-    yield f"add {nodes}, or lower {settings} of {listed(too_many, 3)}, and {later}"
+    yield f"add {nodes}, or lower {settings} of {format_list(too_many, 3)}, and {later}"
 
 
 def _for_the_next(index: str) -> str:
@@ -449,7 +454,7 @@ def _tiers(state: EsState, allocation: Allocation, names: Iterable[str]) -> Iter
     if any(known[m.name] is None for m in members):
         return
     tiers = {i.name: (i, *allocation.tier_of(i)) for i in state.indices or () if i.name in names}
-    nowhere: dict[str, Index] = {listed(w): index for index, w, tier in tiers.values() if w and tier is None}
+    nowhere: dict[str, Index] = {format_list(w): index for index, w, tier in tiers.values() if w and tier is None}
     for missing, index in nowhere.items():
         # What is mounted in part can lie nowhere else.
         other = "mount it whole" if index.partial else "name another tier in `_tier_preference`"
@@ -465,7 +470,7 @@ def _not_taken(state: EsState, names: Collection[str]) -> str:
     limited = [i.name for i in state.indices or () if i.name in names and TOTAL in i.allocation]
     if limited:
         return (
-            f"others must move first, for `{TOTAL}` of {listed(limited, 3)} leaves no room: let them, by `PUT "
+            f"others must move first, for `{TOTAL}` of {format_list(limited, 3)} leaves no room: let them, by `PUT "
             "_cluster/settings` with `cluster.routing.allocation.allow_rebalance: always`, or raise that limit by one"
         )
     return "a node may take it now, and the master has not tried again: `bdops es reroute retry-failed`"
@@ -483,7 +488,7 @@ def _rules(state: EsState, explanations: Iterable[Explanation]) -> Iterator[str]
     if "disk_threshold" in deciders:
         low = any(e.primary and "above the low watermark" in d.explanation for e in explanations for d in e.decisions)
         more = "; for the moment a low watermark nearer to the high one lets the primary start there" if low else ""
-        yield f"make room on {listed(deciders['disk_threshold'])} (ES_DISK){more}"
+        yield f"make room on {format_list(deciders['disk_threshold'])} (ES_DISK){more}"
     if "node_version" in deciders:
         yield "go on with the upgrade: an older node takes no copy from a newer one"
     if "resize" in deciders:
@@ -494,15 +499,16 @@ def _rules(state: EsState, explanations: Iterable[Explanation]) -> Iterator[str]
     if "shards_limit" in deciders:
         words = " ".join(d.explanation for e in explanations for d in e.decisions if d.decider == "shards_limit")
         names = sorted(set(re.findall(r"(?:index|cluster)\.routing\.allocation\.total_shards_per_node=\d+", words)))
-        named = f": {listed(names)}" if names else " of the index or the cluster"
+        named = f": {format_list(names)}" if names else " of the index or the cluster"
         yield f"raise `total_shards_per_node`, which leaves no room{named}"
     if "load_awareness" in deciders:
         yield f"`load_awareness` leaves no room: bring lost nodes back, or {CURES['load_awareness']}"
     if "node_shutdown" in deciders:
-        yield f"{listed(deciders['node_shutdown'], 3)} is marked for a shutdown: {CURES['node_shutdown']}"
+        yield f"{format_list(deciders['node_shutdown'], 3)} is marked for a shutdown: {CURES['node_shutdown']}"
     if frozen := may_mount_in_part(state, deciders.get("has_frozen_cache", ())):
         yield (
-            f"set `xpack.searchable.snapshot.shared_cache.size` in elasticsearch.yml of {listed(frozen)}, and restart "
+            f"set `xpack.searchable.snapshot.shared_cache.size` in elasticsearch.yml of "
+            f"{format_list(frozen)}, and restart "
             "them one after another"
         )
     if "searchable_snapshots" in deciders or "searchable_snapshots_enable" in deciders:

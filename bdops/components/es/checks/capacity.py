@@ -26,7 +26,7 @@ from bdops.components.es.state import Disk, EsState, Server
 from bdops.components.es.staying import AFTER_SNAPSHOT, held_by_snapshot
 from bdops.components.es.watermarks import Level, Watermark, Watermarks, heeded, watermarks
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 _EFFECT: dict[Level, tuple[Severity, str]] = {
     "low": (Severity.WARNING, "no new replicas come here"),
@@ -117,14 +117,14 @@ def _disk(state: EsState, limits: Limits) -> Verdict:
             "share copies are slow and break; put `path.data` on a disk of the node's own"
         )
     if over:
-        summary = f"{plural(len(over), 'data path')} over a watermark, on {listed(dict.fromkeys(over))}"
+        summary = f"{plural(len(over), 'data path')} over a watermark, on {format_list(dict.fromkeys(over))}"
     elif findings:
         summary = "; ".join(f"{f.object}: {f.detail}" for f in findings)
     else:
         free = "not known" if least is None else format_size(least)
         summary = f"no disk of a data node is over a watermark (the low one: {marks.low.text}); least free {free}"
         if uneven := [found.node for found in lopsided(state)]:
-            summary += f"; the data paths of {listed(uneven, 3)} are uneven: see `bdops es why-uneven`"
+            summary += f"; the data paths of {format_list(uneven, 3)} are uneven: see `bdops es why-uneven`"
     return Verdict(summary, tuple(findings), tuple(metrics), hint=hint)
 
 
@@ -150,7 +150,8 @@ def hidden_by_sums(state: EsState) -> str | None:
         return uneven_paths(state)
     full = (f"{name} ({1 - d.available_bytes / d.total_bytes:.0%})" for name, d in lone.items())
     return (
-        f"over a watermark: {listed(full, 3)}. These figures are of all data paths of a node together, and nothing "
+        f"over a watermark: {format_list(full, 3)}. These figures are of all data paths of a node "
+        f"together, and nothing "
         "moves shards between them: see ES_DISK of `bdops es check`"
     )
 
@@ -177,7 +178,8 @@ def _one_of_several(state: EsState, marks: Watermarks, told: Collection[str]) ->
     if not full:
         return None
     return (
-        f"see what fills {listed(full, 3)} (`du`): other disks of the node have room, and Elasticsearch moves nothing "
+        f"see what fills {format_list(full, 3)} (`du`): other disks of the node have room, and "
+        f"Elasticsearch moves nothing "
         "between them. Delete old logs and heap dumps, and nothing below `path.data`, or move shards to another node "
         "(`bdops es reroute move`). Take the disk out of `path.data` only when no shard is on it"
     )
@@ -248,16 +250,16 @@ def _heap(state: EsState, limits: Limits) -> Verdict:
     full = [f.object for f in findings if f.severity is not Severity.UNKNOWN]
     findings += refusing
     if full:
-        summary = f"{plural(len(full), 'node')} short of heap: {listed(full)}"
+        summary = f"{plural(len(full), 'node')} short of heap: {format_list(full)}"
     elif refusing:
-        summary = f"field data at its limit on {listed(f.object for f in refusing)}: searches are refused"
+        summary = f"field data at its limit on {format_list(f.object for f in refusing)}: searches are refused"
         return Verdict(summary, tuple(findings), tuple(metrics), hint=CLEAR_FIELD_DATA)
     elif findings:
-        summary = f"not known of {listed(f.object for f in findings)}"
+        summary = f"not known of {format_list(f.object for f in findings)}"
     else:
         summary = f"at most {max((m.value for m in metrics if m.unit == '%'), default=0):.0f} % in use"
         if earlier := [s.name for s in state.servers if _refused(s)]:
-            summary += f"; {listed(earlier)} refused requests for lack of heap at some time since the last start"
+            summary += f"; {format_list(earlier)} refused requests for lack of heap at some time since the last start"
     return Verdict(summary, tuple(findings), tuple(metrics), hint=_why_full(state, full))
 
 
@@ -280,7 +282,7 @@ def _holders(server: Server) -> str:
     told = (f"{name} {format_size(size)}" for name, size in sorted(much.items(), key=lambda kept: -kept[1]))
     refused = _refused(server)
     more = f"; {refused:,} requests refused for it since its start" if refused else ""
-    return (f"; of that {listed(told)}" if much else "") + more
+    return (f"; of that {format_list(told)}" if much else "") + more
 
 
 def _why_full(state: EsState, full: Collection[str]) -> str | None:
@@ -359,7 +361,7 @@ def _queues(state: EsState, limits: Limits) -> Verdict | None:
     busy = list(dict.fromkeys(f.object for f in findings))
     names = [s.name for s in state.servers if s.instance in busy]
     return Verdict(
-        f"{plural(len(busy), 'node')} refusing requests, or about to: {listed(busy)}",
+        f"{plural(len(busy), 'node')} refusing requests, or about to: {format_list(busy)}",
         tuple(findings),
         tuple(metrics),
         hint=SMALLER_BULKS if only_these else crowded(state, names),

@@ -9,7 +9,7 @@ from bdops.components.es.standing import numbers, unread_part, versions
 from bdops.components.es.state import EsState, Server
 from bdops.core.checks import NOT_TOLD, Finding, Severity
 from bdops.core.indexes import per_state
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 LOST = "what no snapshot has of them is lost"
 """Said with each advice to delete indices."""
@@ -62,8 +62,8 @@ def bring_back(state: EsState, names: Iterable[str]) -> str:
     disks = "its old disk" if len(down) == 1 else "their old disks"
     return " and ".join(
         (
-            *((f"start {listed(down, 4)} with {disks}",) if down else ()),
-            *((f"get {listed(runs, 4)} back into the cluster (ES_NODES)",) if runs else ()),
+            *((f"start {format_list(down, 4)} with {disks}",) if down else ()),
+            *((f"get {format_list(runs, 4)} back into the cluster (ES_NODES)",) if runs else ()),
         )
     )
 

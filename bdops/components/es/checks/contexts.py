@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bdops.components.es.state import EsState
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 _KINDS = {
     "scroll": ("scroll", "search.max_open_scroll_context", "`DELETE _search/scroll/_all`"),
@@ -40,7 +40,7 @@ def _contexts(state: EsState, limits: Limits) -> Verdict | None:
     ends = " and ".join(_KINDS[kind][2] for kind in full)
     return Verdict(
         f"{plural(len({f.object for f in findings}), 'node')} with too many searches kept open: "
-        f"{listed(dict.fromkeys(f.object for f in findings))}",
+        f"{format_list(dict.fromkeys(f.object for f in findings))}",
         tuple(findings),
         tuple(metrics),
         hint="find the client that does not close them when it has read the last page, or keeps them for hours, and "

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from bdops.components.es.standing import holds_data, roles
 from bdops.components.es.state import Disk, EsState
 from bdops.core.shell import command
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 APART, LITTLE = 0.1, 0.25
 """A path is idle when the fullest has so much more of its disk in use, and it has at most this part of that."""
@@ -56,7 +56,7 @@ def uneven_paths(state: EsState) -> str | None:
         "" if alone else f"`{command('bdops es drain', found[0].node)}`, then `undrain`, has its shards placed anew. "
     )
     return (
-        f"data paths are uneven on {listed(nodes, 3)}. A shard gets its path when it comes to a node, and never "
+        f"data paths are uneven on {format_list(nodes, 3)}. A shard gets its path when it comes to a node, and never "
         f"changes it: a few disks do the work, and fill first. {anew}To mend it for good, give each node one path: "
         "one volume of all disks (LVM, RAID), or a node for each disk. Change `path.data` only when no shard is there"
     )

@@ -10,7 +10,7 @@ from bdops.components.es.names import escape
 from bdops.components.es.state import EsState, PendingTask, PendingTasks
 from bdops.core.checks import Finding, Severity
 from bdops.core.quorum import majority
-from bdops.core.units import format_duration, listed
+from bdops.core.units import format_duration, format_list
 
 _HERE = r"(?:127\.0\.[01]\.1|\[::1\]|\[0:0:0:0:0:0:0:1\]):\d+"
 _KNOWS_NO_OTHER = rf"using \[{_HERE}(?:, {_HERE})*\] from hosts providers and \[(?:(?!\}}, \{{).)*\] from last-known"
@@ -133,7 +133,10 @@ def why_none_before_7(absent: Sequence[str], masters: int) -> str:
     found = "the log of each says how many masters it finds and needs (`not enough master nodes`)"
     network = "port 9300 and `discovery.zen.ping.unicast.hosts`"
     if absent:
-        return f"start {listed(absent, 4)}, then look at {setting}. If there is still no master, {found}: see {network}"
+        return (
+            f"start {format_list(absent, 4)}, then look at {setting}. If there is still no master, {found}: "
+            f"see {network}"
+        )
     return (
         f"{found}. Too few are found: {network}. Too many are asked for: {setting}. Where `PUT _cluster/settings` set "
         "it, that counts more than the file: start one more master-eligible node, and lower it there"

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Shard
-from bdops.core.log_messages import HOST_FILES, MORE_FILES, recognise
+from bdops.core.log_messages import HOST_FILES, MORE_FILES, find_rule
 
 _FILES = "files of the shard are gone from its disk"
 _CAUSES: tuple[tuple[str, str], ...] = (
@@ -169,7 +169,7 @@ def mended_by(shards: Iterable[Shard]) -> str | None:
 
 def known_from_logs(shards: Iterable[Shard]) -> str | None:
     """What `bdops es log` says of the failures of these copies, with all steps: the master quotes the node's words."""
-    found = recognise(map(_details, shards), MESSAGES.troubles()["shards"])
+    found = find_rule(map(_details, shards), LOG_RULES.troubles()["shards"])
     return f"{found[0].means}. {found[0].advice}" if found else None
 
 

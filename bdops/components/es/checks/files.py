@@ -8,7 +8,7 @@ from statistics import median_low
 
 from bdops.components.es.state import EsState
 from bdops.core.checks import Finding, Limits, Severity, Verdict
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 _LEAK = 5
 """So many times the usual files for each shard are not explained by larger shards."""
@@ -49,7 +49,8 @@ def _leak(state: EsState, full: Collection[str]) -> str | None:
     if not (leaking := [s.name for s, files in each if s.instance in full and files > _LEAK * usual]):
         return None
     return (
-        f"{listed(leaking, 4)} may leak files: other nodes need far fewer for each shard. `ls -l /proc/PID/fd` shows "
+        f"{format_list(leaking, 4)} may leak files: other nodes need far fewer for each shard. `ls -l "
+        f"/proc/PID/fd` shows "
         "what is open. Sockets: find the client that does not close them. Files of a translog: a restart of the node "
         "frees them, and an upgrade may mend it. A higher `LimitNOFILE` only wins time"
     )
@@ -62,7 +63,8 @@ def _many(state: EsState, full: Collection[str]) -> str | None:
     if not (names := [s.name for s in told if (s.open_files or 0) > _MANY * shards[s.name]]):
         return None
     return (
-        f"more than {_MANY} files are open for each shard on {listed(names, 4)}: `ls -l /proc/PID/fd` shows which. "
+        f"more than {_MANY} files are open for each shard on {format_list(names, 4)}: `ls -l /proc/PID/fd` "
+        f"shows which. "
         "Sockets: find the client that does not close them. Segments: `POST INDEX/_forcemerge` for indices that take "
         "no more writes. Files of translogs: `POST _flush`. Versions 6.0 to 7.3 keep them, and add one at each start: "
         "once ES_STATUS is green, set `index.translog.retention.size` to `-1` and `.age` to `-1` before the flush. "

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from bdops.components.es.checks.common import is_opensearch
 from bdops.components.es.state import EsState, Follower
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 _ANEW = (
     "After more than 12 h it may have to be made anew, and what this copy alone has is lost. Delete it only when the "
@@ -55,7 +55,7 @@ def _followers(state: EsState, limits: Limits) -> Verdict | None:
     verb = "gets" if len(stopped) == 1 else "get"
     return Verdict(
         f"{len(stopped)} of {plural(len(state.followers), 'follower')} {verb} nothing new from the other cluster: "
-        + listed((f"{f.object} is {f.detail}" for f in findings), 3),
+        + format_list((f"{f.object} is {f.detail}" for f in findings), 3),
         findings,
         metrics,
         hint=_hint(state, stopped),

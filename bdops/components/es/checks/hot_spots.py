@@ -15,7 +15,7 @@ from bdops.components.es.standing import Roles, data_roles, holds_data, roles
 from bdops.components.es.state import EsState, Server
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.indexes import per_state
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 RECENT = 3
 """Of the newest indices of so many series is asked where their shards are."""
@@ -89,13 +89,13 @@ def _hot_spots(state: EsState, limits: Limits) -> Verdict | None:
     # Below the limit it is an alarm only with a cause that does not pass.
     hot = hot or {name: f for name, f in busy.items() if crowded(state, (name,), times=1.5, over=2)}
     if busy and not hot:
-        loads = listed((f"{name} has {f.detail}" for name, f in busy.items()), 3)
+        loads = format_list((f"{name} has {f.detail}" for name, f in busy.items()), 3)
         text = f"below the limit, but {loads}: if that lasts, see `GET _nodes/NODE/hot_threads`"
         return Verdict(text, metrics=metrics)
     if not hot:
         return Verdict("no node is under high load while others of its kind are not", metrics=metrics)
     verb, whose = ("is", "its") if len(hot) == 1 else ("are", "their")
-    text = f"{listed(hot)} {verb} much busier than others of {whose} kind"
+    text = f"{format_list(hot)} {verb} much busier than others of {whose} kind"
     return Verdict(text, tuple(hot.values()), metrics, hint=crowded(state, hot))
 
 

@@ -7,7 +7,7 @@ from collections import defaultdict
 
 from bdops.components.es.state import EsState, Index
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 MOST_DOCUMENTS = 2_147_483_519
 """Of one shard, with those that are deleted and not merged away yet (Lucene's `IndexWriter.MAX_DOCS`)."""
@@ -36,7 +36,9 @@ def _fields(state: EsState, limits: Limits) -> Verdict:
     if not findings:
         return Verdict(f"at most {fullest:.0f} % of the fields that an index may have", metrics=(metric,))
     return Verdict(
-        f"mappings are full: {listed((f'{f.object} has {f.detail}' for f in findings), 3)}", tuple(findings), (metric,)
+        f"mappings are full: {format_list((f'{f.object} has {f.detail}' for f in findings), 3)}",
+        tuple(findings),
+        (metric,),
     )
 
 
@@ -65,7 +67,7 @@ def _sizes(state: EsState, limits: Limits) -> Verdict:
     if not findings:
         return Verdict(f"the largest shard has {format_size(max(stored.values(), default=0))}", metrics=metrics)
     return Verdict(
-        f"{plural(len(findings), 'shard')} too large: {listed((f'{f.object}: {f.detail}' for f in findings), 3)}",
+        f"{plural(len(findings), 'shard')} too large: {format_list((f'{f.object}: {f.detail}' for f in findings), 3)}",
         tuple(findings),
         metrics,
     )
@@ -91,7 +93,9 @@ def _intruder(state: EsState, limits: Limits) -> Verdict | None:
     if not notes:
         return None
     text = "has the name of a ransom note: somebody from outside may have deleted the other indices"
-    return Verdict(f"{listed(notes, 3)} {text}", tuple(Finding(n, Severity.CRITICAL, text) for n in notes), hint=CLOSE)
+    return Verdict(
+        f"{format_list(notes, 3)} {text}", tuple(Finding(n, Severity.CRITICAL, text) for n in notes), hint=CLOSE
+    )
 
 
 CHECKS: tuple[Check[EsState], ...] = (

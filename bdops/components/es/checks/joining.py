@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 from bdops.components.es.checks.elections import lacks_votes
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.standing import may_lead, not_joined, roles
 from bdops.components.es.state import EsState
-from bdops.core.log_messages import Trouble, recognise, runs, since
+from bdops.core.log_messages import LogRule, find_rule, lines_since, split_runs
 
 JOINS_WITHIN = timedelta(minutes=2)
 """A node that has just been started answers before it is in the cluster."""
@@ -23,7 +23,7 @@ DEPOSED = "deposed"
 _WAITING = re.compile(r"(?:master|cluster-manager) not discovered (?:yet|or elected yet).*")
 
 
-def kept_out(state: EsState) -> dict[str, tuple[Trouble, str] | None]:
+def kept_out(state: EsState) -> dict[str, tuple[LogRule, str] | None]:
     """By instance, for each node that runs outside the cluster: the reason and its line; None where no log tells one.
 
     What a node wrote before it last started or joined is over. That it misses others says nothing while a master is
@@ -33,14 +33,14 @@ def kept_out(state: EsState) -> dict[str, tuple[Trouble, str] | None]:
     known, out = roles(state), not_joined(state)
     down = [s for s in state.servers or () if s.error_kind == "unreachable" and s not in out]
     master_down = any(may_lead(known.get(s.name)) for s in down)
-    found: dict[str, tuple[Trouble, str] | None] = {}
+    found: dict[str, tuple[LogRule, str] | None] = {}
     for server in out:
         found[server.instance] = None
         if lines := logs.get(server.instance):
             young = server.started_at is not None and state.taken_at - server.started_at < JOINS_WITHIN
-            text = since("\n".join(runs(lines, MESSAGES)[-1]), MESSAGES.joined)
+            text = lines_since("\n".join(split_runs(lines, LOG_RULES)[-1]), LOG_RULES.joined)
             reasons = [t for t in _reasons() if not (t.others_run and (master_down or young))]
-            found[server.instance] = recognise(text.split("\n"), reasons)
+            found[server.instance] = find_rule(text.split("\n"), reasons)
     return found
 
 
@@ -52,32 +52,32 @@ def waited_for(state: EsState) -> str:
     """
     if state.stability and state.stability.waits_for:
         return state.stability.waits_for
-    newest = (_WAITING.findall(since(log, MESSAGES.joined))[-1:] for log in _logs_of_masters(state))
+    newest = (_WAITING.findall(lines_since(log, LOG_RULES.joined))[-1:] for log in _logs_of_masters(state))
     told = [line for lines in newest for line in lines]
     return min(told, key=lambda line: ("quorum" not in line, lacks_votes(line)), default="")
 
 
-def deposed(state: EsState) -> Trouble | None:
+def deposed(state: EsState) -> LogRule | None:
     """The message for elections that are won and undone again and again, if that goes on; else None.
 
     A winner writes that it has joined before it tells the others, so the rounds are counted from its start.
     """
     if lacks_votes(waited_for(state)):
         return None
-    trouble = next(t for t in MESSAGES.others if t.key == DEPOSED)
+    trouble = next(t for t in LOG_RULES.others if t.key == DEPOSED)
     logs = list(_logs_of_masters(state))
     often = sum(len(trouble.lines_in(log)) for log in logs) >= trouble.times
-    return trouble if often and any(trouble.lines_in(since(log, MESSAGES.joined)) for log in logs) else None
+    return trouble if often and any(trouble.lines_in(lines_since(log, LOG_RULES.joined)) for log in logs) else None
 
 
 def _logs_of_masters(state: EsState) -> Iterator[str]:
     """What each master-eligible node that runs outside the cluster wrote since its start."""
     known = roles(state)
     masters = {s.instance for s in not_joined(state) if may_lead(known.get(s.name))}
-    return ("\n".join(runs(log.lines or (), MESSAGES)[-1]) for log in state.logs or () if log.name in masters)
+    return ("\n".join(split_runs(log.lines or (), LOG_RULES)[-1]) for log in state.logs or () if log.name in masters)
 
 
-def _reasons() -> list[Trouble]:
+def _reasons() -> list[LogRule]:
     """What can keep a node out; its own faults before those of finding others, which follow from them."""
-    told = (*MESSAGES.troubles()["not_joining"], *(t for t in MESSAGES.others if t.key == UNHEALTHY))
+    told = (*LOG_RULES.troubles()["not_joining"], *(t for t in LOG_RULES.others if t.key == UNHEALTHY))
     return sorted((t for t in told if t.key not in NO_REASON), key=lambda t: t.others_run)

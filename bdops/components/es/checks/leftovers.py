@@ -35,7 +35,7 @@ from bdops.components.es.state import EsState, Shard
 from bdops.components.es.staying import AFTER_SNAPSHOT, OPEN_THEM, held_by_snapshot, left_on_disks, snapshotted
 from bdops.components.es.watermarks import watermarks
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 
 def _allocation(state: EsState, limits: Limits) -> Verdict:
@@ -54,7 +54,7 @@ def _allocation(state: EsState, limits: Limits) -> Verdict:
     if not findings:
         return Verdict("allocation and rebalancing are on", metrics=(Metric("leftover_settings", 0),))
     return Verdict(
-        listed((f"{f.object} is {f.detail}" for f in findings), 3),
+        format_list((f"{f.object} is {f.detail}" for f in findings), 3),
         tuple(findings),
         (Metric("leftover_settings", len(findings)),),
     )
@@ -101,7 +101,7 @@ def _excludes(state: EsState, limits: Limits) -> Verdict:
         return Verdict(f"no node is excluded from allocation{whose}", metrics=(Metric("excludes", 0),))
     return Verdict(
         ("allocation is limited: " if len(findings) > len(void_shutdowns(state)) else "")
-        + listed((f"{f.object}: {f.detail}" for f in findings), 3),
+        + format_list((f"{f.object}: {f.detail}" for f in findings), 3),
         tuple(findings),
         (Metric("excludes", len(findings)),),
         hint=_advice(state, findings),
@@ -122,7 +122,7 @@ def _advice(state: EsState, findings: Iterable[Finding]) -> str | None:
         )
     if not _unseen(state, leaving):
         return advice
-    return f"keep the disks of {listed(sorted(leaving), 3)}. {OPEN_THEM}" + (f"\nAlso: {advice}" if advice else "")
+    return f"keep the disks of {format_list(sorted(leaving), 3)}. {OPEN_THEM}" + (f"\nAlso: {advice}" if advice else "")
 
 
 def _unseen(state: EsState, nodes: Collection[str]) -> str:
@@ -141,7 +141,8 @@ def _whole_tier(state: EsState) -> str:
     if "data" in staying or not (gone := sorted(tier for tier in tiers if tier and tier not in staying)):
         return ""
     return (
-        f"no node of {listed(gone)} stays: add one, or give its indices a tier that stays (`PUT INDEX/_settings` with "
+        f"no node of {format_list(gone)} stays: add one, or give its indices a tier that stays (`PUT "
+        f"INDEX/_settings` with "
         "`index.routing.allocation.include._tier_preference`)\nOr "
     )
 
@@ -217,7 +218,7 @@ def _stuck(state: EsState, nodes: Collection[str], or_else: str = "") -> str:
         return waits + ("".join(f"; {text}" for text in slowed(state)) if still else "")
     no = next(iter(stuck.values()))
     shards = list(dict.fromkeys(name.rpartition(" ")[0] for name, its in stuck.items() if its.decider == no.decider))
-    text = f", and {_NO_END}: no other node may take {listed(shards, 3)}, as {no.why}"
+    text = f", and {_NO_END}: no other node may take {format_list(shards, 3)}, as {no.why}"
     return text + (_too_few_stay(state, shards[0].rpartition("[")[0]) or _cure(no))
 
 
@@ -262,7 +263,7 @@ def _rules(state: EsState, limits: Limits) -> Verdict:
     )
     return Verdict(
         f"{plural(len(findings), 'index', 'indices')} with copies that no node may take again: "
-        + listed((f"{f.object}: {f.detail}" for f in findings), 2),
+        + format_list((f"{f.object}: {f.detail}" for f in findings), 2),
         findings,
         metrics,
         hint=_TIER if {no.decider for _, no, _ in found.values()} == {"data_tier"} else _shrinks(state, found),
@@ -286,7 +287,7 @@ def _unwanted(state: EsState, metrics: tuple[Metric, ...]) -> Verdict:
     )
     return Verdict(
         f"{plural(len(findings), 'index', 'indices')} not on the nodes asked for, with no way there: "
-        + listed((f"{f.object}: {f.detail}" for f in findings), 2),
+        + format_list((f"{f.object}: {f.detail}" for f in findings), 2),
         findings,
         metrics,
         hint=_MAKE_ROOM if any(allocation.places(index) for index in found) else _NONE_FITS,
@@ -319,7 +320,8 @@ def _shrinks(state: EsState, names: Collection[str]) -> str | None:
     if not pinned.issuperset(names):
         return None
     return (
-        f"{listed(names, 3)} may be about to be shrunk, for which all shards go to one node: restart none until that "
+        f"{format_list(names, 3)} may be about to be shrunk, for which all shards go to one node: restart "
+        f"none until that "
         "is over, and change nothing. Only if nobody shrinks it any more, set the filter that is named to `null`"
     )
 
@@ -410,7 +412,9 @@ def _blocks(state: EsState, limits: Limits) -> Verdict:
         if _FLOODED in index.blocks:
             holders = {s.node for s in shards_by_index(state).get(index.name, ())}
             guilty = sorted(full & {h for h in holders if h})
-            why = f"; over the flood stage: {listed(guilty)}" if guilty else "; no disk is over the flood stage now"
+            why = (
+                f"; over the flood stage: {format_list(guilty)}" if guilty else "; no disk is over the flood stage now"
+            )
             findings.append(
                 Finding(
                     index.name,
@@ -436,7 +440,7 @@ def _blocks(state: EsState, limits: Limits) -> Verdict:
     if not findings:
         kinds = sorted({b for its in shut.values() for b in its})
         what = "take no writes" if kinds == [_NO_WRITES] else "are blocked"
-        done = f"only indices that look finished {what} ({', '.join(kinds)}): {listed(shut, 3)}"
+        done = f"only indices that look finished {what} ({', '.join(kinds)}): {format_list(shut, 3)}"
         return Verdict(done if shut else "no index is read-only", metrics=(Metric("read_only", 0),))
     blocked = {f.object: f for f in findings if f.object != VECTORS_REFUSED}
     only_writes = all(shut[name] == {_NO_WRITES} for name in in_use)
@@ -445,7 +449,7 @@ def _blocks(state: EsState, limits: Limits) -> Verdict:
     else:
         hint = _ROOM_FOR_VECTORS if others else _LET_WRITE
     return Verdict(
-        f"{'read-only' if only_writes else 'blocked'}: {listed(blocked)}" if blocked else findings[0].detail,
+        f"{'read-only' if only_writes else 'blocked'}: {format_list(blocked)}" if blocked else findings[0].detail,
         tuple(findings),
         (Metric("read_only", len(blocked)),),
         hint=hint,

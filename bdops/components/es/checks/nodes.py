@@ -19,15 +19,15 @@ from bdops.components.es.checks.elections import (
 )
 from bdops.components.es.checks.joining import JOINS_WITHIN, deposed, kept_out, waited_for
 from bdops.components.es.copies import unassigned_since
-from bdops.components.es.log_lines import MESSAGES
+from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.overload import BUSY_TASKS, BUSY_WAIT_S
 from bdops.components.es.standing import ages, elsewhere, may_lead, not_joined, roles
 from bdops.components.es.state import NO_SECURITY, NOT_INITIALIZED, EsState
 from bdops.core.checks import ABSENT, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
 from bdops.core.indexes import group_by
-from bdops.core.log_check import advice_by_logs, hint_by_logs, log_check
+from bdops.core.log_check import advice_from_logs, hint_from_logs, log_check
 from bdops.core.quorum import Quorum
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 _RAN_LONG, _LATELY = timedelta(minutes=5), timedelta(days=1)
 
@@ -68,17 +68,17 @@ def _nodes(state: EsState, limits: Limits) -> Verdict:
     strangers = [m.name for m in state.members or () if m.name not in known]
     parts = []
     if bad:
-        parts.append(f"{len(bad)} of {plural(len(state.expected), 'node')} missing or silent: {listed(bad)}")
+        parts.append(f"{len(bad)} of {plural(len(state.expected), 'node')} missing or silent: {format_list(bad)}")
     if strangers:
-        parts.append(f"unknown to the inventory: {listed(strangers)}")
+        parts.append(f"unknown to the inventory: {format_list(strangers)}")
     others = sum(f.severity is Severity.UNKNOWN for f in findings)
     if others:
         parts.append(f"{plural(others, 'node')} not known")
     down = {s.instance for s in state.servers or () if s.error} - {s.instance for s in not_joined(state)}
-    hint = hint_by_logs(state.logs, MESSAGES, down) or _why_apart(state, apart & missing, missing) or _start(state)
+    hint = hint_from_logs(state.logs, LOG_RULES, down) or _why_apart(state, apart & missing, missing) or _start(state)
     if strangers and not bad:
         them = "it" if len(strangers) == 1 else "them"
-        hint = f"add {listed(strangers, 4)} to the inventory, or find out who started {them}"
+        hint = f"add {format_list(strangers, 4)} to the inventory, or find out who started {them}"
     return Verdict("; ".join(parts), tuple(findings), metrics, hint=hint)
 
 
@@ -86,7 +86,7 @@ def _start(state: EsState) -> str | None:
     """The step for nodes whose process is down, else for those that hang or have no users; else None."""
     if down := [s.name for s in state.servers or () if s.refused]:
         return (
-            f"read the last lines of the log of {listed(down, 4)} (`journalctl -u elasticsearch`, `kubectl logs "
+            f"read the last lines of the log of {format_list(down, 4)} (`journalctl -u elasticsearch`, `kubectl logs "
             "POD --previous`), mend what they name, and start it. Does its process run, and the log stand still? Then "
             "`jstack PID` shows where its start hangs. docs/checks.md has the usual reasons, at ES_NODES"
         )
@@ -94,9 +94,9 @@ def _start(state: EsState) -> str | None:
     hung = [s.name for s in state.servers or () if s.error and s.error.startswith(("no answer", "no connection"))]
     if not hung:
         waiting = [s.name for s in state.servers or () if NOT_INITIALIZED in (s.error or "")]
-        return f"the process runs on {listed(waiting, 4)}: {NO_SECURITY}" if waiting else None
+        return f"the process runs on {format_list(waiting, 4)}: {NO_SECURITY}" if waiting else None
     return (
-        f"look at the host of {listed(hung, 4)} before you kill anything: is the host there, the process stopped "
+        f"look at the host of {format_list(hung, 4)} before you kill anything: is the host there, the process stopped "
         "(`ps -o stat` shows T), its disk dead (`dmesg`), or does its log tell of long garbage collections?"
     )
 
@@ -121,30 +121,32 @@ def _why_apart(state: EsState, strange: Collection[str], missing: Collection[str
     )
     if old := _too_old(state, set(lost) - set(strange)):
         return (
-            f"upgrade {listed(old, 4)}: it is older than all nodes of the cluster, and most often these take no older "
+            f"upgrade {format_list(old, 4)}: it is older than all nodes of the cluster, and most often "
+            f"these take no older "
             "one back. What is on its disk stays"
         )
     # A node that fails its own test write is kept out of the cluster (`FsHealthService`).
     full = {s.name for s in state.servers or () if any(d.total_bytes and not d.available_bytes for d in s.disks or ())}
     if cramped := [name for name in lost if name in full and name not in strange]:
         return (
-            f"the disk of {listed(cramped, 4)} is full, and a node that cannot write stays out of the cluster. Move "
+            f"the disk of {format_list(cramped, 4)} is full, and a node that cannot write stays out of the "
+            f"cluster. Move "
             "old logs and heap dumps away, or enlarge the disk. Delete nothing below `path.data`"
         )
     # Nodes of another cluster need more care than their logs know of.
-    if not strange and (told := advice_by_logs({name: why for name, why in kept_out(state).items() if why})):
+    if not strange and (told := advice_from_logs({name: why for name, why in kept_out(state).items() if why})):
         down = sorted(s.name for s in state.servers or () if s.refused)
-        return f"start {listed(down, 4)}; {told}" if down else told
+        return f"start {format_list(down, 4)}; {told}" if down else told
     ours = {s.name for s in state.servers or () if s.name in lost and s.cluster_uuid and s.name not in strange}
     if state.master and lost and ours == set(lost):
-        names = listed(lost, 4)
+        names = format_list(lost, 4)
         return (
             f"{state.master} and {names} run, and were in one cluster: see that they reach each other's port 9300, and "
             f"what the log of {names} says since the removal (`bdops es log FILE`). If they do, restart {names}: the "
             "copies on disk are used again"
         )
     if state.master and lost:
-        names = listed(lost, 4)
+        names = format_list(lost, 4)
         why = f"{names} had other masters: "
         if not set(lost) <= set(strange):
             why = (
@@ -153,14 +155,16 @@ def _why_apart(state: EsState, strange: Collection[str], missing: Collection[str
             )
         down = sorted(s.name for s in state.servers or () if s.name in missing and s.error)
         return (
-            f"{f'start {listed(down, 4)}; ' if down else ''}{why}keep `path.data`: it may be all that is left of the "
+            f"{f'start {format_list(down, 4)}; ' if down else ''}{why}keep `path.data`: it may be all that "
+            f"is left of the "
             "data. Start the masters with the disks that they had before. If these are gone, restore a snapshot into "
             "the new cluster, and only then empty the old disks: what was written since the snapshot is on them "
             "alone, and is lost"
         )
     if strange:
         return (
-            f"these are two clusters: compare what they hold, `GET _cat/indices` on {listed(sorted(strange))} and on "
+            f"these are two clusters: compare what they hold, `GET _cat/indices` on "
+            f"{format_list(sorted(strange))} and on "
             f"{state.master}. Then stop the nodes of the one that nobody needs, empty their `path.data`, and start "
             "them with the others in `discovery.seed_hosts` and without `cluster.initial_master_nodes`. All indices "
             "of that cluster are lost: take a snapshot of it first"
@@ -191,7 +195,7 @@ def _master(state: EsState, limits: Limits) -> Verdict:
         Finding(instance, Severity.CRITICAL, alone, (instance,)) for instance in instances(state, views.get("", ()))
     ]
     if len(masters) > 1:
-        seen = "; ".join(f"{m} (seen by {listed(views[m])})" for m in masters)
+        seen = "; ".join(f"{m} (seen by {format_list(views[m])})" for m in masters)
         findings.append(
             Finding("elected master", Severity.CRITICAL, f"nodes disagree: {seen}", instances(state, masters))
         )
@@ -208,7 +212,7 @@ def _master(state: EsState, limits: Limits) -> Verdict:
     recent = stability.recent_masters if stability else ()
     if stability and stability.status in ("yellow", "red", "unknown"):
         severity = {"yellow": Severity.WARNING, "red": Severity.CRITICAL}.get(stability.status, Severity.UNKNOWN)
-        past = f" (recently: {listed(recent)})" if recent else ""
+        past = f" (recently: {format_list(recent)})" if recent else ""
         findings.append(Finding("master stability", severity, stability.symptom + past, instances(state, set(recent))))
     metrics = (Metric("recent_masters", len(recent)),) if stability else ()
     if findings:
@@ -217,7 +221,7 @@ def _master(state: EsState, limits: Limits) -> Verdict:
         for finding in findings:
             if finding.severity is most:
                 alike[finding.detail].append(finding.object)
-        summary = "; ".join(f"{listed(names, 4)}: {detail}" for detail, names in alike.items())
+        summary = "; ".join(f"{format_list(names, 4)}: {detail}" for detail, names in alike.items())
         if not masters:
             known = roles(state)
             voters = [s for s in state.servers if may_lead(known.get(s.name))]
@@ -273,12 +277,13 @@ def _absent_masters(state: EsState) -> tuple[str, ...]:
 
 def _none_elected(state: EsState, silent: list[str], absent: tuple[str, ...]) -> Verdict:
     """No node knows a master: to blame are not these, but those whose votes an election may want."""
-    why = f"no master is elected; master-eligible and not there: {listed(absent)}"
+    why = f"no master is elected; master-eligible and not there: {format_list(absent)}"
     return Verdict(
         why,
         tuple(Finding(i, Severity.CRITICAL, _NO_MASTER, instances(state, absent)) for i in instances(state, silent)),
-        hint=hint_by_logs(state.logs, MESSAGES, instances(state, absent))
-        or f"start {listed(absent)} with the old data directory: the election may need its vote, and a new node has "
+        hint=hint_from_logs(state.logs, LOG_RULES, instances(state, absent))
+        or f"start {format_list(absent)} with the old data directory: the election may need its vote, and a "
+        f"new node has "
         "none. `elasticsearch-node unsafe-bootstrap` can lose data: use it only when nothing else is left",
     )
 
@@ -303,11 +308,13 @@ def _quorum(state: EsState, limits: Limits) -> Verdict:
     text = f"{len(quorum.caught_up)} of {plural(len(quorum.configured), 'voter')} up, {quorum.needed} needed"
     findings = []
     if spare < 0:
-        findings.append(Finding("voting configuration", Severity.CRITICAL, f"{text}; lost: {listed(lost)}", blamed))
+        findings.append(
+            Finding("voting configuration", Severity.CRITICAL, f"{text}; lost: {format_list(lost)}", blamed)
+        )
     elif lost:
         more = "; the next loss stops the cluster" if spare == 0 else ""
         findings.append(
-            Finding("voting configuration", Severity.WARNING, f"{text}; lost: {listed(lost)}{more}", blamed)
+            Finding("voting configuration", Severity.WARNING, f"{text}; lost: {format_list(lost)}{more}", blamed)
         )
     sure = sum(known.get(name) is not None for name in voting)
     wrong = wrong_minimum(minimum, sure, len(voting)) if minimum is not None else None
@@ -316,7 +323,9 @@ def _quorum(state: EsState, limits: Limits) -> Verdict:
     if state.coordination.exclusions:
         names = state.coordination.exclusions
         findings.append(
-            Finding("voting exclusions", Severity.WARNING, f"left behind: {listed(names)}", instances(state, names))
+            Finding(
+                "voting exclusions", Severity.WARNING, f"left behind: {format_list(names)}", instances(state, names)
+            )
         )
     masters = [n for n in state.expected or () if "master" in n.roles]
     outside = [n.name for n in masters if n.name not in quorum.configured and n.name not in missing_nodes(state)]
@@ -326,7 +335,7 @@ def _quorum(state: EsState, limits: Limits) -> Verdict:
             Finding(
                 "voting configuration",
                 Severity.WARNING,
-                f"{listed(outside)} master-eligible by the inventory, but without a vote",
+                f"{format_list(outside)} master-eligible by the inventory, but without a vote",
                 instances(state, outside),
             )
         )
@@ -341,7 +350,7 @@ def _quorum(state: EsState, limits: Limits) -> Verdict:
             "_cluster/voting_config_exclusions?wait_for_removal=false`"
         )
     elif outside and not lost:
-        hint = f"see that {listed(outside)} has the role `master` in elasticsearch.yml, or correct the inventory"
+        hint = f"see that {format_list(outside)} has the role `master` in elasticsearch.yml, or correct the inventory"
     return Verdict("; ".join(f.detail for f in findings) or text, tuple(findings), metrics, hint=hint)
 
 
@@ -383,7 +392,7 @@ def _pending(state: EsState, limits: Limits) -> Verdict:
 
 CHECKS: tuple[Check[EsState], ...] = (
     Check("ES_NODES", _nodes, needs=("expected", "servers"), uses=("members", "cluster_uuid", "master", "logs")),
-    log_check("ES_SERVER_LOG", MESSAGES, running=kept_out, uses=("servers", "members")),
+    log_check("ES_SERVER_LOG", LOG_RULES, running=kept_out, uses=("servers", "members")),
     Check("ES_MASTER", _master, needs=("servers",), uses=("members", "cluster_uuid", "stability", "logs")),
     Check("ES_MASTER_QUORUM", _quorum, needs=("coordination", "members")),
     Check(

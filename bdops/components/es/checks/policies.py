@@ -14,7 +14,7 @@ from bdops.components.es.names import escape
 from bdops.components.es.snapshot_failures import mended_by
 from bdops.components.es.state import EsState, Lifecycle, StuckIndex
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 _RUNS = "RUNNING"
 _MOST_ASKED = 20
@@ -148,7 +148,7 @@ def _lifecycle(state: EsState, limits: Limits) -> Verdict | None:
 def _left_out(found: Lifecycle) -> str:
     """No alarm: somebody may want to keep them."""
     many = plural(len(found.left_out), "older index has", "older indices have")
-    return f"{many} no policy, as newer ones do, and stay for ever: {listed(found.left_out, 3)}"
+    return f"{many} no policy, as newer ones do, and stay for ever: {format_list(found.left_out, 3)}"
 
 
 def _due(found: Lifecycle) -> str:
@@ -157,7 +157,7 @@ def _due(found: Lifecycle) -> str:
     if not names:
         return ""
     return (
-        f"; {listed(names, 3)}: more snapshots than the policy keeps, until old ones are deleted next "
+        f"; {format_list(names, 3)}: more snapshots than the policy keeps, until old ones are deleted next "
         "(`slm.retention_schedule`, by default once a day)"
     )
 
@@ -165,12 +165,12 @@ def _due(found: Lifecycle) -> str:
 def _summed_up(others: Sequence[Finding], every: Iterable[StuckIndex]) -> Iterator[str]:
     """Hundreds of indices with one reason are one thing to know."""
     if others:
-        yield listed((f"{f.object} {f.detail}" for f in others), 3)
+        yield format_list((f"{f.object} {f.detail}" for f in others), 3)
     reasons: dict[str, list[str]] = defaultdict(list)
     for stuck in every:
         reasons[_at(stuck) + (f" failed: {stuck.error}" if stuck.error else " does not end")].append(stuck.index)
     for reason, names in list(reasons.items())[:3]:
-        yield f"{plural(len(names), 'index', 'indices')}, {reason}: {listed(names, 3)}"
+        yield f"{plural(len(names), 'index', 'indices')}, {reason}: {format_list(names, 3)}"
 
 
 def _at(stuck: StuckIndex) -> str:

@@ -7,7 +7,7 @@ from bdops.components.es.checks.common import instances
 from bdops.components.es.state import EsState, Shard
 from bdops.components.es.suggestions import cancel_command
 from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 AFTER_FAILED_MOVES = (
     "the log of the node that was to get it has the cause, below `failed recovery`: `bdops es log`. Mend that, then "
@@ -35,7 +35,7 @@ def _recoveries(state: EsState, limits: Limits) -> Verdict | None:
         )
         for s in failing
     )
-    summary = f"moves fail again and again: {listed([s.name for s in failing], 3)}"
+    summary = f"moves fail again and again: {format_list([s.name for s in failing], 3)}"
     if hanging and hanging.findings:
         return Verdict(f"{hanging.summary}; {summary}", (*hanging.findings, *findings), hint=hanging.hint)
     return Verdict(summary, findings, hint=AFTER_FAILED_MOVES)
@@ -66,7 +66,7 @@ def _hanging(state: EsState) -> Verdict | None:
         for one in still
     )
     return Verdict(
-        f"{plural(len(still), 'copy', 'copies')} without progress: {listed([f.object for f in findings], 3)}",
+        f"{plural(len(still), 'copy', 'copies')} without progress: {format_list([f.object for f in findings], 3)}",
         findings,
         hint="check again in a minute. If the figures are the same, and `indices.recovery.max_bytes_per_sec` is not "
         f"very low: `{cancel_command(still[0].index, still[0].shard, still[0].node)}`",

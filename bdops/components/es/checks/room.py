@@ -15,7 +15,7 @@ from bdops.components.es.standing import data_roles, holds_data, not_joined, onl
 from bdops.components.es.state import EsState, Server
 from bdops.components.es.suggestions import cancel_command
 from bdops.components.es.watermarks import Watermarks, heeded
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 USUAL_AT_ONCE = 2
 """Moves that Elasticsearch runs into a node, and for balance in the cluster, unless it is told otherwise."""
@@ -33,16 +33,19 @@ def make_room(state: EsState, marks: Watermarks, full: Collection[str]) -> str:
     known = roles(state)
     servers = [s for s in state.servers or () if s.name in full and s.disks and holds_data(known.get(s.name))]
     if not servers:
-        return f"make room on {listed(full, 4)}, which holds no shards: delete logs and heap dumps (`du` finds them)"
+        return (
+            f"make room on {format_list(full, 4)}, which holds no shards: delete logs and heap dumps (`du` finds them)"
+        )
     if all(only_frozen(known.get(s.name)) for s in servers):
         return (
-            f"most of the disk of {listed([s.name for s in servers], 4)} is a cache of what is mounted from snapshots: "
+            f"most of the disk of {format_list([s.name for s in servers], 4)} is a cache of what is "
+            f"mounted from snapshots: "
             "let it have less than the disk (OpenSearch: `node.search.cache.size: 80%`; Elasticsearch: "
             "`xpack.searchable.snapshot.shared_cache.size`), and restart node by node, which empties it"
         )
     if out := [s for s in not_joined(state) if s in servers]:
         inside = [name for name in full if name not in {s.name for s in out}]
-        rest = [f"for {listed(inside, 4)}: {make_room(state, marks, inside)}"] if inside else []
+        rest = [f"for {format_list(inside, 4)}: {make_room(state, marks, inside)}"] if inside else []
         return "; ".join((_out_of_the_cluster(out), *rest))
     if _all_have_room(state, marks) and (enough := _enough_is_free(marks, servers)):
         return enough
@@ -64,7 +67,8 @@ def make_room(state: EsState, marks: Watermarks, full: Collection[str]) -> str:
 
 def _out_of_the_cluster(servers: Collection[Server]) -> str:
     return (
-        f"{listed([s.name for s in servers], 4)} {'is' if len(servers) == 1 else 'are'} not in the cluster (ES_NODES), "
+        f"{format_list([s.name for s in servers], 4)} {'is' if len(servers) == 1 else 'are'} not in the "
+        f"cluster (ES_NODES), "
         "so no shard moves away, and deleting an index frees nothing there: move old logs and heap dumps away, or "
         "enlarge the disk. Delete no files below `path.data`"
     )
@@ -136,7 +140,8 @@ def _other_files(state: EsState, servers: Collection[Server]) -> Iterator[str]:
             found.append(f"{server.name} (shards have {format_size(held)} of {format_size(used)})")
     if found:
         yield (
-            f"see what else is on the disk of {listed(found, 3)} by `du`. Logs, heap dumps and other programs may go. "
+            f"see what else is on the disk of {format_list(found, 3)} by `du`. Logs, heap dumps and other "
+            f"programs may go. "
             f"{_TRANSACTIONS if _lacks_copies(state) else ''}"
             "If `du` finds no more either, deleted files are still open (`lsof +L1`), until the program that has them "
             "is restarted"
@@ -162,7 +167,8 @@ def overfilled(state: EsState) -> str | None:
         return None
     one = next(s for s in state.shards or () if s.relocating_to in full)
     return (
-        f"the moves that run will fill {listed((f'{name} ({used:.0%})' for name, used in full.items()), 3)}, over the "
+        f"the moves that run will fill "
+        f"{format_list((f'{name} ({used:.0%})' for name, used in full.items()), 3)}, over the "
         "high watermark: make room there, or end some "
         f"(`{cancel_command(one.index, one.shard, one.relocating_to)}`){_many_at_once(state)}"
     )
@@ -195,7 +201,8 @@ def _leaving(state: EsState, servers: Collection[Server]) -> Iterator[str]:
     sources = [s.node for s in state.shards or () if s.relocating_to and s.relocating_to not in names]
     if leaving := [node for node in sources if node and node in names]:
         yield (
-            f"{plural(len(leaving), 'shard is', 'shards are')} moving off {listed(dict.fromkeys(leaving), 3)} now, "
+            f"{plural(len(leaving), 'shard is', 'shards are')} moving off "
+            f"{format_list(dict.fromkeys(leaving), 3)} now, "
             "which makes room. Too slow (`GET _cat/recovery?active_only`)? Raise `indices.recovery.max_bytes_per_sec`, "
             "and below the high watermark `cluster.routing.allocation.cluster_concurrent_rebalance`, while disks and "
             "network keep up"
@@ -217,7 +224,7 @@ def _largest(state: EsState, servers: Collection[Server]) -> Iterator[str]:
     )
     yield from _deleted(state, [index for index, _ in there.most_common(3)])
     if state.lifecycle and state.lifecycle.left_out:
-        yield f"no policy deletes {listed(state.lifecycle.left_out, 3)}: are they still needed? See ES_LIFECYCLE"
+        yield f"no policy deletes {format_list(state.lifecycle.left_out, 3)}: are they still needed? See ES_LIFECYCLE"
     if state.health and state.health.status == "red" and is_opensearch(state):
         yield "do not wait for the policies: OpenSearch runs none while ES_STATUS is red"
 
@@ -225,7 +232,7 @@ def _largest(state: EsState, servers: Collection[Server]) -> Iterator[str]:
 def _expanding(state: EsState, names: Collection[str]) -> str:
     """The indices that would at once have their replicas again."""
     own = [i.name for i in state.indices or () if i.name in names and i.auto_expand != "false"]
-    return f" (of {listed(own, 3)} only with `index.auto_expand_replicas: false`)" if own else ""
+    return f" (of {format_list(own, 3)} only with `index.auto_expand_replicas: false`)" if own else ""
 
 
 def _deleted(state: EsState, names: Collection[str]) -> Iterator[str]:
@@ -257,7 +264,7 @@ def _elsewhere(state: EsState, marks: Watermarks, servers: Collection[Server]) -
         and not any(marks.low.is_exceeded_by(d) for d in s.disks)
     ]
     enabled = (state.settings.value(ENABLE) if state.settings else None) or "all"
-    have_room = f"{listed(free, 3)} {'has' if len(free) == 1 else 'have'} room"
+    have_room = f"{format_list(free, 3)} {'has' if len(free) == 1 else 'have'} room"
     if not free:
         yield "add nodes or larger disks: no other node is known to have room"
     elif enabled != "all":
@@ -294,5 +301,5 @@ def small_shards(state: EsState) -> str | None:
     if 2 * len(small) < len(state.sizes):
         return None
     series = Counter(z.index.rstrip("0123456789.-_") or z.index for z in small)
-    most = listed([f"{name}* ({plural(count, 'shard')})" for name, count in series.most_common(3)])
+    most = format_list([f"{name}* ({plural(count, 'shard')})" for name, count in series.most_common(3)])
     return f"{len(small)} of {plural(len(state.sizes), 'shard')} have less than 1 GiB, most of them {most}"

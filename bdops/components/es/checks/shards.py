@@ -20,7 +20,7 @@ from bdops.components.es.standing import MOUNTING, data_roles, holds_data, not_l
 from bdops.components.es.state import Decision, EsState, Explanation, Index, Member, Shard
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.indexes import per_state
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 DECIDERS = {
     "same_shard": "holds a copy of it already",
@@ -68,7 +68,7 @@ def why_not_allocated(explanation: Explanation) -> str:
         nodes[decision.decider, meaning(decision) or decision.explanation].append(decision.node)
     if not nodes:
         return explanation.summary or explanation.can_allocate
-    return "; ".join(f"{decider}: {listed(on)} ({words})" for (decider, words), on in nodes.items())
+    return "; ".join(f"{decider}: {format_list(on)} ({words})" for (decider, words), on in nodes.items())
 
 
 def blames(state: EsState, shard: Shard) -> tuple[str, ...]:
@@ -128,9 +128,9 @@ def _status(state: EsState, limits: Limits) -> Verdict:
     yellow = [f.object for f in findings if f.severity is Severity.WARNING]
     reasons = []
     if red:
-        reasons.append(f"{plural(len(red), 'index', 'indices')} without a primary: {listed(red)}")
+        reasons.append(f"{plural(len(red), 'index', 'indices')} without a primary: {format_list(red)}")
     if yellow:
-        reasons.append(f"{plural(len(yellow), 'index', 'indices')} without all replicas: {listed(yellow)}")
+        reasons.append(f"{plural(len(yellow), 'index', 'indices')} without all replicas: {format_list(yellow)}")
     if not reasons:
         count = "some" if health.unassigned_shards is None else health.unassigned_shards
         reasons = [f"{count} shards unassigned; which ones is not known"]
@@ -144,7 +144,7 @@ def _next_step(state: EsState) -> str | None:
     step = _to_green(state, inactive)
     if waiting := _writes_wait(state):
         step += (
-            f". Until then writes to {listed(waiting, 3)} fail: `PUT INDEX/_settings` with "
+            f". Until then writes to {format_list(waiting, 3)} fail: `PUT INDEX/_settings` with "
             "`index.write.wait_for_active_shards: 1` lets them through"
         )
     return step
@@ -155,7 +155,7 @@ def _to_green(state: EsState, inactive: Sequence[Shard]) -> str:
     if all(s.state == "INITIALIZING" for s in inactive):
         if again := [s for s in inactive if s.failed_start]:
             cause = mended_by(again) or known_from_logs(again) or again[0].failed_start
-            names = listed(dict.fromkeys(s.name for s in again), 3)
+            names = format_list(dict.fromkeys(s.name for s in again), 3)
             return f"the start of {names} failed, and is being tried again. If it fails again: {cause}"
         return (
             "wait: every copy has a node, and is being built there. `GET _cat/recovery?v&active_only=true` shows how "
@@ -166,7 +166,7 @@ def _to_green(state: EsState, inactive: Sequence[Shard]) -> str:
         return f"{bring_back(state, away)}. ES_UNASSIGNED_SHARDS says what is left to do"
     primaries = [s for s in inactive if s.primary]
     if primaries and all(s.state == "INITIALIZING" for s in primaries):
-        nodes = listed(dict.fromkeys(s.node for s in primaries if s.node), 4)
+        nodes = format_list(dict.fromkeys(s.node for s in primaries if s.node), 4)
         return (
             f"the primaries are being started on {nodes}, and replicas wait for them: `GET _cat/recovery?v&"
             f"active_only=true` shows how far. Do they stand still? Look at the disk, the heap and the log of {nodes}"
@@ -234,7 +234,7 @@ def _unassigned(state: EsState, limits: Limits) -> Verdict:
         )
     for (reason, primary), shards in rest.items():
         kind = ("primary", "primaries") if primary else ("replica", "replicas")
-        names = f"{reason}, not explained one by one: {listed(s.name for s in shards)}"
+        names = f"{reason}, not explained one by one: {format_list(s.name for s in shards)}"
         if state.explanations is None or "explanations" in state.unread:
             names += f" (no explanations: {state.unread.get('explanations', 'absent from the state')})"
         blamed = _all_blamed(state, shards)
@@ -280,7 +280,7 @@ def _limit(state: EsState, limits: Limits) -> Verdict:
     assert state.settings is not None
     known = roles(state)
     if silent := [m.name for m in state.members if known[m.name] is None]:
-        return Verdict(f"not known: who holds data: {listed(silent)} tell no roles", severity=Severity.UNKNOWN)
+        return Verdict(f"not known: who holds data: {format_list(silent)} tell no roles", severity=Severity.UNKNOWN)
     its = [data_roles(known[m.name] or ()) for m in state.members]
     frozen = sum("data_frozen" in r for r in its)
     # Without a frozen node there is no limit of its own: OpenSearch has none, and Elasticsearch asks for none.
@@ -323,7 +323,8 @@ def limit_without(state: EsState, nodes: Collection[str]) -> str | None:
     if most is None or most == shard_limit(state) or used < most:
         return None
     return (
-        f"without {listed(sorted(nodes), 3)} no index can be made: `{setting}` then allows {most} shards, and there "
+        f"without {format_list(sorted(nodes), 3)} no index can be made: `{setting}` then allows {most} "
+        f"shards, and there "
         f"are {used}. Delete old indices or raise it before the stop. Delete only those that nobody needs: {LOST}"
     )
 
@@ -334,7 +335,8 @@ def _to_come(state: EsState) -> Iterator[str]:
     days = {i.name: "".join(day.groups()) for i in state.indices or () if (day := re.search(_DAY, i.name))}
     if names := [name for name, day in days.items() if day > soon]:
         yield (
-            f"{listed(names, 3)} {'is' if len(names) == 1 else 'are'} of days to come: a program has a wrong clock, or "
+            f"{format_list(names, 3)} {'is' if len(names) == 1 else 'are'} of days to come: a program has "
+            f"a wrong clock, or "
             "reads times wrongly. What deletes old indices by name leaves these: delete them once `POST _reindex` "
             "has copied what is needed, for their documents are lost"
         )
@@ -354,7 +356,7 @@ def _fewer(state: EsState, verdicts: Sequence[Verdict]) -> str | None:
     if more := next((v.hint for v in verdicts if v.hint), None):
         full = short_of_heap(state)
         steps.append(
-            f"do not raise the limit: heap is short on {listed(full, 4)} already (ES_HEAP)"
+            f"do not raise the limit: heap is short on {format_list(full, 4)} already (ES_HEAP)"
             if full
             else f"to make indices again at once, {more}"
         )
@@ -439,7 +441,7 @@ def _by_count(state: EsState, limits: Limits) -> Verdict:
             f"{plural(len(findings), 'node')} out of balance, {worst:.0f} %", tuple(findings), (metric,), hint=hint
         )
     if filling:
-        return Verdict(f"shards are on their way to {listed(filling)}, to even out the nodes", (), (metric,))
+        return Verdict(f"shards are on their way to {format_list(filling)}, to even out the nodes", (), (metric,))
     return Verdict("shards are spread evenly among nodes of a kind", (), (metric,))
 
 

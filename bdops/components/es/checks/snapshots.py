@@ -21,8 +21,8 @@ from bdops.components.es.snapshots.parse import is_internal
 from bdops.components.es.state import EsState, Repository, Snapshot, SnapshotPolicy
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.shell import command
-from bdops.core.units import format_duration, listed, plural
-from bdops.snapshots.checks import AGE, PROVED_AGE, age_limit, judge_proof
+from bdops.core.units import format_duration, format_list, plural
+from bdops.snapshots.checks import AGE, RESTORE_TEST_AGE, age_limit, evaluate_restore_test_age
 
 RUNNING = ("IN_PROGRESS", "STARTED", "INIT")
 SHOWN = 4
@@ -77,7 +77,7 @@ def _age(state: EsState, limits: Limits) -> Verdict:
     if not policy.repositories and not ours:
         text = "none is registered: there is no snapshot of anything"
         if state.repositories:
-            others = listed(r.name for r in state.repositories)
+            others = format_list(r.name for r in state.repositories)
             text = f"none that this cluster writes to; read-only, with snapshots of another cluster: {others}"
         findings = [Finding("repositories", Severity.WARNING, text)]
         return Verdict(f"repositories: {text}", tuple(findings), hint=_register("NAME"))
@@ -152,9 +152,9 @@ def _judge_age(name: str, repositories: Sequence[Repository], state: EsState, th
     text = f"the newest {which}, {repository.name}/{newest.name}, is {format_duration(age_s(newest))} old"
     later = [s for r in repositories for s in r.snapshots if s.state != GOOD and s.started_at > newest.started_at]
     if later and severity is not Severity.OK:
-        text += f"; since then: {listed((f'{s.name} {s.state}' for s in later), 3)}"
+        text += f"; since then: {format_list((f'{s.name} {s.state}' for s in later), 3)}"
     if unreadable and severity is not Severity.OK:
-        text += f"; not readable: {listed(r.name for r in unreadable)}"
+        text += f"; not readable: {format_list(r.name for r in unreadable)}"
     by_index = newest_with(repositories, to_back_up(state.indices or ()))
     oldest_s = max((age_s(s) for _, s in by_index.values()), default=age_s(newest))
     # An index that is no worse off than the newest snapshot is told with it.
@@ -168,7 +168,7 @@ def _judge_age(name: str, repositories: Sequence[Repository], state: EsState, th
         for i, (r, s) in older.items()
     )
     if older:
-        text += f"; up to {format_duration(oldest_s)} old: the newest with {listed(older, SHOWN)}"
+        text += f"; up to {format_duration(oldest_s)} old: the newest with {format_list(older, SHOWN)}"
     return Verdict(
         f"{name}: {text}",
         (Finding(name, severity, text), *findings),
@@ -188,7 +188,7 @@ def _missing(state: EsState, limits: Limits) -> Verdict:
     findings = [Finding(i, Severity.CRITICAL, f"{text}: lost once its node restarts") for i, text in lost.items()]
     return Verdict(
         f"{plural(len(lost), 'index', 'indices')} mounted from snapshots that are gone, and lost once their nodes "
-        f"restart: {listed(lost, SHOWN)}; {verdict.summary}",
+        f"restart: {format_list(lost, SHOWN)}; {verdict.summary}",
         (*findings, *verdict.findings),
         hint="copy what can still be read into a new index (`POST _reindex`), or restore it from another snapshot, "
         "before any of these nodes stops",
@@ -205,7 +205,9 @@ def _in_none(state: EsState) -> Verdict:
     ours = of_this_cluster(state)
     unread = [r for r in ours if r.error]
     if (newest := newest_good(ours)) is None:
-        none = f"not known: {listed(r.name for r in unread)} cannot be read" if unread else "no good snapshot at all"
+        none = (
+            f"not known: {format_list(r.name for r in unread)} cannot be read" if unread else "no good snapshot at all"
+        )
         return Verdict(f"{none}: see ES_BACKUP_AGE")
     held = newest_with(ours, wanted)
     since = state.taken_at - timedelta(hours=(state.snapshot_policy or SnapshotPolicy()).max_age_h)
@@ -217,16 +219,19 @@ def _in_none(state: EsState) -> Verdict:
         return Verdict(f"{len(wanted) - young} of {plural(len(wanted), 'index', 'indices')} in a good snapshot{new}")
     where, severity = "in no good snapshot", Severity.WARNING
     if unread:
-        where += f" that can be read; not readable: {listed(r.name for r in unread)}"
+        where += f" that can be read; not readable: {format_list(r.name for r in unread)}"
         severity = Severity.UNKNOWN
     elif any(not r.complete for r in ours):
         where = f"in none of the newest {sum(len(r.snapshots) for r in ours)} snapshots"
     count = plural(len(late), "index", "indices")
     hint = None if held or unread else _other_data(newest[1], {i.name for i in state.indices})
     if tried := [name for r in ours for s in _finished(r)[:1] for name in s.in_part or () if name in late]:
-        hint = f"{listed(sorted(set(tried)), SHOWN)} failed in the last snapshot: mend ES_BACKUP_FAILED, then take one"
+        hint = (
+            f"{format_list(sorted(set(tried)), SHOWN)} failed in the last snapshot: mend ES_BACKUP_FAILED, "
+            f"then take one"
+        )
     findings = tuple(Finding(i, severity, where) for i in late)
-    return Verdict(f"{count} {where}: {listed(late, SHOWN)}", findings, hint=hint)
+    return Verdict(f"{count} {where}: {format_list(late, SHOWN)}", findings, hint=hint)
 
 
 def _other_data(snapshot: Snapshot, live: set[str]) -> str | None:
@@ -236,7 +241,8 @@ def _other_data(snapshot: Snapshot, live: set[str]) -> str | None:
     if not saved or live.intersection(saved):
         return None
     return (
-        f"the cluster has none of the indices of snapshot {snapshot.name}: {listed(saved, SHOWN)}. Did nobody delete "
+        f"the cluster has none of the indices of snapshot {snapshot.name}: {format_list(saved, SHOWN)}. "
+        f"Did nobody delete "
         "them? Then look whether the nodes run on their own data (`path.data`, its volume, before version 8 the folder "
         "in `nodes/`), and whether the repository is this cluster's. Else `bdops es snapshot create --index NAME`"
     )
@@ -265,7 +271,7 @@ def _failed(state: EsState, limits: Limits) -> Verdict:
         return Verdict(text, tuple(findings), hint="\n".join((hint, *_in_use(state))))
     if empty := _without_snapshots(state.repositories):
         others = "; the last one of every other repository is good" if len(empty) < len(state.repositories) else ""
-        return Verdict(f"no snapshot is listed in {listed(empty)}{others}")
+        return Verdict(f"no snapshot is listed in {format_list(empty)}{others}")
     return Verdict("the last snapshot of every repository is good" if state.repositories else "no repository")
 
 
@@ -295,7 +301,7 @@ def _each_time(repositories: Sequence[Repository]) -> str | None:
         failed = [set(s.in_part or ()) for s in _finished(repository)[:2]]
         if len(failed) == 2 and (both := failed[0] & failed[1]):
             return (
-                f"{listed(sorted(both), SHOWN)} failed in the snapshot before too. "
+                f"{format_list(sorted(both), SHOWN)} failed in the snapshot before too. "
                 f"`GET _snapshot/{escape(repository.name)}/SNAPSHOT` names the nodes: give their logs to "
                 "`bdops es log FILE`. To tell whether the index or the "
                 f"repository is at fault, {NEW_PLACE}"
@@ -321,7 +327,7 @@ def _in_one_place(repositories: Sequence[Repository]) -> Iterator[Finding]:
             places.setdefault(repository.location, []).append(repository.name)
     for location, names in places.items():
         if len(names) > 1:
-            text = f"{SAME_PLACE} {listed(names[1:])} ({location}): each may break the snapshots of the other"
+            text = f"{SAME_PLACE} {format_list(names[1:])} ({location}): each may break the snapshots of the other"
             yield Finding(names[0], Severity.WARNING, text)
 
 
@@ -331,7 +337,7 @@ def _proved(state: EsState, limits: Limits) -> Verdict:
     mine = [r for r in state.repositories if not policy.repositories or r.name in policy.repositories]
     proofs = [r.proved_at for r in mine if r.proved_at is not None]
     where = mine[0].name if len(mine) == 1 else "all repositories"
-    return judge_proof(where, max(proofs, default=None), state.taken_at, limits, policy.proved_max_age_d)
+    return evaluate_restore_test_age(where, max(proofs, default=None), state.taken_at, limits, policy.proved_max_age_d)
 
 
 def _running(state: EsState, limits: Limits) -> Verdict:
@@ -352,7 +358,9 @@ def _running(state: EsState, limits: Limits) -> Verdict:
             text = f"has been running for {format_duration(for_s)}"
             if left := writing.get((repository.name, snapshot.name)):
                 waits.update(shard for shards in left.values() for shard in shards)
-                text += f"; waits for {', '.join(f'{listed(shards, 2)} on {node}' for node, shards in left.items())}"
+                text += (
+                    f"; waits for {', '.join(f'{format_list(shards, 2)} on {node}' for node, shards in left.items())}"
+                )
             written = written or left == {}
             blamed = instances(state, left or ())
             findings.append(Finding(f"{repository.name}/{snapshot.name}", severity, text, blamed))
@@ -381,7 +389,7 @@ def _deletions(state: EsState, limits: Limits) -> Iterator[Finding]:
     """Deletions, judged by how long they take. One of many snapshots may take long: they are not listed any more."""
     for deletion in state.snapshot_deletions or ():
         for_s = max(0.0, (state.taken_at - deletion.started_at).total_seconds())
-        text = f"has been deleting {listed(deletion.snapshots, 2)} for {format_duration(for_s)}"
+        text = f"has been deleting {format_list(deletion.snapshots, 2)} for {format_duration(for_s)}"
         yield Finding(deletion.repository, limits["running"].severity(for_s), text)
 
 
@@ -389,7 +397,7 @@ CHECKS: tuple[Check[EsState], ...] = (
     Check("ES_BACKUP_AGE", _age, needs=("repositories", "indices"), thresholds=(AGE,)),
     Check("ES_BACKUP_MISSING", _missing, needs=("repositories", "indices")),
     Check("ES_BACKUP_FAILED", _failed, needs=("repositories",), uses=("running_snapshots", "snapshot_deletions")),
-    Check("ES_BACKUP_PROVED_AGE", _proved, needs=("repositories",), thresholds=(PROVED_AGE,)),
+    Check("ES_BACKUP_PROVED_AGE", _proved, needs=("repositories",), thresholds=(RESTORE_TEST_AGE,)),
     Check(
         "ES_SNAPSHOT_RUNNING",
         _running,

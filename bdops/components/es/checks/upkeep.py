@@ -12,7 +12,7 @@ from bdops.components.es.snapshots.parse import is_internal
 from bdops.components.es.standing import age, numbers, versions
 from bdops.components.es.state import EsState, Index
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 DAY_S = 86400
 _FIRST = 5
@@ -66,12 +66,13 @@ def _versions(state: EsState, limits: Limits) -> Verdict | None:
         for version in by_age[:-1]
         for name in nodes[version]
     )
-    told = "; ".join(f"{version}: {listed(nodes[version], 4)}" for version in by_age)
+    told = "; ".join(f"{version}: {format_list(nodes[version], 4)}" for version in by_age)
     return Verdict(
         f"nodes of different versions: {told}{text}",
         (*findings, *kept),
         hint=_held_up(state, nodes[by_age[-1]], other_major=numbers(by_age[0])[0] != numbers(by_age[-1])[0])
-        or f"go on with the upgrade: {listed(behind, 4)}. Until then copies that a newer node wrote go to no older "
+        or f"go on with the upgrade: {format_list(behind, 4)}. Until then copies that a newer node wrote go "
+        f"to no older "
         "one, and none may be set back to the older version",
     )
 
@@ -81,7 +82,7 @@ def _held_up(state: EsState, newest: Iterable[str], *, other_major: bool) -> str
     if not state.members or {m.name for m in state.members} & set(newest):
         return None
     hint = (
-        f"stop no other node yet: the newest version has not joined the cluster ({listed(newest, 4)}). If that "
+        f"stop no other node yet: the newest version has not joined the cluster ({format_list(newest, 4)}). If that "
         "lasts, `bdops es log FILE` with its log says why"
     )
     if other_major:
@@ -108,7 +109,7 @@ def _too_old(state: EsState, running: Iterable[str]) -> str | None:
         return None
     return (
         f"{plural(len(old), 'index', 'indices')} from before version {major}, with which version {major + 1} does not "
-        f"start: {listed(old, 3)}"
+        f"start: {format_list(old, 3)}"
     )
 
 
@@ -155,7 +156,7 @@ def _certificates(state: EsState, limits: Limits) -> Verdict | None:
     days = limits["days_left"].metric(round((first - state.taken_at).total_seconds() / DAY_S, 1))
     if not findings:
         return Verdict(f"the first of {plural(len(told), 'certificate')} runs out on {first:%Y-%m-%d}", (), (days,))
-    return Verdict(listed((f"{f.object} {f.detail}" for f in findings), 3), tuple(findings), (days,))
+    return Verdict(format_list((f"{f.object} {f.detail}" for f in findings), 3), tuple(findings), (days,))
 
 
 CHECKS: tuple[Check[EsState], ...] = (

@@ -9,7 +9,7 @@ from bdops.components.es.allocation import Allocation
 from bdops.components.es.standing import holds_data, roles
 from bdops.components.es.state import EsState, Explanation
 from bdops.core.checks import Finding, Severity, Verdict
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 _ATTRIBUTES = "cluster.routing.allocation.awareness.attributes"
 _SECURITY = ".opendistro_security"
@@ -40,7 +40,8 @@ def against_zones(state: EsState) -> Verdict | None:
     if not (crowded := Allocation(state).crowded(state.shards or ())):
         return None
     return Verdict(
-        f"the copies of {plural(len(crowded), 'shard')} lie against awareness, and none moves: {listed(crowded, 3)}",
+        f"the copies of {plural(len(crowded), 'shard')} lie against awareness, and none moves: "
+        f"{format_list(crowded, 3)}",
         tuple(Finding(name, Severity.WARNING, text) for name, text in crowded.items()),
         hint="the loss of that zone takes more copies than it should. `GET _cluster/allocation/explain` of one "
         "names a rule that keeps it there, as a full disk or a filter\n"
@@ -55,7 +56,8 @@ def _expanding(state: EsState, names: Collection[str]) -> Iterator[str]:
     if own:
         guarded = " (the security index takes that only from `securityadmin.sh -dra`, then `-us 2`)"
         yield (
-            f"the replicas of {listed(own, 3)} follow the number of nodes, whatever the zones: to lower them, change "
+            f"the replicas of {format_list(own, 3)} follow the number of nodes, whatever the zones: to "
+            f"lower them, change "
             f"`index.auto_expand_replicas`, as to `0-2`{guarded if _SECURITY in own else ''}"
         )
 
@@ -79,7 +81,8 @@ def _closed_zones(state: EsState, allocation: Allocation, aware: Iterable[Explan
                 closed[names][explanation.index] = None
         for names, indices in closed.items():
             yield (
-                f"{attribute} {listed(names)} counts too, and {listed(indices, 3)} may lie on no node there: add one "
+                f"{attribute} {format_list(names)} counts too, and {format_list(indices, 3)} may lie on no "
+                f"node there: add one "
                 "that it may use, or lower its replicas"
             )
 

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from bdops.cli.options import StateOption
-from bdops.cli.rolling import AcceptRisk, accepted_risks, carry_out
-from bdops.cli.session import session_of
+from bdops.cli.rolling import AcceptRisk, accepted_risks, plan_and_run
+from bdops.cli.session import get_session
 
 if TYPE_CHECKING:
     from bdops.cli.application import App
@@ -37,7 +37,7 @@ def register(app: App) -> None:
 
         Example: bdops es drain node3 --reason 'new disks'
         """
-        session, accepted = session_of(ctx), accepted_risks(["es"], accept_risk)
+        session, accepted = get_session(ctx), accepted_risks(["es"], accept_risk)
         if state:
             _show(session, state, node, accepted, stopped=stop)
         else:
@@ -49,7 +49,7 @@ def register(app: App) -> None:
 
         Example: bdops es undrain node3
         """
-        _carry_out(session_of(ctx), node, "undrain")
+        _carry_out(get_session(ctx), node, "undrain")
 
 
 def _carry_out(
@@ -57,10 +57,10 @@ def _carry_out(
 ) -> None:
     from bdops.components.es.drain import exclusion, stop
 
-    def targets(actor: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
+    def targets(driver: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
         return stop.targets(state, names) if stopped else exclusion.targets(state, names, act)
 
-    carry_out(session, "es", ",".join(words), targets, command=session.command, options={"accepted": accepted})
+    plan_and_run(session, "es", ",".join(words), targets, command=session.command, options={"accepted": accepted})
 
 
 def _show(session: Session, file: Path, words: Sequence[str], accepted: tuple[str, ...], *, stopped: bool) -> None:
@@ -68,7 +68,7 @@ def _show(session: Session, file: Path, words: Sequence[str], accepted: tuple[st
     from bdops.cli.saved_plan import show_plan
     from bdops.components.es.drain import exclusion, preview, proof, stop
     from bdops.components.es.gates import gate_facts
-    from bdops.core.gate import judge
+    from bdops.core.gate import evaluate
 
     state = session.state("es", None, file)
     nodes = preview.named(state, words)
@@ -77,5 +77,5 @@ def _show(session: Session, file: Path, words: Sequence[str], accepted: tuple[st
     if stopped:
         instances = [n.instance for n in state.expected or () if n.name in nodes]
         steps = stop.targets(state, instances) if instances else steps
-        reasons += judge(gate_facts(stop.emptied(state, instances)), instances or nodes).reasons
+        reasons += evaluate(gate_facts(stop.emptied(state, instances)), instances or nodes).reasons
     show_plan(session, steps, reasons, accepted, preview.outlook(state, nodes))

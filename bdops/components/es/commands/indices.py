@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from bdops.cli.application import App
-from bdops.cli.options import TextfileOption, value_of
-from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks, carry_out
-from bdops.cli.session import session_of
+from bdops.cli.options import TextfileOption, parse_option
+from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks, plan_and_run
+from bdops.cli.session import get_session
 from bdops.core.shell import command
-from bdops.core.units import listed, parse_age, parse_percent, parse_size
+from bdops.core.units import format_list, parse_age, parse_percent, parse_size
 from bdops.errors import Refused, StateUnknown, UsageError
 
 if TYPE_CHECKING:
@@ -98,7 +98,7 @@ def list_indices(
     """
     from bdops.components.es.ageing.reports import index_list
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     wish = _wish(patterns or ["*"], age_by=age_by, date_format=date_format, date_field=date_field)
     session.show(index_list(*_read(session, wish, snapshots=True)))
 
@@ -111,7 +111,7 @@ def metrics(ctx: typer.Context, patterns: Some = None, textfile: TextfileOption 
     from bdops.components.es.ageing.reports import gauges
     from bdops.render.prometheus import show_gauges
 
-    state = _state(session_of(ctx), _READINGS)
+    state = _state(get_session(ctx), _READINGS)
     names = _wish(patterns or ["*", ".ds-*"]).names(i.name for i in state.indices or ())
     show_gauges(gauges(state, names), textfile)
 
@@ -143,7 +143,7 @@ def delete(
     dates = {"age_by": age_by, "date_format": date_format, "date_field": date_field}
     more = {**dates, "keep": keep, "aliases": tuple(alias or ()), "partly": partly}
     wish = _wish(patterns, exclude, older_than, over, min_age, ahead, only_in_snapshot=only_in_snapshot, **more)
-    _retire(session_of(ctx), "delete", wish, accept_risk, detailed_exitcode)
+    _retire(get_session(ctx), "delete", wish, accept_risk, detailed_exitcode)
 
 
 def close(
@@ -168,7 +168,7 @@ def close(
     dates = {"age_by": age_by, "date_format": date_format, "date_field": date_field}
     more = {**dates, "keep": keep, "aliases": tuple(alias or ())}
     wish = _wish(patterns, exclude, older_than, over, min_age, ahead=None, **more)
-    _retire(session_of(ctx), "close", wish, accept_risk, detailed_exitcode)
+    _retire(get_session(ctx), "close", wish, accept_risk, detailed_exitcode)
 
 
 def open_indices(ctx: typer.Context, patterns: Named, exclude: Exclude = None) -> None:
@@ -178,10 +178,10 @@ def open_indices(ctx: typer.Context, patterns: Named, exclude: Exclude = None) -
     """
     from bdops.components.es.ageing import steps
 
-    session, wish = session_of(ctx), _wish(patterns, exclude)
+    session, wish = get_session(ctx), _wish(patterns, exclude)
     state, indices = _read(session, wish, snapshots=False)
     targets = [steps.target(steps.OPEN, one, wish, state.taken_at) for one in indices if not one.facts.open]
-    carry_out(session, "es", None, lambda *_: targets, command=session.command, options={"mode": "serial"})
+    plan_and_run(session, "es", None, lambda *_: targets, command=session.command, options={"mode": "serial"})
 
 
 def _wish(
@@ -200,7 +200,7 @@ def _wish(
         raise UsageError(f"--age-by {more['age_by']}: it is none of {', '.join(AGES)}")
     if more.get("date_format"):
         other = "for any other name, `--age-by created` or `--age-by newest` needs no format"
-        value_of("--date-format", more["date_format"], checked_format, hint=other)
+        parse_option("--date-format", more["date_format"], checked_format, hint=other)
     names = tuple(name for text in patterns for name in text.split(",") if name)
     if minus := [name for name in names if name.startswith("-")]:
         raise UsageError(f"{minus[0]}: a pattern cannot begin with a minus", hint=command("--exclude", minus[0][1:]))
@@ -218,11 +218,11 @@ def _wish(
         patterns=names,
         # No name has a space: `a, b` would spare `a` alone.
         exclude=tuple(name for text in exclude or () for name in text.replace(",", " ").split()),
-        older_than_s=None if older_than is None else value_of("--older-than", older_than, parse_age),
-        over_bytes=None if over is None or of_disks else value_of("--over", over, _size_with_unit),
-        over_percent=value_of("--over", over, _part_of_disks) if over and of_disks else None,
-        min_age_s=None if min_age is None else value_of("--min-age", min_age, parse_age),
-        ahead_s=None if ahead is None else value_of("--ahead", ahead, _time_ahead),
+        older_than_s=None if older_than is None else parse_option("--older-than", older_than, parse_age),
+        over_bytes=None if over is None or of_disks else parse_option("--over", over, _size_with_unit),
+        over_percent=parse_option("--over", over, _part_of_disks) if over and of_disks else None,
+        min_age_s=None if min_age is None else parse_option("--min-age", min_age, parse_age),
+        ahead_s=None if ahead is None else parse_option("--ahead", ahead, _time_ahead),
         **more,
     )
 
@@ -267,17 +267,17 @@ def _read(session: Session, wish: Wish, *, snapshots: bool) -> tuple[EsState, li
     state = _state(session, readings | ({"servers", "members"} if wish.over_percent else set()))
     there = {i.name for i in state.indices or ()}
     if absent := [name for name in wish.patterns if not _is_pattern(name) and name not in there]:
-        raise UsageError(f"there is no index {listed(absent)}", hint=NOT_AN_INDEX)
+        raise UsageError(f"there is no index {format_list(absent)}", hint=NOT_AN_INDEX)
     # `*` is what a list shows by default, and no slip of the finger.
     if wish.patterns != ("*",) and (unmatched := wish.unmatched(there)):
-        session.say(f"no index matches {listed(unmatched)}")
+        session.say(f"no index matches {format_list(unmatched)}")
     with answering(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as node:
         if wish.has_limit or wish.min_age_s:
             require_right_clock(node, state.taken_at)
         facts = sorted(read_facts(node, set(wish.names(there))).values(), key=lambda one: one.name)
         facts = list(filter(wish.has_alias, facts))
         if wish.aliases and not facts:
-            raise UsageError(f"none of these indices has an alias like {listed(wish.aliases)}", hint=NOT_AN_INDEX)
+            raise UsageError(f"none of these indices has an alias like {format_list(wish.aliases)}", hint=NOT_AN_INDEX)
         asked = [one.name for one in facts if wish.age_by == "newest" and one.open and not one.system]
         newest = {name: newest_document(node, name, wish.date_field) for name in asked}
     return state, aged(state, facts, wish, newest)
@@ -337,7 +337,7 @@ def _retire(session: Session, verb: str, wish: Wish, risks: list[str] | None, de
         session.say(line)
     question = "Delete them for good?" + (" Not all are in a snapshot." if lost else "")
     targets = steps.targets(act, going, wish, state.taken_at)
-    carry_out(
+    plan_and_run(
         session,
         "es",
         None,

@@ -8,7 +8,7 @@ import typer
 
 from bdops.cli.component import component_app
 from bdops.cli.options import SelectorArgument, StateOption
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.components.es.commands import drain, indices, rebalance, repositories, reroute, snapshots
 
 app = component_app("es")
@@ -39,7 +39,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.es import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.status(session.state("es", selector, state, lists.STATUS_READINGS)))
 
 
@@ -51,7 +51,7 @@ def nodes(ctx: typer.Context, selector: SelectorArgument = None, state: StateOpt
     """
     from bdops.components.es import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.nodes(session.state("es", selector, state, lists.NODES_READINGS)))
 
 
@@ -70,7 +70,7 @@ def shards(
     """
     from bdops.components.es import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     found = session.state("es", selector, state, lists.SHARDS_READINGS)
     session.show(lists.shards(found, unassigned=unassigned, index=index, node=node))
 
@@ -88,7 +88,7 @@ def why(
     """
     from bdops.components.es import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     found = session.state("es", selector, state, lists.WHY_READINGS)
     if not state:
         from bdops.components.es.read import with_explanations

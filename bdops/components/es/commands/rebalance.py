@@ -12,7 +12,7 @@ import typer
 
 from bdops.cli.options import SelectorArgument, StateOption, parse_time
 from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.core.units import format_duration, parse_percent, parse_size
 from bdops.errors import UsageError
 
@@ -41,7 +41,7 @@ def register(app: App) -> None:
         """
         from bdops.components.es.rebalance import pools, uneven
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         found = session.state("es", selector, state, pools.READINGS)
         undesired = None
         if not state:
@@ -91,10 +91,10 @@ def register(app: App) -> None:
 
         Example: bdops es rebalance --tolerance 5% --dry-run
         """
-        from bdops.cli.review import offer
+        from bdops.cli.review import present_plan
         from bdops.components.es.rebalance.report import plan_report
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         asked, accepted = _asked(balance, tolerance, until, max_move), accepted_risks(["es"], accept_risk)
         if measure_s is not None and (asked.loads is None or measure_s <= 0):
             raise UsageError(
@@ -102,7 +102,7 @@ def register(app: App) -> None:
             )
         found, plan, notes = _planned(session, asked, state, measure_s or MEASURE_S)
         carry = partial(_carry_out, session, plan, keep=keep, slots=slots, accepted=accepted)
-        offer(
+        present_plan(
             session,
             plan_report(plan, found, keep=keep, moves=session.verbose > 0, notes=notes),
             carry if plan.moves and not state else None,
@@ -167,13 +167,13 @@ def _planned(
 
 
 def _carry_out(session: Session, plan: Plan, *, keep: bool, slots: int, accepted: tuple[str, ...]) -> None:
-    from bdops.cli.rolling import carry_out
+    from bdops.cli.rolling import plan_and_run
     from bdops.components.es.acting import level_of
     from bdops.components.es.leftovers import REBALANCE, THRESHOLD
     from bdops.components.es.rebalance.moves import Threshold
     from bdops.components.es.rebalance.moves import targets as targets_of
 
-    def targets(actor: Any, state: EsState, names: Collection[str]) -> tuple[Target, ...]:
+    def targets(driver: Any, state: EsState, names: Collection[str]) -> tuple[Target, ...]:
         threshold = None
         if keep and plan.undone and state.settings:
             previous = getattr(state.settings, level_of(state.settings, THRESHOLD)).get(THRESHOLD)
@@ -183,4 +183,4 @@ def _carry_out(session: Session, plan: Plan, *, keep: bool, slots: int, accepted
         stays_from = plan.alone_from if plan.undone and balances and not keep else None
         return targets_of(state.cluster, plan.moves, slots=slots, threshold=threshold, stays_from=stays_from)
 
-    carry_out(session, "es", None, targets, command=session.command, options={"accepted": accepted})
+    plan_and_run(session, "es", None, targets, command=session.command, options={"accepted": accepted})

@@ -9,7 +9,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
-from bdops.cli.session import Session, session_of
+from bdops.cli.session import Session, get_session
 
 if TYPE_CHECKING:
     from bdops.components.es.client import Node
@@ -29,12 +29,12 @@ def register(app: App) -> None:
 
         Example: bdops es repository list
         """
-        from bdops.cli.site import opened_site
+        from bdops.cli.site import open_site
         from bdops.components.es.snapshots.repository import disabled, listed, registered
 
-        session = session_of(ctx)
-        with opened_site(session, session.deployment("es", selector).cluster, ["es"]) as site:
-            node = site.actors["es"].entry()  # type: ignore[attr-defined]
+        session = get_session(ctx)
+        with open_site(session, session.deployment("es", selector).cluster, ["es"]) as site:
+            node = site.drivers["es"].entry()  # type: ignore[attr-defined]
             session.show(listed(registered(node), disabled(node)))
 
     @repositories.command("register")
@@ -59,7 +59,7 @@ def register(app: App) -> None:
         from bdops.components.es.snapshots.repository import definition, registering, settings_of
 
         wanted = definition(type, settings_of(setting or ()))
-        _carry_out(session_of(ctx), selector, "register", lambda node: registering(node, repository, wanted))
+        _carry_out(get_session(ctx), selector, "register", lambda node: registering(node, repository, wanted))
 
     @repositories.command("clean-up")
     def clean_up(ctx: typer.Context, repository: Name, selector: SelectorArgument = None) -> None:
@@ -69,13 +69,13 @@ def register(app: App) -> None:
         """
         from bdops.components.es.snapshots.repository import cleaning_up
 
-        _carry_out(session_of(ctx), selector, "clean-up", lambda node: cleaning_up(node, repository))
+        _carry_out(get_session(ctx), selector, "clean-up", lambda node: cleaning_up(node, repository))
 
 
 def _carry_out(session: Session, selector: str | None, verb: str, targets: Callable[[Node], Sequence[Target]]) -> None:
-    from bdops.cli.rolling import carry_out
+    from bdops.cli.rolling import plan_and_run
 
-    def of_actor(actor: Any, state: Any, names: Collection[str]) -> Sequence[Target]:
-        return targets(actor.entry())
+    def of_actor(driver: Any, state: Any, names: Collection[str]) -> Sequence[Target]:
+        return targets(driver.entry())
 
-    carry_out(session, "es", selector, of_actor, command=f"es repository {verb}")
+    plan_and_run(session, "es", selector, of_actor, command=f"es repository {verb}")

@@ -11,8 +11,8 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import StateOption
-from bdops.cli.rolling import AcceptRisk, accepted_risks, carry_out
-from bdops.cli.session import session_of
+from bdops.cli.rolling import AcceptRisk, accepted_risks, plan_and_run
+from bdops.cli.session import get_session
 from bdops.errors import Refused
 
 if TYPE_CHECKING:
@@ -37,7 +37,7 @@ def register(app: App) -> None:
         """
         from bdops.components.es.reroute.orders import retry_target
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         _carry_out(session, [retry_target(session.state("es", None, None, _READINGS))], accept_risk)
 
     @reroute.command()
@@ -55,7 +55,7 @@ def register(app: App) -> None:
         """
         from bdops.components.es.reroute import orders
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         state = session.state("es", None, None, _READINGS)
         nodes = orders.getting(orders.copies_of(state, index, shard))
         node = orders.the_one(state, node, nodes, f"is getting a copy of {index}[{shard}]", "--node")
@@ -79,7 +79,7 @@ def register(app: App) -> None:
 
         Example: bdops es reroute move logs-2026 2 --from node1 --to node3
         """
-        _move(session_of(ctx), index, shard, source, to, accept_risk, state)
+        _move(get_session(ctx), index, shard, source, to, accept_risk, state)
 
     @reroute.command("allocate-stale")
     def allocate_stale(
@@ -95,7 +95,7 @@ def register(app: App) -> None:
 
         Example: bdops es reroute allocate-stale logs-2026 2 --dry-run
         """
-        _give_up(session_of(ctx), "allocate-stale", index, shard, node, accept_risk)
+        _give_up(get_session(ctx), "allocate-stale", index, shard, node, accept_risk)
 
     @reroute.command("allocate-empty")
     def allocate_empty(
@@ -109,7 +109,7 @@ def register(app: App) -> None:
 
         Example: bdops es reroute allocate-empty logs-2026 2 --node node1 --dry-run
         """
-        _give_up(session_of(ctx), "allocate-empty", index, shard, node, accept_risk)
+        _give_up(get_session(ctx), "allocate-empty", index, shard, node, accept_risk)
 
 
 def _move(
@@ -172,4 +172,4 @@ def _carry_out(
     session: Session, targets: Sequence[Target], risks: list[str] | None, ask: Callable[[], None] | None = None
 ) -> None:
     options = {"accepted": accepted_risks(["es"], risks)}
-    carry_out(session, "es", None, lambda *_: targets, command=session.command, options=options, ask=ask)
+    plan_and_run(session, "es", None, lambda *_: targets, command=session.command, options=options, ask=ask)

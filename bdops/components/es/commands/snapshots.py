@@ -10,7 +10,7 @@ import typer
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
 from bdops.cli.rolling import AcceptRisk, accepted_risks
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.cli.snapshots import (
     Destination,
     ExitOnDifference,
@@ -65,7 +65,7 @@ def register(app: App) -> None:
         """
         from bdops.components.es.snapshots import planning
 
-        snapshots = Snapshots(session_of(ctx), "es", selector, destination)
+        snapshots = Snapshots(get_session(ctx), "es", selector, destination)
         asked = snapshots.occasion()
         id = planning.checked_name(name or asked.dated(snapshots.deployment.cluster).lower())
         snapshots.change(
@@ -109,7 +109,7 @@ def register(app: App) -> None:
         from bdops.components.es.snapshots import planning
 
         wish = planning.wish_of(snapshot, index, rename=rename, into_place=into_place, global_state=global_state)
-        snapshots = Snapshots(session_of(ctx), "es", selector, destination)
+        snapshots = Snapshots(get_session(ctx), "es", selector, destination)
         cluster, asked = snapshots.deployment.cluster, snapshots.occasion()
         accepted = accepted_risks(["es"], accept_risk)
         snapshots.change(
@@ -141,10 +141,10 @@ def register(app: App) -> None:
         """
         from bdops.components.es.snapshots.difference import ALL_PARTS, report
         from bdops.components.es.snapshots.planning import sides
-        from bdops.snapshots.planning import parts_of
+        from bdops.snapshots.planning import select_parts
 
-        parts = parts_of(part, ALL_PARTS, ALL_PARTS)
-        session = session_of(ctx)
+        parts = select_parts(part, ALL_PARTS, ALL_PARTS)
+        session = get_session(ctx)
         with Snapshots(session, "es", None, destination).opened() as vault:
             old, new = sides(vault, before, after, parts, index)
         show_difference(session, report(old, new, parts), detailed_exitcode=detailed_exitcode)
@@ -163,7 +163,7 @@ def register(app: App) -> None:
         """
         from bdops.components.es.snapshots import planning
 
-        snapshots = Snapshots(session_of(ctx), "es", selector, destination)
+        snapshots = Snapshots(get_session(ctx), "es", selector, destination)
         snapshots.change("drill", lambda vault: planning.drill(vault, snapshot, index, datetime.now(UTC)))
 
     @verbs.command(reads=True)
@@ -174,7 +174,7 @@ def register(app: App) -> None:
         """
         from bdops.snapshots.reports import records_report
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         with Snapshots(session, "es", selector, destination).opened() as vault:
             nodes = vault.verify()
             report = records_report(vault.records(), datetime.now(UTC), vault.destination)

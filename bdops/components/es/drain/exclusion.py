@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.es.acting import Change, lend
 from bdops.components.es.allocation import GIVEN_UP
 from bdops.components.es.checks.shards import limit_without
@@ -20,11 +20,11 @@ from bdops.components.es.recoveries import Arrival, Meter, watching
 from bdops.components.es.state import ClusterSettings, EsState, Shard
 from bdops.components.es.staying import lost
 from bdops.components.es.suggestions import why_command
-from bdops.core.actor import Act, ActContext, Borrowed
+from bdops.core.actor import Action, ActionContext, Override
 from bdops.core.gate import describe
-from bdops.core.pace import Pace
-from bdops.core.plan import EMPTY, GATE, Step, Target, left_out
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.pace import Rate
+from bdops.core.plan import EMPTY, GATE, Step, Target, not_undone
+from bdops.core.units import format_duration, format_list, plural
 from bdops.errors import OperationFailed, StateUnknown
 
 EXCLUDE = f"{FILTERS[0]}_name"
@@ -59,12 +59,12 @@ def targets(state: EsState, instances: Collection[str], act: str) -> tuple[Targe
 
 def way_back(state: EsState, steps: Sequence[Step]) -> tuple[Target, ...]:
     """Let shards back to what these steps have drained."""
-    drained = [arguments_of(step, Excluded) for step in steps if DRAIN in step.acts]
+    drained = [step_arguments(step, Excluded) for step in steps if DRAIN in step.acts]
     nodes = {node for one in drained if not one.until_stopped for node in one.nodes}
     ours = nodes.difference(*(one.already for one in drained))
     back = (target(state, ours, UNDRAIN),) if ours else ()
     still = nodes.intersection(names_in(state.settings.value(EXCLUDE))) if state.settings else nodes
-    return (*back, *left_out(still - ours, "may have been excluded before this job. `bdops es undrain` ends that"))
+    return (*back, *not_undone(still - ours, "may have been excluded before this job. `bdops es undrain` ends that"))
 
 
 def target(state: EsState, nodes: Collection[str], act: str) -> Target:
@@ -78,7 +78,8 @@ def target(state: EsState, nodes: Collection[str], act: str) -> Target:
     in_file = {left.name for left in cluster_filters(state) if left.excludes and left.level == "defaults"} - {EXCLUDE}
     if in_file:
         note += (
-            f"; Elasticsearch then forgets {listed(sorted(in_file), 3)} of elasticsearch.yml until its master restarts"
+            f"; Elasticsearch then forgets {format_list(sorted(in_file), 3)} of elasticsearch.yml until its "
+            f"master restarts"
         )
     before = names_in(state.settings.value(EXCLUDE)) if state.settings else names
     return Target(
@@ -96,7 +97,7 @@ def taken_back(state: EsState, nodes: Collection[str]) -> str | None:
     if state.settings is None or not (free := sorted(there.intersection(nodes) - to_be_emptied(state))):
         return None
     who = PAUSE_ECK if kept_by_eck(state) else "Does a script, or an operator of Kubernetes, set it too? Pause that"
-    return f"{listed(free, 3)} {'is' if len(free) == 1 else 'are'} not excluded any more by {EXCLUDE}. {who}"
+    return f"{format_list(free, 3)} {'is' if len(free) == 1 else 'are'} not excluded any more by {EXCLUDE}. {who}"
 
 
 def with_names(text: str | None, nodes: Collection[str]) -> str:
@@ -109,9 +110,9 @@ def without_names(text: str | None, nodes: Collection[str]) -> str | None:
     return ",".join(name for name in names_in(text) if name not in nodes) or None
 
 
-def restored(current: str | None, borrowed: Borrowed) -> str | None:
+def restored(current: str | None, override: Override) -> str | None:
     """The value without the nodes that a job has put in: others may have been excluded since."""
-    return without_names(current, set(names_in(borrowed.value)) - set(names_in(borrowed.previous)))
+    return without_names(current, set(names_in(override.value)) - set(names_in(override.previous)))
 
 
 def names_in(text: str | None) -> list[str]:
@@ -129,13 +130,13 @@ class Drainer:
     copied_bytes: Callable[[Collection[str]], Mapping[Arrival, int]]
     why: Callable[[Shard], str]
 
-    def act(self, name: str) -> Act:
+    def act(self, name: str) -> Action:
         """DRAIN, UNDRAIN, or EMPTY: a drain once more right before a stop, for a pause takes the exclusion back."""
-        return {DRAIN: Act(self._drain), EMPTY: Act(self._drain), UNDRAIN: Act(self._undrain)}[name]
+        return {DRAIN: Action(self._drain), EMPTY: Action(self._drain), UNDRAIN: Action(self._undrain)}[name]
 
-    def _drain(self, step: Step, context: ActContext) -> None:
+    def _drain(self, step: Step, context: ActionContext) -> None:
         """Exclude the nodes, and wait until they are empty. The exclusion is borrowed until then, and stays after."""
-        asked = arguments_of(step, Excluded)
+        asked = step_arguments(step, Excluded)
         state, settings = self._told()
         key = lend(context, settings, EXCLUDE, with_names(settings.value(EXCLUDE), asked.nodes), self.change)
         nodes = nodes_of(state, [step.instance]) if step.instance else asked.nodes
@@ -143,8 +144,8 @@ class Drainer:
         if not asked.until_stopped:
             context.keep(CLUSTER, key)
 
-    def _undrain(self, step: Step, context: ActContext) -> None:
-        nodes = arguments_of(step, Excluded).nodes
+    def _undrain(self, step: Step, context: ActionContext) -> None:
+        nodes = step_arguments(step, Excluded).nodes
         _, settings = self._told()
         for level in ("transient", "persistent"):
             value = getattr(settings, level).get(EXCLUDE)
@@ -152,7 +153,9 @@ class Drainer:
                 self.change(level, EXCLUDE, without_names(value, nodes), context.timeout_s)
         for left in cluster_filters(self._told()[0]):
             if left.excludes and (still := sorted(set(nodes) & set(left.nodes))):
-                context.say(f"{left.key} is {left.value}, and still keeps shards off {listed(still)}: left as it is")
+                context.say(
+                    f"{left.key} is {left.value}, and still keeps shards off {format_list(still)}: left as it is"
+                )
 
     def _told(self) -> tuple[EsState, ClusterSettings]:
         """Raises StateUnknown when it is not known what is set, or where the shards are."""
@@ -163,13 +166,13 @@ class Drainer:
         assert state.settings is not None
         return state, state.settings
 
-    def _await_empty(self, nodes: Collection[str], context: ActContext, lost_before: Collection[str]) -> None:
+    def _await_empty(self, nodes: Collection[str], context: ActionContext, lost_before: Collection[str]) -> None:
         """Raises OperationFailed when nothing has left for a while, with the rules that are in the way.
 
         A node that has left the cluster holds nothing by the routing table, and is not empty. Nor is one that is back
         while the shards that went with it have no node yet.
         """
-        pace, meter, sizes = Pace(STALLED_S), Meter(self.copied_bytes), copy_sizes(self.read_with_sizes())
+        pace, meter, sizes = Rate(STALLED_S), Meter(self.copied_bytes), copy_sizes(self.read_with_sizes())
         read = watching(self.read)
         while True:
             state = read()
@@ -181,13 +184,13 @@ class Drainer:
                 ((s.index, s.shard, s.relocating_to), sizes.get((s.index, s.shard), 0)) for s in left
             )
             # A copy counts for a byte, so that those of unknown size count too.
-            if pace.stands_still(size + len(left), at_work=state.shards is None or _moving(state, nodes)):
+            if pace.is_stalled(size + len(left), at_work=state.shards is None or _moving(state, nodes)):
                 raise self._stalled(nodes, left)
             if state.shards is None:
                 context.waiting("the routing table to be readable")
             else:
                 context.waiting(
-                    f"{listed(gone, 3)} to be back in the cluster" if gone else left_words(left, size) + pace.words
+                    f"{format_list(gone, 3)} to be back in the cluster" if gone else left_words(left, size) + pace.words
                 )
             context.wait(INTERVAL_S)
 
@@ -200,7 +203,7 @@ class Drainer:
             hint = why_command(left[0].index) if whys else GIVEN_UP
         whys = whys or [self.why(shard) for shard in left[:2]]
         return OperationFailed(
-            f"no shard has left {listed(nodes)} for {format_duration(STALLED_S)}: "
+            f"no shard has left {format_list(nodes)} for {format_duration(STALLED_S)}: "
             f"{'; '.join(whys) or 'shards that it had are without a node'}",
             hint=hint,
             code="ES_DRAIN_STALLED",

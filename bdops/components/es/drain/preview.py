@@ -12,7 +12,7 @@ from bdops.components.es.movement import bytes_per_s, slowed
 from bdops.components.es.state import EsState
 from bdops.components.es.staying import held_by_snapshot
 from bdops.core.result import Column, Report, Table
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.errors import UsageError
 
 _COLUMNS = (
@@ -31,7 +31,7 @@ def named(state: EsState, words: Sequence[str]) -> tuple[str, ...]:
     found: set[str] = set()
     for word in (word for each in words for word in each.split(",")):
         if not (meant := {node for node, its in there.items() if any(fnmatchcase(one, word) for one in its)}):
-            raise UsageError(f"the state has no node {word}", hint=f"it has {listed(there)}")
+            raise UsageError(f"the state has no node {word}", hint=f"it has {format_list(there)}")
         found |= meant
     return tuple(sorted(found))
 
@@ -59,7 +59,7 @@ def outlook(state: EsState, nodes: Collection[str]) -> Report:
     summary = f"{count} of {plural(len(held(state, nodes)), 'copy', 'copies')} find a place on other nodes, {how_much}"
     title = "one way in which they fit: Elasticsearch chooses by itself"
     return Report(
-        summary=summary if held(state, nodes) else f"no shard is on {listed(nodes, 3)}",
+        summary=summary if held(state, nodes) else f"no shard is on {format_list(nodes, 3)}",
         facts=facts,
         tables=(Table(name="nodes", columns=_COLUMNS, rows=rows, title=title),) if rows else (),
     )

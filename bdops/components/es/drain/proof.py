@@ -17,8 +17,8 @@ from bdops.components.es.movement import EVERYWHERE, Movement, with_cure
 from bdops.components.es.state import EsState, Index, Shard
 from bdops.components.es.staying import lost
 from bdops.components.es.watermarks import heeded
-from bdops.core.gate import Permission, Reason, unread
-from bdops.core.units import format_size, listed, plural
+from bdops.core.gate import Permission, Reason, unknown_reason
+from bdops.core.units import format_list, format_size, plural
 
 NEEDED = ("members", "shards", "indices", "settings")
 
@@ -70,7 +70,7 @@ def away(state: EsState, nodes: Collection[str]) -> list[str]:
 
 def obstacles(state: EsState, nodes: Collection[str]) -> tuple[Reason, ...]:
     """Why these nodes must not be emptied now; none when all that is on them finds a place."""
-    if missing := unread(state, NEEDED, "ES_DRAIN_READING"):
+    if missing := unknown_reason(state, NEEDED, "ES_DRAIN_READING"):
         return (missing,)
     if gone := away(state, nodes):
         harm = "not in the cluster: start it first"
@@ -151,7 +151,7 @@ def emptying(state: EsState, nodes: Collection[str]) -> Emptying:
 def left_words(left: Sequence[Shard], size_bytes: int) -> str:
     """What a drain is waiting for; `size_bytes` are still to be copied, 0 where that is not known."""
     moving = sum(s.state == "RELOCATING" for s in left)
-    names = listed((s.name for s in left), 3)
+    names = format_list((s.name for s in left), 3)
     size = f" ({format_size(size_bytes)})" if size_bytes else ""
     return f"{plural(len(left), 'copy', 'copies')}{size} to leave, {moving} of them on their way: {names}"
 

@@ -20,7 +20,7 @@ from bdops.core.actor import DONE, Progress, pending
 from bdops.core.plan import EMPTY, Step, Target
 from bdops.core.quorum import Quorum
 from bdops.core.shell import command
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 LEAVE = "leave-cluster"
 _FEWEST_VOTERS = 3
@@ -91,6 +91,6 @@ def votes_left(state: EsState, nodes: Collection[str]) -> str:
     quorum = Quorum.of(state.coordination.voting, staying)
     return (
         f"it is master-eligible: {len(quorum.caught_up)} of {len(quorum.configured)} votes are left "
-        f"({listed(sorted(quorum.caught_up))}), and {quorum.needed} are needed. No voter can be restarted until "
+        f"({format_list(sorted(quorum.caught_up))}), and {quorum.needed} are needed. No voter can be restarted until "
         "another master-eligible node has joined"
     )

@@ -15,7 +15,7 @@ from bdops.errors import OperationFailed
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab
-    from bdops.lab.recipe import Say
+    from bdops.lab.recipe import ProgressCallback
 
 REPOSITORY = "lab-backups"
 INDICES = {"logs-2026.10": 3, "logs-2026.11": 3, "orders": 2, "customers": 1}
@@ -35,7 +35,7 @@ def register_repository(lab: Lab) -> None:
     any_node(lab).put(f"_snapshot/{REPOSITORY}", body, timeout_s=30)
 
 
-def load(lab: Lab, factor: float, say: Say) -> None:
+def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
     """Write `factor` times 1,500 documents to each index, and take a snapshot of them all."""
     node = any_node(lab)
     started = time.monotonic()

@@ -23,7 +23,7 @@ from bdops.components.es.lab.api import any_node, node_of
 from bdops.components.es.lab.releases import release_of
 from bdops.lab import java
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Program, Say
+from bdops.lab.recipe import Program, ProgressCallback
 
 HOSTS = ("node1", "node2", "node3")
 PROGRAM = "elasticsearch"
@@ -145,7 +145,7 @@ def _length(number: int) -> bytes:
     return bytes(out)
 
 
-def prepare(lab: Lab, say: Say) -> None:
+def prepare(lab: Lab, say: ProgressCallback) -> None:
     """Write the configuration; data of an earlier run is kept."""
     es_load.repository_dir(lab).mkdir(mode=0o700, exist_ok=True)
     for host in HOSTS:
@@ -274,7 +274,7 @@ def serves(lab: Lab, host: str) -> bool:
     return not health["timed_out"] and bool(health["number_of_nodes"] == len(HOSTS))
 
 
-def start(lab: Lab, say: Say) -> None:
+def start(lab: Lab, say: ProgressCallback) -> None:
     for host in HOSTS:
         lab.start(PROGRAM, host)
     everyone = [(PROGRAM, host) for host in HOSTS]

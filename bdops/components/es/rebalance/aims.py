@@ -9,7 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from bdops.components.es.rebalance.pools import Pool
-from bdops.core.units import format_size, listed
+from bdops.core.units import format_list, format_size
 from bdops.errors import StateUnknown
 from bdops.placement.figures import loads_after, loads_before
 from bdops.placement.model import Layout
@@ -63,7 +63,9 @@ def too_full(pool: Pool, copies: NDArray[np.int16], until: float) -> list[str]:
     """The nodes whose disks are over `until` with these copies. Raises StateUnknown where their size is not known."""
     layout = pool.layout
     if not layout.nodes.total_bytes.all():
-        raise StateUnknown(f"how full the disks of {listed(pool.names, 3)} are is not known", hint="bdops es nodes")
+        raise StateUnknown(
+            f"how full the disks of {format_list(pool.names, 3)} are is not known", hint="bdops es nodes"
+        )
     more = loads_after(layout, copies)["bytes"] - loads_before(layout)["bytes"]
     used = layout.nodes.total_bytes - layout.nodes.usable_bytes + more
     over = np.flatnonzero(used > np.ceil(until * layout.nodes.total_bytes)).tolist()
@@ -76,5 +78,5 @@ def no_room(pool: Pool, until: float) -> str | None:
     lack = int((loads_before(pool.layout)["bytes"] - np.maximum(bytes_until(pool.layout, until), 0))[open_].sum())
     if lack <= 0:
         return None
-    names = listed((pool.names[node] for node in open_), 3)
+    names = format_list((pool.names[node] for node in open_), 3)
     return f"{names} hold {format_size(lack)} more than fits below {100 * until:g}%, however it is shared"

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.acting import Change, lend, level_of
 from bdops.components.es.leftovers import CLUSTER, REBALANCE, THRESHOLD
 from bdops.components.es.rebalance.moves import (
@@ -26,11 +26,11 @@ from bdops.components.es.rebalance.moves import (
 from bdops.components.es.recoveries import Arrival, Meter, watching
 from bdops.components.es.state import ClusterSettings, EsState
 from bdops.components.es.suggestions import why_command
-from bdops.core.actor import Act, ActContext
+from bdops.core.actor import Action, ActionContext
 from bdops.core.moves import startable
-from bdops.core.pace import Pace
+from bdops.core.pace import Rate
 from bdops.core.plan import Step
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.errors import OperationFailed, StateUnknown
 
 INTERVAL_S = 1.0
@@ -52,15 +52,15 @@ class Mover:
     change: Change
     copied_bytes: Callable[[Collection[str]], Mapping[Arrival, int]]
 
-    def act(self, name: str) -> Act:
+    def act(self, name: str) -> Action:
         """MOVE or SET_THRESHOLD."""
-        return {MOVE: Act(self._move, abandon=self._abandon), SET_THRESHOLD: Act(self._set_threshold)}[name]
+        return {MOVE: Action(self._move, abandon=self._abandon), SET_THRESHOLD: Action(self._set_threshold)}[name]
 
-    def _move(self, step: Step, context: ActContext) -> None:
+    def _move(self, step: Step, context: ActionContext) -> None:
         """Begin what waits, as the slots allow, until all has come. The balancer stays off until the job ends."""
-        batch = arguments_of(step, Batch)
+        batch = step_arguments(step, Batch)
         lend(context, self._settings(), REBALANCE, "none", self.change)
-        pace, meter, refused = Pace(STALLED_S), Meter(self.copied_bytes), dict[ShardMove, str]()
+        pace, meter, refused = Rate(STALLED_S), Meter(self.copied_bytes), dict[ShardMove, str]()
         read = watching(self.read)
         while True:
             state = read()
@@ -69,7 +69,7 @@ class Mover:
             if found and not left:
                 if lost := [stand.move.name for stand in found if stand.phase == "elsewhere"]:
                     _require_primaries(state, lost)
-                    context.say(f"failed, deleted, or moved by somebody else meanwhile: {listed(lost, 3)}")
+                    context.say(f"failed, deleted, or moved by somebody else meanwhile: {format_list(lost, 3)}")
                 return
             building = being_built(state)
             at_work = state.shards is None or any(s.phase == "moving" or s.move.name in building for s in left)
@@ -80,7 +80,7 @@ class Mover:
                 ((s.move.index, s.move.shard, s.move.target if s.phase == "moving" else None), s.move.size_bytes)
                 for s in left
             )
-            if pace.stands_still(size + len(left), at_work=at_work):
+            if pace.is_stalled(size + len(left), at_work=at_work):
                 whys = "; ".join(f"{move.name} to {move.target}: {why}" for move, why in list(refused.items())[:3])
                 raise OperationFailed(
                     f"no shard has moved for {format_duration(STALLED_S)}: {whys or 'a snapshot is being written'}",
@@ -117,12 +117,12 @@ class Mover:
 
     def _abandon(self, step: Step) -> None:
         """Cancel what is on its way: those copies stay where they were."""
-        found = stands(self.read(), arguments_of(step, Batch).moves)
+        found = stands(self.read(), step_arguments(step, Batch).moves)
         if flying := [stand.move for stand in found if stand.phase == "moving"]:
             self.cancel(flying)
 
-    def _set_threshold(self, step: Step, context: ActContext) -> None:
-        wanted, settings = arguments_of(step, Threshold), self._settings()
+    def _set_threshold(self, step: Step, context: ActionContext) -> None:
+        wanted, settings = step_arguments(step, Threshold), self._settings()
         current = getattr(settings, level_of(settings, THRESHOLD)).get(THRESHOLD)
         if current not in (wanted.previous, wanted.value):
             context.say(f"{THRESHOLD} is {current or 'not set'} now, set by somebody else meanwhile: left as it is")
@@ -150,5 +150,5 @@ def _words(found: Sequence[Stand], left: Sequence[Stand], size_bytes: int) -> st
     if not found:
         return "the routing table to be readable"
     size = format_size(size_bytes)
-    names = listed((stand.move.name for stand in left if stand.phase == "moving"), 3)
+    names = format_list((stand.move.name for stand in left if stand.phase == "moving"), 3)
     return f"{len(left)} of {plural(len(found), 'copy', 'copies')} ({size}) to come; on their way: {names or 'none'}"

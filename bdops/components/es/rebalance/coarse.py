@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 
 from bdops.components.es.rebalance.pools import Pool
 from bdops.components.es.rebalance.weights import shards_on
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 _CURE = "No move mends that: more shards do (in the template, or by `POST INDEX/_split/NEW` once writes are blocked)"
 
@@ -33,7 +33,7 @@ def too_coarse(pool: Pool, most_bytes: NDArray[np.float64]) -> Coarse | None:
         return None
     if held.max() <= 1 and held.sum() < len(inside):
         few = f"{plural(int(held.sum()), 'copy', 'copies')} of shards for {plural(len(inside), 'node')}"
-        empty = listed((names[n] for n in inside if not held[n]), 3)
+        empty = format_list((names[n] for n in inside if not held[n]), 3)
         return Coarse(
             sentence=f"there are too few shards, so none is left for {empty}: {few}. {_CURE}, or more replicas",
             nodes=dict.fromkeys(names, f"only {few}"),
@@ -44,6 +44,6 @@ def too_coarse(pool: Pool, most_bytes: NDArray[np.float64]) -> Coarse | None:
     holders = [names[n] for n in np.unique(layout.copies[large]) if n >= 0]
     size = format_size(int(layout.size_bytes.max()))
     return Coarse(
-        sentence=f"a shard of {size} is larger than any node's share (on {listed(holders, 3)}). {_CURE}",
+        sentence=f"a shard of {size} is larger than any node's share (on {format_list(holders, 3)}). {_CURE}",
         nodes={},
     )

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.es.acting import level_of
 from bdops.components.es.copies import copies_by_shard
 from bdops.components.es.devices import devices
@@ -19,7 +19,7 @@ from bdops.components.es.standing import fraction
 from bdops.components.es.state import EsState, Shard
 from bdops.components.es.suggestions import cancel_command
 from bdops.components.es.watermarks import heeded
-from bdops.core.gate import Permission, Reason, unread
+from bdops.core.gate import Permission, Reason, unknown_reason
 from bdops.core.moves import batches, grown
 from bdops.core.plan import GATE, Step, Target
 from bdops.core.units import format_size, plural
@@ -165,10 +165,10 @@ def _target(cluster: str, name: str, batch: Batch, rank: int) -> Target:
 
 def way_back(state: EsState, steps: Sequence[Step]) -> tuple[Target, ...]:
     """Targets that take back what steps have moved, and the threshold that they have set."""
-    mine = [arguments_of(step, Batch) for step in steps if MOVE in step.acts]
+    mine = [step_arguments(step, Batch) for step in steps if MOVE in step.acts]
     moved = dict.fromkeys(move for batch in mine for move in batch.moves)
     back = [stand.move.back for stand in stands(state, tuple(moved)) if stand.phase in ("done", "moving")]
-    changed = next((arguments_of(step, Threshold) for step in steps if SET_THRESHOLD in step.acts), None)
+    changed = next((step_arguments(step, Threshold) for step in steps if SET_THRESHOLD in step.acts), None)
     return targets(
         state.cluster,
         back,
@@ -183,7 +183,7 @@ def outdated(state: EsState, steps: Sequence[Step]) -> dict[str, list[str]]:
     sizes = {(s.index, s.shard, s.node): s.store_bytes for s in state.sizes or ()}
     for step in steps:
         if MOVE in step.acts:
-            now = stands(state, arguments_of(step, Batch).moves)
+            now = stands(state, step_arguments(step, Batch).moves)
             found[step.id] = [
                 f"{s.move.name} cannot go from {s.move.source} to {s.move.target} any more: its copies have changed"
                 for s in now
@@ -192,7 +192,7 @@ def outdated(state: EsState, steps: Sequence[Step]) -> dict[str, list[str]]:
             size_bytes = sum(sizes.get((s.move.index, s.move.shard, s.move.source), 0) for s in now)
             found[step.id] += grown(sum(s.move.size_bytes for s in now), size_bytes)
         elif SET_THRESHOLD in step.acts and state.settings:
-            then = arguments_of(step, Threshold).previous
+            then = step_arguments(step, Threshold).previous
             value = getattr(state.settings, level_of(state.settings, THRESHOLD)).get(THRESHOLD)
             found[step.id] = [] if value == then else [f"{THRESHOLD} is {value or 'not set'} now"]
     return found
@@ -240,7 +240,7 @@ def obstacles(
     state: EsState, moves: Sequence[ShardMove], job: Collection[ShardMove], *, stays_from: float | None = None
 ) -> tuple[Reason, ...]:
     """Why a batch of moves must not go on now; none when it may. `job` are the moves of all batches."""
-    if missing := unread(state, NEEDED, "ES_MOVE_READING"):
+    if missing := unknown_reason(state, NEEDED, "ES_MOVE_READING"):
         return (missing,)
     left = [stand.move for stand in stands(state, moves) if stand.phase in ("waiting", "moving")]
     return (*_against(state, left, job), *_undone(state, stays_from)) if left else ()

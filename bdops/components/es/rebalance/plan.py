@@ -20,14 +20,14 @@ from bdops.components.es.rebalance.moves import ShardMove
 from bdops.components.es.rebalance.pools import Pool, pools
 from bdops.components.es.rebalance.weights import Factors, factors, left_alone_from
 from bdops.components.es.state import EsState
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 from bdops.errors import Refused
 from bdops.placement.approximate import propose_bytes
-from bdops.placement.domains import asked_band, domains
+from bdops.placement.domains import domains, requested_band
 from bdops.placement.figures import PlanFigures, loads_before, plan_figures, shares_of
 from bdops.placement.model import Bound, Layout, Request, Solution
 from bdops.placement.room import bytes_until
-from bdops.placement.rows import as_wide
+from bdops.placement.rows import pad_to_width
 
 FULL = "disk_threshold"
 """The cluster's rule that looks at the room on disks."""
@@ -111,14 +111,16 @@ def _held_by_watermark(plan: Plan) -> Iterator[str]:
         lacks = [found.after[m] + 1 < shares_of(pool.layout, request, m) for m in ("bytes", "count")]
         full = (lacks[0] | lacks[1]) & (ceiling - found.after["bytes"] < np.median(pool.layout.size_bytes))
         if names := [name for n, name in enumerate(pool.names) if full[n] and n not in pool.shut]:
-            yield f"the low watermark leaves no room for more on {listed(names, 3)}: make room there, and plan again"
+            yield (
+                f"the low watermark leaves no room for more on {format_list(names, 3)}: make room there, and plan again"
+            )
 
 
 def _with_what_stays_full(plan: Plan, every: Sequence[Pool], until: float) -> Plan:
     after = {pool.names: found.solution.copies for pool, found in plan.parts}
     notes = tuple(
         no_room(pool, until)
-        or f"{listed(full, 3)} cannot be brought below {100 * until:g}%: no shard that would help may leave"
+        or f"{format_list(full, 3)} cannot be brought below {100 * until:g}%: no shard that would help may leave"
         for pool in every
         if (full := too_full(pool, after.get(pool.names, pool.layout.copies), until))
     )
@@ -295,7 +297,7 @@ def _out_of_band(layout: Layout, request: Request) -> float:
     where, loads, far = domains(layout, request), loads_before(layout), 0.0
     for measure in request.balance:
         share = shares_of(layout, request, measure)
-        low, high = asked_band(request, measure, share, where.receivers)
+        low, high = requested_band(request, measure, share, where.receivers)
         away = np.maximum(np.maximum(loads[measure] - high, low - loads[measure]), 0.0)
         far += float((away / np.maximum(share, 1e-9))[where.receivers].sum())
     return far
@@ -317,7 +319,7 @@ def _moves(pool: Pool, found: PlanFigures) -> Iterator[ShardMove]:
     """Each copy that goes, with the node that gets it: those of a shard in the order of its copies."""
     layout = found.layout
     width = max(layout.copies.shape[1], found.solution.copies.shape[1])
-    old, new = as_wide(layout.copies, width), as_wide(found.solution.copies, width)
+    old, new = pad_to_width(layout.copies, width), pad_to_width(found.solution.copies, width)
     group = layout.group_of()
     for row in found.change.rows.tolist():
         before, after = ([n for n in copies[row].tolist() if n >= 0] for copies in (old, new))

@@ -20,16 +20,16 @@ from bdops.components.es.rebalance.takers import closed_to
 from bdops.components.es.shutdowns import heeded_shutdowns
 from bdops.components.es.state import EsState, Member, Shard
 from bdops.components.es.watermarks import heeded
-from bdops.core.gate import unread
-from bdops.core.units import listed, plural
+from bdops.core.gate import unknown_reason
+from bdops.core.units import format_list, plural
 from bdops.errors import StateUnknown
 from bdops.placement.figures import loads_before
-from bdops.placement.model import Layout, NodeColumns, Words
+from bdops.placement.model import Layout, NodeColumns, Terms
 
 READINGS = frozenset({"members", "servers", "shards", "indices", "settings", "sizes", "shutdowns"})
 """What is needed to know who holds what, and who may."""
 
-WORDS = Words(copies="copies", row="shard", rows="shards", group="index", groups="indices")
+WORDS = Terms(copies="copies", row="shard", rows="shards", group="index", groups="indices")
 _ANY = np.iinfo(np.int16).max
 _node = attrgetter("node")
 _ALIKE = 1.25
@@ -74,7 +74,7 @@ class Pool:
 
 def pools(state: EsState) -> tuple[Pool, ...]:
     """The pools in which there are bytes. Raises StateUnknown when it is not known who holds what."""
-    if missing := unread(state, sorted(READINGS - {"shutdowns"}), ""):
+    if missing := unknown_reason(state, sorted(READINGS - {"shutdowns"}), ""):
         raise StateUnknown(f"where the shards are is not known: {missing.harm}", where=f"{state.cluster}/es")
     sizes, rules = copy_sizes(state), Allocation(state)
     _, shards = settled_copies(state)
@@ -99,7 +99,7 @@ def _require_sizes(state: EsState, shards: Iterable[tuple[str, int]]) -> None:
     """A size that a node did not tell is not zero."""
     silent = {name: why for name, why in state.unread.items() if name.startswith("sizes/")}
     if silent and (lost := sorted(set(shards) - {(s.index, s.shard) for s in state.sizes or ()})):
-        names = listed((f"{index}[{number}]" for index, number in lost), 3)
+        names = format_list((f"{index}[{number}]" for index, number in lost), 3)
         raise StateUnknown(
             f"the sizes of {plural(len(lost), 'shard')} are not known ({names}): {next(iter(silent.values()))}",
             where=next(iter(silent)),
@@ -112,7 +112,7 @@ def _require_disks(state: EsState, names: Collection[str]) -> None:
     told = {s.name for s in state.servers or () if any(d.total_bytes for d in s.disks or ())} & set(names)
     if told and (silent := sorted(set(names) - told)):
         raise StateUnknown(
-            f"how large the disks of {listed(silent, 3)} are is not known, and shares go by that",
+            f"how large the disks of {format_list(silent, 3)} are is not known, and shares go by that",
             where=f"{state.cluster}/es",
             hint="bdops es nodes",
         )

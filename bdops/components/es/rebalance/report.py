@@ -16,7 +16,7 @@ from bdops.components.es.state import EsState
 from bdops.components.es.watermarks import heeded
 from bdops.core.result import Column, Report, Table
 from bdops.core.units import format_duration, format_size, plural
-from bdops.placement.figures import PlanFigures, gap, gap_in_words, peak_bytes
+from bdops.placement.figures import PlanFigures, format_gap, gap, peak_bytes
 
 
 def plan_report(plan: Plan, state: EsState, *, keep: bool, moves: bool = False, notes: Sequence[str] = ()) -> Report:
@@ -39,7 +39,7 @@ def plan_report(plan: Plan, state: EsState, *, keep: bool, moves: bool = False, 
     }
     writes = any(p.measure == "bytes-in" for p in parts)
     if copies and not writes:
-        facts |= {"proven bound": format_size(bound), "above the bound": gap_in_words(above, optimal=optimal)}
+        facts |= {"proven bound": format_size(bound), "above the bound": format_gap(above, optimal=optimal)}
     if parts:
         what = "of the write load" if writes else "of the bytes"
         facts["furthest from its share"] = f"{_worst(parts, after=False):.1%} {what} -> {_worst(parts, after=True):.1%}"

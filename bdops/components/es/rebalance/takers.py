@@ -12,7 +12,7 @@ from bdops.components.es.standing import ages, holds_data, roles
 from bdops.components.es.state import EsState
 from bdops.components.es.watermarks import heeded
 from bdops.core.indexes import per_state
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 
 @per_state
@@ -57,7 +57,7 @@ def of_no_index(state: EsState) -> Iterator[str]:
     idle = sorted(empty.difference(*{movement.rules.places(s.index) for s in placed}))
     if idle and placed and (no := movement.answers(placed[0], idle[:1]).get(idle[0])):
         yield (
-            f"no index may lie on {listed(idle, 3)}, which {'is' if len(idle) == 1 else 'are'} empty and left out "
+            f"no index may lie on {format_list(idle, 3)}, which {'is' if len(idle) == 1 else 'are'} empty and left out "
             f"here; {placed[0].index} may not, as {no.why}"
         )
 

@@ -32,7 +32,7 @@ from bdops.components.es.state import EsState
 from bdops.components.es.staying import held_by_snapshot
 from bdops.core.indexes import group_by, per_state
 from bdops.core.result import Column, Report, Table
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 from bdops.placement.domains import domains, even_shares
 from bdops.placement.model import Request
 
@@ -86,7 +86,7 @@ def why_uneven(state: EsState, undesired: Mapping[str, int] | None) -> Report:
         else plural(sum(undesired.values()), "copy", "copies"),
     }
     if off := [f"{left.name} of {left.object} is {left.value}" for left in switched_off(state)]:
-        facts["switched off"] = listed(off, 4)
+        facts["switched off"] = format_list(off, 4)
     if moving := _on_their_way(state):
         facts["on their way"] = moving
     if failed := _failed_moves(state):
@@ -99,7 +99,7 @@ def why_uneven(state: EsState, undesired: Mapping[str, int] | None) -> Report:
         )
         if is_opensearch(state) and all(_no_place_for_primaries(state, name, pool) for name, pool, _ in primaries):
             cure = _REPLICAS_IN_THE_WAY
-        who = listed((text for *_, text in primaries), 3)
+        who = format_list((text for *_, text in primaries), 3)
         facts["primaries"] = f"{who}. That costs no disk, but updates and recoveries work there. {cure}"
     if together := crowded(state, [row["node"] for row in rows], times=1.5, over=2):
         facts["new shards"] = together
@@ -130,7 +130,7 @@ def why_uneven(state: EsState, undesired: Mapping[str, int] | None) -> Report:
         besides.append(f"{zones.summary} (ES_SHARD_SKEW)")
     known = roles(state)
     if away := [name for name in missing_nodes(state) if holds_data(known[name])]:
-        besides.append(f"{listed(away, 3)} {'is' if len(away) == 1 else 'are'} not in the cluster: see ES_NODES")
+        besides.append(f"{format_list(away, 3)} {'is' if len(away) == 1 else 'are'} not in the cluster: see ES_NODES")
     return Report(
         summary="; ".join([summary, *besides]),
         facts=facts,
@@ -151,7 +151,7 @@ def _by_rules(
         yield too_much
     for why in dict.fromkeys(passed.values()):
         names = [name for name in passed if passed[name] == why]
-        yield f"{listed(names, 3)} {'takes' if len(names) == 1 else 'take'} no shards: {why}"
+        yield f"{format_list(names, 3)} {'takes' if len(names) == 1 else 'take'} no shards: {why}"
     heavy = [
         name
         for pool in found
@@ -184,7 +184,7 @@ def _by_rules(
             )
         if shut := sorted(pool.names[n] for n in pool.shut):
             yield (
-                f"{listed(shut, 3)} {'is' if len(shut) == 1 else 'are'} to be emptied, and left out here: "
+                f"{format_list(shut, 3)} {'is' if len(shut) == 1 else 'are'} to be emptied, and left out here: "
                 "see ES_ALLOCATION_EXCLUDES in `bdops es check`"
             )
 
@@ -244,7 +244,7 @@ def _by_filters(state: EsState, found: Iterable[Pool]) -> Iterator[str]:
     filtered = sum(size for (index, _), size in sizes.items() if filters.get(index))
     if free and max(free) - min(free) > ZONES_APART and filtered > FILTERED * sum(sizes.values()):
         counted = Counter(rule for rules in filters.values() for rule in rules).most_common()
-        named = listed((f"{rule} on {plural(count, 'index', 'indices')}" for rule, count in counted), 2)
+        named = format_list((f"{rule} on {plural(count, 'index', 'indices')}" for rule, count in counted), 2)
         yield f"filters say which nodes may hold what ({named}), and no move evens disks out against them"
     rules = Allocation(state)
     places = cache(rules.places)
@@ -252,7 +252,7 @@ def _by_filters(state: EsState, found: Iterable[Pool]) -> Iterator[str]:
     if astray := [s.index for s in placed if s.node not in places(s.index)]:
         yield (
             f"{plural(len(astray), 'copy is on a node', 'copies are on nodes')} that the index's tier or filter rules "
-            f"out ({listed(sorted(set(astray)), 3)}), and may be missing from these figures"
+            f"out ({format_list(sorted(set(astray)), 3)}), and may be missing from these figures"
         )
 
 
@@ -333,7 +333,8 @@ def _larger_copies(state: EsState) -> str | None:
     if not nodes:
         return None
     return (
-        f"the same shards take less room elsewhere than on {listed(nodes, 3)}. A merge that runs, deleted documents, "
+        f"the same shards take less room elsewhere than on {format_list(nodes, 3)}. A merge that runs, "
+        f"deleted documents, "
         "or files that a scroll or a snapshot holds do that: compare the copies (`GET _cat/segments/INDEX?v`) before "
         "you move any. The bytes below count each shard as its largest copy"
     )
@@ -431,7 +432,7 @@ def _on_their_way(state: EsState) -> str | None:
         text += f". Does that never end? {AT_ONCE} is {most}, which causes needless moves: set it to `null`"
     elif both := sorted({s.node for s in state.shards or () if s.relocating_to and s.node in coming and s.node}):
         text += (
-            f". {listed(both, 3)} both {'gives and takes' if len(both) == 1 else 'give and take'}: each index is "
+            f". {format_list(both, 3)} both {'gives and takes' if len(both) == 1 else 'give and take'}: each index is "
             "evened out too, so even nodes swap copies. So do plans of `bdops es rebalance`. Does it never end? "
             f"Raise `cluster.routing.allocation.balance.threshold` (now {factors(state.settings).threshold:g}). "
             "Moves that a watermark or a filter forces go on"
@@ -449,11 +450,11 @@ def _on_their_way(state: EsState) -> str | None:
 def _failed_moves(state: EsState) -> str | None:
     """Moves that fail again and again; where that is not told, how to see it."""
     if failing := failing_moves(state):
-        return f"{listed((f'{s.name} {s.failed_moves} times' for s in failing), 3)}: {AFTER_FAILED_MOVES}"
+        return f"{format_list((f'{s.name} {s.failed_moves} times' for s in failing), 3)}: {AFTER_FAILED_MOVES}"
     if untold := sorted({s.relocating_to for s in state.shards or () if s.relocating_to and s.failed_moves is None}):
         return (
             "not told by this version. Do the same moves begin again and again? Then see the log of "
-            f"{listed(untold, 3)}: `bdops es log`"
+            f"{format_list(untold, 3)}: `bdops es log`"
         )
     return None
 

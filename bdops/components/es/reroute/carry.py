@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es import parse
 from bdops.components.es.client import Node
 from bdops.components.es.rebalance.requests import reroute
@@ -17,11 +17,11 @@ from bdops.components.es.reroute.orders import CANCEL, EMPTY, RETRY, STALE, Orde
 from bdops.components.es.standing import holds_data, roles
 from bdops.components.es.state import EsState, Shard
 from bdops.components.es.suggestions import why_command
-from bdops.core.actor import Act, ActContext
-from bdops.core.gate import Reason, unread
-from bdops.core.pace import Pace
+from bdops.core.actor import Action, ActionContext
+from bdops.core.gate import Reason, unknown_reason
+from bdops.core.pace import Rate
 from bdops.core.plan import Step
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import OperationFailed, StateUnknown
 
 CALL_S = 20.0
@@ -40,13 +40,13 @@ class Rerouter:
     read: Callable[[], EsState]
     entry: Callable[[], Node]
 
-    def act(self, name: str) -> Act:
-        return Act(self._retry if name == RETRY else partial(self._order, name))
+    def act(self, name: str) -> Action:
+        return Action(self._retry if name == RETRY else partial(self._order, name))
 
     def obstacles(self, step: Step) -> tuple[Reason, ...]:
         """Why a step must not be carried out now, by a fresh reading and the cluster's own word. Raises BdopsError."""
         state, act = self.read(), step.acts[-1]
-        if missing := unread(state, orders.NEEDED, "ES_REROUTE_READING"):
+        if missing := unknown_reason(state, orders.NEEDED, "ES_REROUTE_READING"):
             return (missing,)
         recoveries = Recoveries(self.entry)
         if act == RETRY:
@@ -54,7 +54,7 @@ class Rerouter:
             asked = failed if len(failed) <= _EXPLAINED else []
             nodes = [m.name for m in state.members or () if holds_data(known[m.name])]
             return orders.against_retry([parse.explanation(recoveries.explained(s)) for s in asked], nodes)
-        order = arguments_of(step, Order)
+        order = step_arguments(step, Order)
         copy = _meant(state, act, order)
         if copy is None:
             return ()
@@ -77,8 +77,8 @@ class Rerouter:
             return e.message
         return no and ": ".join(no)
 
-    def _order(self, act: str, step: Step, context: ActContext) -> None:
-        order, state = arguments_of(step, Order), self.read()
+    def _order(self, act: str, step: Step, context: ActionContext) -> None:
+        order, state = step_arguments(step, Order), self.read()
         if state.shards is None:
             raise StateUnknown(f"the routing table cannot be read: {state.unread.get('shards', 'no answer')}")
         if _meant(state, act, order) is None:
@@ -90,13 +90,13 @@ class Rerouter:
         if act != CANCEL:
             self._await_started({order.name: 1}, context)
 
-    def _retry(self, step: Step, context: ActContext) -> None:
+    def _retry(self, step: Step, context: ActionContext) -> None:
         self.entry().calls(timeout_s=CALL_S).cluster.reroute(retry_failed=True, filter_path=["acknowledged"])
-        self._await_started(arguments_of(step, Retry).started, context)
+        self._await_started(step_arguments(step, Retry).started, context)
 
-    def _await_started(self, wanted: Mapping[str, int], context: ActContext) -> None:
+    def _await_started(self, wanted: Mapping[str, int], context: ActionContext) -> None:
         """Until each shard has so many started copies, or all that it has. Raises OperationFailed with the cause."""
-        pace = Pace(STALLED_S)
+        pace = Rate(STALLED_S)
         read = watching(self.read)
         while True:
             state = read()
@@ -110,7 +110,7 @@ class Rerouter:
                 return
             # A copy may have to wait for its turn behind others.
             at_work = state.shards is None or any(s.state in ("INITIALIZING", "RELOCATING") for s in state.shards)
-            if pace.stands_still(len(left), at_work=at_work):
+            if pace.is_stalled(len(left), at_work=at_work):
                 lost = left[0].unassigned
                 failure = lost.details if lost and lost.failed_attempts else None
                 cause = f"{left[0].name}: {failure}" if failure else Recoveries(self.entry).why(left[0])
@@ -119,7 +119,7 @@ class Rerouter:
                     hint=f"Fix the cause that `{why_command(left[0].index)}` shows.",
                     code="ES_REROUTE_NOT_STARTED",
                 )
-            names = listed((s.name for s in left), 3)
+            names = format_list((s.name for s in left), 3)
             context.waiting(f"{names} to start{pace.words}" if left else "the routing table to be readable")
             context.wait(INTERVAL_S)
 

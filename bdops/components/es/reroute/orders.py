@@ -21,10 +21,10 @@ from bdops.components.es.rebalance.moves import ShardMove
 from bdops.components.es.standing import holds_data, roles
 from bdops.components.es.state import EsState, Explanation, Shard
 from bdops.components.es.suggestions import why_command
-from bdops.core.gate import Permission, Reason, unread
+from bdops.core.gate import Permission, Reason, unknown_reason
 from bdops.core.plan import GATE, Target
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import Refused, StateUnknown, UsageError
 
 RETRY, CANCEL, STALE, EMPTY = ACTS = ("retry-failed", "cancel", "allocate-stale", "allocate-empty")
@@ -106,7 +106,7 @@ def member(state: EsState, word: str) -> str:
     there = [m.name for m in state.members or ()]
     name = word if word in there else next((n.name for n in state.expected or () if word in (n.host, n.instance)), word)
     if name not in there:
-        raise UsageError(f"{word} is not in the cluster", hint=f"its nodes are {listed(sorted(there))}")
+        raise UsageError(f"{word} is not in the cluster", hint=f"its nodes are {format_list(sorted(there))}")
     return name
 
 
@@ -118,11 +118,11 @@ def the_one(state: EsState, word: str | None, nodes: Sequence[str], what: str, o
     if not nodes:
         raise UsageError(f"no node {what}", hint="bdops es shards --index INDEX")
     said = f"{name} is no node that {what}" if name else f"more than one node {what}"
-    raise UsageError(said, hint=f"{option} with one of {listed(sorted(nodes))}")
+    raise UsageError(said, hint=f"{option} with one of {format_list(sorted(nodes))}")
 
 
 def _require(state: EsState) -> None:
-    if missing := unread(state, NEEDED, "ES_REROUTE_READING"):
+    if missing := unknown_reason(state, NEEDED, "ES_REROUTE_READING"):
         raise StateUnknown(f"where the shards are is not known: {missing.harm}", hint="bdops es status")
 
 
@@ -169,7 +169,7 @@ def retry_target(state: EsState) -> Target:
     _require(state)
     again, there = failed(state), started(state)
     wanted = {name: there[name] + n for name, n in Counter(f"{s.index}[{s.shard}]" for s in again).items()}
-    names = listed((s.name for s in again), 4)
+    names = format_list((s.name for s in again), 4)
     return Target(
         name=f"{state.cluster}/es {RETRY}",
         acts=(GATE, RETRY),
@@ -196,7 +196,7 @@ def loss(state: EsState, act: str, order: Order, found: Stores) -> str:
         else f"All that was written to {order.name} ({part}) since the copy on {order.node} fell behind is lost. "
         "Elasticsearch does not tell how much that is"
     )
-    deleted = f" What is left of it on {listed(sorted(others))} is deleted." if others else ""
+    deleted = f" What is left of it on {format_list(sorted(others))} is deleted." if others else ""
     return f"{what}.{deleted} {_snapshot(state, order.index)}"
 
 
@@ -232,7 +232,7 @@ def against_retry(explained: Sequence[Explanation], nodes: Sequence[str]) -> tup
     rules = [[d for d in e.decisions if d.decider != "max_retry" and d.decision == "NO"] for e in explained]
     if not explained or not nodes or not all({d.node for d in found} >= set(nodes) for found in rules):
         return ()
-    harm = "no node may take it: " + listed((f"{d.node}: {d.decider}: {d.explanation}" for d in rules[0]), 2)
+    harm = "no node may take it: " + format_list((f"{d.node}: {d.decider}: {d.explanation}" for d in rules[0]), 2)
     return (reason("ES_REROUTE_REFUSED", [f"{e.index}[{e.shard}]" for e in explained], harm, acceptable=True),)
 
 
@@ -258,7 +258,7 @@ def against_loss(state: EsState, act: str, primary: Shard, found: Stores) -> Ite
         # A copy that is in sync and fails at each start, as for a damaged translog, may never be of use.
         hopeless = lost is not None and lost.failed_attempts >= MAX_RETRIES
         step = "mend why it fails, then `bdops es reroute retry-failed`" if hopeless else "see what keeps it"
-        harm = f"{listed(found.good)} has a good copy: {step} (`{why_command(primary.index)}`)"
+        harm = f"{format_list(found.good)} has a good copy: {step} (`{why_command(primary.index)}`)"
         yield reason("ES_REROUTE_NOT_LOST", name, harm, acceptable=hopeless)
     elif found.verdict != "no_valid_shard_copy":
         harm = f"it is new, or is being restored, and waits for a node: `{why_command(primary.index)}`"

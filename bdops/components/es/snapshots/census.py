@@ -17,8 +17,8 @@ from typing import Any
 
 from bdops.components.es.snapshots import parse
 from bdops.components.es.snapshots.indices import LiveIndex
-from bdops.snapshots.census import Census, Measure, is_refilled, token_of
-from bdops.snapshots.record import SnapshotRecord, in_order
+from bdops.snapshots.census import Measurement, Measurements, is_refilled, short_digest
+from bdops.snapshots.record import SnapshotRecord, oldest_first
 
 CLOCK_LAG = timedelta(seconds=1)
 """Snapshots are dated by a cached clock (`thread_pool.estimated_time_interval`)."""
@@ -55,14 +55,14 @@ def deletes_marks(
     A counter starts at 0 again when its shard is opened on a node.
     """
     marks, left, counters = parse.marks_by_snapshot(answer), {name for name, n in deletes.items() if n}, {}
-    for earlier in (r for r in reversed(in_order(known)) if left and r.good and r.id != record.id):
+    for earlier in (r for r in reversed(oldest_first(known)) if left and r.good and r.id != record.id):
         counted, before = _unpacked(earlier, marks.get(earlier.id, {})), _counters(marks.get(earlier.id, {}))
         for name in left.intersection(counted):
-            documents, then = counted[name][1], abs(before.get(token_of(name), 0))
+            documents, then = counted[name][1], abs(before.get(short_digest(name), 0))
             since = deletes[name] - then if deletes[name] >= then else deletes[name]
             counters[name] = -deletes[name] if is_refilled(documents, (documents or 0) - since) else deletes[name]
         left -= counted.keys()
-    entries = sorted((token_of(name), counters.get(name, count)) for name, count in deletes.items() if count)
+    entries = sorted((short_digest(name), counters.get(name, count)) for name, count in deletes.items() if count)
     for number, first in enumerate(range(0, len(entries), DELETES_PER_MARK), 1):
         yield {"kind": f"{DELETES}-{number}", "counters": dict(entries[first : first + DELETES_PER_MARK])}
 
@@ -74,7 +74,7 @@ def _counters(marks: Mapping[str, Mapping[str, Any]]) -> dict[str, int]:
 
 def censuses(
     records: Sequence[SnapshotRecord], answer: Mapping[str, Any], live: Mapping[str, LiveIndex]
-) -> dict[str, Census]:
+) -> dict[str, Measurements]:
     """Measure snapshots, the oldest first, from a listing with `index_details`.
 
     A snapshot that bdops has not counted is judged by its size, and by whether it is older than the live index.
@@ -89,14 +89,16 @@ def censuses(
         for name in parse.whole_ones(record, _indices(record)):
             identity, count = counted.get(name, (None, None))
             thing, internal = f"index {name}", parse.is_internal(name)
-            refilled = bool(counters) and counters.get(token_of(name), 0) < 0
-            measures.append(Measure(thing, "documents", count, identity, part=internal, thing=name, refilled=refilled))
+            refilled = bool(counters) and counters.get(short_digest(name), 0) < 0
+            measures.append(
+                Measurement(thing, "documents", count, identity, part=internal, thing=name, refilled=refilled)
+            )
             if count is None or name in uncounted:
                 size = details.get(record.id, {}).get(name, {}).get("size_in_bytes")
                 incarnation = _incarnation(record, live.get(name))
-                measures.append(Measure(thing, "bytes", size, incarnation, part=internal, rough=True, thing=name))
+                measures.append(Measurement(thing, "bytes", size, incarnation, part=internal, rough=True, thing=name))
             (uncounted.add if count is None else uncounted.discard)(name)
-        found[record.id] = Census(measures)
+        found[record.id] = Measurements(measures)
     return found
 
 

@@ -15,8 +15,8 @@ from bdops.arguments import as_json
 from bdops.components.es.snapshots import parse
 from bdops.components.es.snapshots.restore import Beside
 from bdops.core.plan import Target
-from bdops.core.units import format_size, listed
-from bdops.snapshots.record import CLEAN_UP, DRILL, Reliance, SnapshotRecord
+from bdops.core.units import format_list, format_size
+from bdops.snapshots.record import CLEAN_UP, RESTORE_TEST, Reliance, SnapshotRecord
 
 BATCH_BYTES, BATCH_SHARDS = 20 << 30, 50
 """The limits of what is restored at a time. A larger index is restored alone."""
@@ -103,9 +103,9 @@ def _target(kept: SnapshotRecord, indices: list[str], files: Mapping[str, Files]
     size = format_size(sum(files[name].size_bytes for name in indices)) if known else "size unknown"
     return Target(
         name=f"{kept.id} (restore test {number})",
-        acts=(DRILL, CLEAN_UP),
+        acts=(RESTORE_TEST, CLEAN_UP),
         role="backup",
-        note=f"a temporary copy of {listed(indices, 3)} ({size}) confirms this snapshot",
+        note=f"a temporary copy of {format_list(indices, 3)} ({size}) confirms this snapshot",
         args=as_json(args),
     )
 

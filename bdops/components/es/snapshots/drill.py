@@ -10,8 +10,8 @@ from bdops.components.es.client import Node
 from bdops.components.es.names import escape
 from bdops.components.es.snapshots.indices import CALL_S, live_indices
 from bdops.components.es.snapshots.restore import Beside, targets_of
-from bdops.core.actor import DONE, ActContext, Progress, pending
-from bdops.core.units import listed, plural
+from bdops.core.actor import DONE, ActionContext, Progress, pending
+from bdops.core.units import format_list, plural
 from bdops.errors import OperationFailed
 
 SAMPLE = 20
@@ -48,7 +48,7 @@ class Comparison:
         )
 
 
-def compare(node: Node, drilled: Beside, context: ActContext) -> None:
+def compare(node: Node, drilled: Beside, context: ActionContext) -> None:
     """Count and sample what was restored against what lives. Raises OperationFailed when it is not the same."""
     total = Comparison()
     live = live_indices(node, drilled.indices)
@@ -66,7 +66,7 @@ def compare(node: Node, drilled: Beside, context: ActContext) -> None:
     context.say(f"compared {plural(len(drilled.indices), 'index', 'indices')}: {total}")
     if total.differ:
         raise OperationFailed(
-            f"{plural(len(total.differ), 'document')} of the restored copy differ: {listed(total.differ, 4)}",
+            f"{plural(len(total.differ), 'document')} of the restored copy differ: {format_list(total.differ, 4)}",
             where=drilled.id,
             code="DRILL_DIFFERS",
         )

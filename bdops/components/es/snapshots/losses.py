@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.client import Node
 from bdops.components.es.snapshots import policies
 from bdops.components.es.snapshots.global_state import read_global_state
@@ -16,7 +16,7 @@ from bdops.components.es.snapshots.vault import GLOBAL, EsVault, NewSnapshot
 from bdops.core.loss import Loss, LossQuery
 from bdops.core.plan import Step
 from bdops.snapshots.record import CREATE
-from bdops.snapshots.resuming import NOT_SAVED, saved_for
+from bdops.snapshots.resuming import NOT_SAVED, pre_restore_reason
 
 
 def restore_losses(vault: EsVault, query: LossQuery) -> Iterator[Loss]:
@@ -32,8 +32,8 @@ def restore_losses(vault: EsVault, query: LossQuery) -> Iterator[Loss]:
 
 
 def _safety_snapshot(job: Sequence[Step], restored: str) -> NewSnapshot | None:
-    created = (arguments_of(step, NewSnapshot) for step in job if step.component == "es" and CREATE in step.acts)
-    return next((snapshot for snapshot in created if snapshot.reason == saved_for(restored)), None)
+    created = (step_arguments(step, NewSnapshot) for step in job if step.component == "es" and CREATE in step.acts)
+    return next((snapshot for snapshot in created if snapshot.reason == pre_restore_reason(restored)), None)
 
 
 def _overwritten(node: Node, wanted: Over, saved: NewSnapshot | None) -> Iterator[Loss]:

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TypeVar
 
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.units import format_duration, format_size, plural
 from bdops.errors import Unreachable
 
@@ -17,7 +17,7 @@ LOST_S = 60.0
 """So long a cluster may be without an answer (a node dies, a master is elected) while it copies all the same."""
 
 
-def seen(read: Callable[[], T], context: ActContext) -> T:
+def seen(read: Callable[[], T], context: ActionContext) -> T:
     """What is read, which is tried again while nothing answers. Raises Unreachable after `LOST_S`."""
     deadline = time.monotonic() + LOST_S
     while True:

@@ -22,9 +22,9 @@ from bdops.snapshots.record import (
     SnapshotRecord,
     Status,
     content_of,
-    limits_of,
     newest_with,
     not_among,
+    restore_test_limits,
     with_mark,
 )
 from bdops.snapshots.targets import find_good
@@ -335,8 +335,8 @@ def _record(repository: str, body: Mapping[str, Any], marks: Mapping[str, Mappin
         proof=proof.get("how"),
         failed_drill=failed.get("error"),
         failed_drill_at=datetime.fromisoformat(failed["at"]) if failed.get("at") else None,
-        proved_limits=limits_of(proof),
-        failed_limits=limits_of(failed),
+        proved_limits=restore_test_limits(proof),
+        failed_limits=restore_test_limits(failed),
         released=tuple(marks.get("released", {}).get("released", "").split()),
         sequence=marks.get(f"{CONTENTS}-1", {}).get("sequence"),
     )

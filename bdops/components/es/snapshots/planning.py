@@ -24,12 +24,12 @@ from bdops.components.es.snapshots.restore import Beside, GlobalState
 from bdops.components.es.snapshots.vault import EsVault, NewSnapshot, safety_snapshot
 from bdops.core.plan import GATE, Target
 from bdops.core.shell import command
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import Refused, UsageError
-from bdops.snapshots.arguments import OfSnapshot
-from bdops.snapshots.planning import Occasion, Proposal, creation
-from bdops.snapshots.record import SnapshotRecord, Vault
-from bdops.snapshots.targets import create_target, drill_target, find_good, restore_target
+from bdops.snapshots.arguments import SnapshotArgs
+from bdops.snapshots.planning import Proposal, RequestInfo, plan_creation
+from bdops.snapshots.record import Repository, SnapshotRecord
+from bdops.snapshots.targets import create_target, find_good, restore_target, restore_test_target
 
 RESTORED = "restored-"
 """What the names of indices begin with that are restored beside those that live."""
@@ -77,14 +77,20 @@ def checked_name(name: str) -> str:
 
 
 def create(
-    vault: Vault, id: str, index: Sequence[str] | None, asked: Occasion, *, global_state: bool, allow_partial: bool
+    vault: Repository,
+    id: str,
+    index: Sequence[str] | None,
+    asked: RequestInfo,
+    *,
+    global_state: bool,
+    allow_partial: bool,
 ) -> Proposal:
     """Make a snapshot of all indices or of some. Raises Refused when there is one of that name."""
     words = index or ["*"]
     ours = {"by": asked.by, "reason": asked.reason, "partial_allowed": allow_partial}
     body = parse.create_body(words, ours, global_state=global_state, partial=allow_partial)
     args = NewSnapshot(id=id, destination=vault.destination, by=asked.by, reason=asked.reason, body=body)
-    return creation(vault, args, f"{', '.join(words)} to {vault.destination}")
+    return plan_creation(vault, args, f"{', '.join(words)} to {vault.destination}")
 
 
 def wish_of(
@@ -120,15 +126,17 @@ def pick(known: Iterable[SnapshotRecord], id: str | None, patterns: Sequence[str
     indices = parse.indices_of(record)
     notes = []
     if id is None and patterns and (others := parse.left_behind(record, known, patterns)):
-        notes.append(f"from {record.id}, which has no {listed(others, 4)}; other snapshots have")
+        notes.append(f"from {record.id}, which has no {format_list(others, 4)}; other snapshots have")
     for pattern in patterns or ():
         if not any(parse.asked_for(i, [pattern.removeprefix("-")]) for i in indices):
-            raise UsageError(f"--index {pattern}: {record.id} has none like that", hint=f"it has {listed(indices, 6)}")
+            raise UsageError(
+                f"--index {pattern}: {record.id} has none like that", hint=f"it has {format_list(indices, 6)}"
+            )
     if own := parse.kept_out(record, patterns):
         taking = command("--index", own[0])
-        notes.append(f"without {listed(own, 4)}, which the servers made for themselves: {taking} takes it")
+        notes.append(f"without {format_list(own, 4)}, which the servers made for themselves: {taking} takes it")
     if not (found := [i for i in indices if parse.asked_for(i, patterns) and i not in own]):
-        raise UsageError(f"{record.id} has no index that is asked for", hint=f"it has {listed(indices, 6)}")
+        raise UsageError(f"{record.id} has no index that is asked for", hint=f"it has {format_list(indices, 6)}")
     return Picked(record, found, tuple(notes))
 
 
@@ -143,10 +151,10 @@ def drill(vault: EsVault, id: str | None, patterns: Sequence[str] | None, at: da
     every = set(parse.whole_ones(picked.record, parse.indices_of(picked.record)))
     left_out = every.difference(parse.kept_out(picked.record, None), indices)
     limits = (command("--index", *sorted(patterns or ())),) if left_out else ()
-    return Proposal((drill_target(picked.record, args, note, at, limits=limits),), picked.notes)
+    return Proposal((restore_test_target(picked.record, args, note, at, limits=limits),), picked.notes)
 
 
-def restore(vault: EsVault, cluster: str, wish: Wish, asked: Occasion, accepted: Collection[str] = ()) -> Proposal:
+def restore(vault: EsVault, cluster: str, wish: Wish, asked: RequestInfo, accepted: Collection[str] = ()) -> Proposal:
     """Restore what is wished for. Raises UsageError, and Refused where it must not be."""
     known = vault.records()
     if wish.prefix is not None:
@@ -175,14 +183,14 @@ def beside(picked: Picked, prefix: str, live: Collection[str]) -> Proposal:
     # A job takes what is there under these names for what it has restored.
     if there := sorted(live):
         raise Refused(
-            f"there is {listed(there, 6)} already: nothing is restored over what lives",
+            f"there is {format_list(there, 6)} already: nothing is restored over what lives",
             hint="--rename another prefix. Only if nobody needs what is there, which is lost: delete it, or restore "
             "over it by --into-place",
             code="INDEX_EXISTS",
         )
     note = f"{len(picked.indices)} indices as {prefix}..."
     if half := _not_whole(picked):
-        note += f"; not all shards are in the snapshot, and the others are made empty: {listed(half, 6)}"
+        note += f"; not all shards are in the snapshot, and the others are made empty: {format_list(half, 6)}"
     return Proposal((restore_target(picked.beside(prefix, picked.indices), note),), picked.notes)
 
 
@@ -190,7 +198,7 @@ def require_all_shards(picked: Picked) -> None:
     """Raise Refused if the snapshot lacks shards of an index. Elasticsearch would restore them empty, and green."""
     if half := _not_whole(picked):
         raise Refused(
-            f"{picked.record.id} lacks shards of {listed(half, 6)}, which would be restored empty",
+            f"{picked.record.id} lacks shards of {format_list(half, 6)}, which would be restored empty",
             hint=f"Choose another snapshot, or restore the shards that it has with `--accept-risk {PARTIAL}`.",
             code=PARTIAL,
         )
@@ -203,7 +211,7 @@ def require_whole(picked: Picked) -> None:
     """
     if half := _not_whole(picked):
         raise UsageError(
-            f"{picked.record.id} is {picked.record.status}, and has not all shards of {listed(half, 6)}",
+            f"{picked.record.id} is {picked.record.status}, and has not all shards of {format_list(half, 6)}",
             hint=f"Leave it out with `{command('--index', f'-{half[0]}')}`, or restore it without --into-place.",
         )
     require_no_data_stream(picked.indices)
@@ -250,12 +258,12 @@ def index_part(picked: Picked, found: Replacement, *, saved_as: str | None = Non
     )
 
 
-def _safety_name(cluster: str, asked: Occasion) -> str:
+def _safety_name(cluster: str, asked: RequestInfo) -> str:
     return asked.dated(f"{cluster}-before").lower()
 
 
 def replacing(
-    record: SnapshotRecord, parts: Sequence[Part], cluster: str, asked: Occasion, *, global_state: bool
+    record: SnapshotRecord, parts: Sequence[Part], cluster: str, asked: RequestInfo, *, global_state: bool
 ) -> Proposal:
     """What is there is kept first; then the global state, which indices may need; then the indices. Pure."""
     targets = [part.target for part in parts]
@@ -263,7 +271,7 @@ def replacing(
     if kept or global_state:
         args = safety_snapshot(
             _safety_name(cluster, asked),
-            OfSnapshot(id=record.id, destination=record.destination),
+            SnapshotArgs(id=record.id, destination=record.destination),
             kept,
             by=asked.by,
             global_state=global_state,

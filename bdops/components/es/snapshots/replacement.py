@@ -13,7 +13,7 @@ from bdops.components.es.snapshots.parse import BACKING, IndexSize
 from bdops.components.es.snapshots.placement import kept_settings
 from bdops.components.es.snapshots.restore import Over
 from bdops.components.es.standing import numbers
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import Refused
 from bdops.snapshots.record import SnapshotRecord
 
@@ -107,7 +107,7 @@ def policy_notes(found: Replacement) -> list[str]:
     return [
         "indices are restored without their lifecycle policy, which could delete them at once",
         *(
-            f"lifecycle policy {policy} stops managing {listed(names, 4)}. Set `index.lifecycle.name` after the "
+            f"lifecycle policy {policy} stops managing {format_list(names, 4)}. Set `index.lifecycle.name` after the "
             "restore if it should roll them over and delete them"
             for policy, names in sorted(by_policy.items())
         ),
@@ -171,7 +171,7 @@ def require_no_data_stream(indices: Sequence[str]) -> None:
     """Raises Refused: the indices behind a data stream are the stream's, and are restored with it."""
     if behind := [name for name in indices if name.startswith(BACKING)]:
         raise Refused(
-            f"{listed(behind, 4)}: behind a data stream, which is not restored into place",
+            f"{format_list(behind, 4)}: behind a data stream, which is not restored into place",
             hint="--index '-.ds-*' leaves them out; without --into-place they are restored beside",
             code="DATA_STREAM",
         )

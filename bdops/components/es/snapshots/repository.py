@@ -11,10 +11,10 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.es.client import Node
 from bdops.components.es.snapshot_failures import mended_by
-from bdops.core.actor import DONE, Act, ActContext, Progress, pending
+from bdops.core.actor import DONE, Action, ActionContext, Progress, pending
 from bdops.core.plan import Target
 from bdops.core.redaction import redact_setting
 from bdops.core.result import Column, Report, Table
@@ -164,15 +164,15 @@ def clean_up_target(name: str) -> Target:
     return Target(name=name, acts=(CLEAN_UP_REPOSITORY,), role="repository", note=note, args=args)
 
 
-def act(entry: Callable[[], Node], name: str) -> Act:
+def act(entry: Callable[[], Node], name: str) -> Action:
     """One of ACTS. `entry` gives a node that answers and knows a master."""
     acts = {
-        REGISTER: Act(
-            lambda step, _: _register(entry(), arguments_of(step, Registration)),
-            lambda state, step, baseline: _is_registered(entry(), arguments_of(step, Registration)),
-            abandon=lambda step: put_back(entry(), arguments_of(step, Registration)),
+        REGISTER: Action(
+            lambda step, _: _register(entry(), step_arguments(step, Registration)),
+            lambda state, step, baseline: _is_registered(entry(), step_arguments(step, Registration)),
+            abandon=lambda step: put_back(entry(), step_arguments(step, Registration)),
         ),
-        CLEAN_UP_REPOSITORY: Act(lambda step, context: _clean_up(entry(), arguments_of(step, CleanUp), context)),
+        CLEAN_UP_REPOSITORY: Action(lambda step, context: _clean_up(entry(), step_arguments(step, CleanUp), context)),
     }
     return acts[name]
 
@@ -186,7 +186,7 @@ def _is_registered(node: Node, args: Registration) -> Progress:
     return DONE
 
 
-def _clean_up(node: Node, args: CleanUp, context: ActContext) -> None:
+def _clean_up(node: Node, args: CleanUp, context: ActionContext) -> None:
     name = args.destination
     found = node.calls(timeout_s=CLEAN_UP_S).snapshot.cleanup_repository(name=name).get("results", {})
     size, count = format_size(found.get("deleted_bytes", 0)), plural(found.get("deleted_blobs", 0), "file")

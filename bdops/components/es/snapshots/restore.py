@@ -14,7 +14,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.client import Node
 from bdops.components.es.names import name_batches, name_lists
 from bdops.components.es.recoveries import Recoveries
@@ -24,11 +24,11 @@ from bdops.components.es.snapshots.placement import kept_settings
 from bdops.components.es.snapshots.primaries import read_primaries
 from bdops.components.es.snapshots.safety import Saver
 from bdops.components.es.state import Shard
-from bdops.core.actor import DONE, ActContext, Progress, pending
+from bdops.core.actor import DONE, ActionContext, Progress, pending
 from bdops.core.plan import Step
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError, OperationFailed
-from bdops.snapshots.arguments import Dated, OfSnapshot
+from bdops.snapshots.arguments import DatedArgs, SnapshotArgs
 
 INDICES, CLOSED = "indices", "closed for a restore"
 """Object and key of what a restore borrows: indices that are open again when it does not come to it."""
@@ -44,7 +44,7 @@ _CLOSE_S = 120.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Beside(Dated):
+class Beside(DatedArgs):
     """Indices of a snapshot that are restored beside what lives, with `prefix` before their names."""
 
     indices: tuple[str, ...]
@@ -52,7 +52,7 @@ class Beside(Dated):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Over(Dated):
+class Over(DatedArgs):
     """Indices of a snapshot that are restored over what lives.
 
     `replaced` has the signature that each had when it was planned. Over those in `deleted_first` nothing can be
@@ -72,7 +72,7 @@ class Over(Dated):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class GlobalState(Dated):
+class GlobalState(DatedArgs):
     """The global state of a snapshot, and no index."""
 
     global_state: bool = True
@@ -88,10 +88,10 @@ class Manner:
 
 def wanted_of(step: Step) -> Beside | Over | GlobalState:
     """What a step restores."""
-    manner = arguments_of(step, Manner)
+    manner = step_arguments(step, Manner)
     if manner.global_state:
-        return arguments_of(step, GlobalState)
-    return arguments_of(step, Beside) if manner.replaced is None else arguments_of(step, Over)
+        return step_arguments(step, GlobalState)
+    return step_arguments(step, Beside) if manner.replaced is None else step_arguments(step, Over)
 
 
 def targets_of(wanted: Beside | Over) -> dict[str, str]:
@@ -107,7 +107,7 @@ def restore_state(node: Node, wanted: GlobalState) -> None:
 
 
 def await_restored(
-    entry: Callable[[], Node], wanted: Beside | Over, context: ActContext, sizes: Mapping[str, int]
+    entry: Callable[[], Node], wanted: Beside | Over, context: ActionContext, sizes: Mapping[str, int]
 ) -> None:
     """Wait for the end of a restore. Raises OperationFailed when shards fail.
 
@@ -117,25 +117,25 @@ def await_restored(
     while not (progress := seen(lambda: restored(entry(), wanted), context)).done:
         if gone := seen(lambda: _missing(entry(), wanted), context):
             raise OperationFailed(
-                f"{listed(gone, 4)}: somebody deleted it while it was restored",
+                f"{format_list(gone, 4)}: somebody deleted it while it was restored",
                 where=wanted.id,
                 code="RESTORE_DISTURBED",
             )
         context.waiting(_how_far(entry, wanted, pace, total_bytes) or progress.waiting_for)
         context.wait(INTERVAL_S)
-    if context.borrowed(INDICES, CLOSED):
-        context.give_back(INDICES, CLOSED)
+    if context.override(INDICES, CLOSED):
+        context.release_override(INDICES, CLOSED)
 
 
 def restored(node: Node, wanted: Beside | Over) -> Progress:
     """Whether all primaries of the restored indices serve. Raises OperationFailed when one cannot be restored."""
     if missing := _missing(node, wanted):
-        return pending(f"{plural(len(missing), 'index', 'indices')} to be restored: {listed(missing, 3)}")
+        return pending(f"{plural(len(missing), 'index', 'indices')} to be restored: {format_list(missing, 3)}")
     # By the shards: an index that is only just being restored is yellow, not red.
     left = _without_primaries(node, targets_of(wanted).values())
     if left:
         _require_no_failure(node, wanted, left)
-    return pending(f"shards of {plural(len(left), 'index', 'indices')}: {listed(left, 3)}") if left else DONE
+    return pending(f"shards of {plural(len(left), 'index', 'indices')}: {format_list(left, 3)}") if left else DONE
 
 
 def stands(node: Node, wanted: Over, can_go_on: Callable[[], bool]) -> str | None:
@@ -148,13 +148,18 @@ def stands(node: Node, wanted: Over, can_go_on: Callable[[], bool]) -> str | Non
     touched = sorted(n for n, i in there.items() if wanted.replaced.get(n) != i.signature)
     if broken := sorted({*gone, *_without_primaries(node, touched)}):
         if foreign := _foreign(node, wanted, {name: there[name] for name in touched}):
-            return f"{listed(broken, 6)}: missing or not whole, and somebody has made {listed(foreign, 4)}. Plan again"
+            return (
+                f"{format_list(broken, 6)}: missing or not whole, and somebody has made "
+                f"{format_list(foreign, 4)}. Plan again"
+            )
         if any(_is_refused(copy) for _, copy in _unassigned(node, touched)):
-            return f"{listed(broken, 6)}: missing or not whole, as shards got no node. Restore it again"
+            return f"{format_list(broken, 6)}: missing or not whole, as shards got no node. Restore it again"
         if not can_go_on():
-            return f"{listed(broken, 6)}: missing or not whole, and the planned snapshot is gone. Restore another one"
+            return (
+                f"{format_list(broken, 6)}: missing or not whole, and the planned snapshot is gone. Restore another one"
+            )
         raise OperationFailed(
-            f"{listed(broken, 6)}: begun, and not whole yet",
+            f"{format_list(broken, 6)}: begun, and not whole yet",
             where=wanted.id,
             hint="bdops jobs resume; or restore the snapshot of what was there before over it first",
             code="RESTORE_HALF_DONE",
@@ -184,7 +189,7 @@ def reopen(node: Node, names: Sequence[str]) -> str | None:
     there = live_indices(node, names)
     for batch in name_batches(name for name, index in there.items() if index.closed):
         node.calls(timeout_s=CALL_S).indices.open(index=batch, ignore_unavailable=True, wait_for_active_shards=0)
-    return None if there else f"{listed(names, 4)}: deleted meanwhile"
+    return None if there else f"{format_list(names, 4)}: deleted meanwhile"
 
 
 def _missing(node: Node, wanted: Beside | Over) -> list[str]:
@@ -214,7 +219,7 @@ def begin_beside(node: Node, wanted: Beside) -> None:
         _begin(node, wanted, body)
 
 
-def begin_over(node: Node, wanted: Over, saver: Saver, context: ActContext) -> None:
+def begin_over(node: Node, wanted: Over, saver: Saver, context: ActionContext) -> None:
     """Close and save the live indices, delete those with another number of shards, and begin the restore.
 
     The closed indices are recorded, so that the job opens them again if the restore does not begin.
@@ -227,7 +232,7 @@ def begin_over(node: Node, wanted: Over, saver: Saver, context: ActContext) -> N
     away = [name for name in alive if name in wanted.deleted_first]
     primaries = read_primaries(node, alive)
     if open_ones := [name for name in alive if not there[name].closed]:
-        context.borrow(INDICES, CLOSED, previous="open", value=",".join(open_ones))
+        context.record_override(INDICES, CLOSED, previous="open", value=",".join(open_ones))
         for batch in name_batches(open_ones):
             node.calls(timeout_s=_CLOSE_S).indices.close(index=batch, ignore_unavailable=True, wait_for_active_shards=0)
     saver.save_closed(primaries, context)
@@ -284,17 +289,17 @@ def _foreign(node: Node, wanted: Over, changed: Mapping[str, LiveIndex]) -> list
     return made_later(wanted, changed) or _made_empty(node, changed)
 
 
-def _require_ours(wanted: Dated, foreign: Sequence[str]) -> None:
+def _require_ours(wanted: DatedArgs, foreign: Sequence[str]) -> None:
     if foreign:
         raise OperationFailed(
-            f"{listed(foreign, 6)}: made by somebody else since this was planned",
+            f"{format_list(foreign, 6)}: made by somebody else since this was planned",
             where=wanted.id,
             hint="nothing is restored over what the plan does not show: `bdops jobs abort`, and plan anew",
             code="INDEX_CHANGED",
         )
 
 
-def made_later(wanted: Dated, there: Mapping[str, LiveIndex]) -> list[str]:
+def made_later(wanted: DatedArgs, there: Mapping[str, LiveIndex]) -> list[str]:
     """The indices that are younger than the snapshot. `_made_empty` misses them once their shards have moved."""
     if wanted.taken_at is None:
         return []
@@ -397,7 +402,9 @@ def _of(indices: Sequence[str]) -> dict[str, Any]:
     return {"indices": ",".join(indices), "include_global_state": False, FEATURES: ["none"]}
 
 
-def _begin(node: Node, wanted: OfSnapshot, body: Mapping[str, Any], *, timeout_s: float = CALL_S, **more: Any) -> None:
+def _begin(
+    node: Node, wanted: SnapshotArgs, body: Mapping[str, Any], *, timeout_s: float = CALL_S, **more: Any
+) -> None:
     ask = partial(
         node.calls(timeout_s=timeout_s).snapshot.restore, repository=wanted.destination, snapshot=wanted.id, **more
     )

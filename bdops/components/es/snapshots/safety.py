@@ -15,9 +15,9 @@ from bdops.components.es.client import Node
 from bdops.components.es.names import escape
 from bdops.components.es.snapshots.indices import CALL_S
 from bdops.components.es.snapshots.primaries import Primaries, read_primaries, sequence_numbers, shard_name
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.shell import command
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import BdopsError, OperationFailed
 from bdops.snapshots.resuming import NOT_SAVED
 
@@ -43,7 +43,7 @@ class Saver:
     latest: SafetySnapshot
     create: Callable[[Collection[str]], str]
 
-    def save_closed(self, before: Mapping[str, Primaries], context: ActContext) -> None:
+    def save_closed(self, before: Mapping[str, Primaries], context: ActionContext) -> None:
         """Save what the latest snapshot lacks. `before` are the primaries as they were before the indices were closed.
 
         Raises OperationFailed (RESTORE_NOT_SAVED), unless that risk is accepted.
@@ -61,7 +61,7 @@ class Saver:
                 ) from e
             context.say(f"the latest writes were not saved, as accepted: {e.message}")
 
-    def _await_primaries(self, before: Mapping[str, Primaries], context: ActContext) -> dict[str, Primaries]:
+    def _await_primaries(self, before: Mapping[str, Primaries], context: ActionContext) -> dict[str, Primaries]:
         deadline = time.monotonic() + RESTART_S
         while True:
             now = read_primaries(self.entry(), before)
@@ -69,17 +69,17 @@ class Saver:
             if not late:
                 return now
             if time.monotonic() > deadline:
-                raise OperationFailed(f"a primary of {listed(late, 4)} did not start after the index was closed")
-            context.waiting(f"the primaries of {listed(late, 3)} to start")
+                raise OperationFailed(f"a primary of {format_list(late, 4)} did not start after the index was closed")
+            context.waiting(f"the primaries of {format_list(late, 3)} to start")
             context.wait(POLL_S)
 
-    def _save(self, primaries: Mapping[str, Primaries], context: ActContext) -> None:
+    def _save(self, primaries: Mapping[str, Primaries], context: ActionContext) -> None:
         active = {name: index.active for name, index in primaries.items() if index.active}
         if not active or self._latest_has(active):
             return
         id = self.create(sorted(active))
         if missing := missing_shards(self._describe(id), active):
-            raise OperationFailed(f"snapshot {id} lacks {listed(missing, 4)}", where=self.repository)
+            raise OperationFailed(f"snapshot {id} lacks {format_list(missing, 4)}", where=self.repository)
         context.say(f"the indices had changed since they were saved. Snapshot {id} has their final state")
 
     def _latest_has(self, active: Mapping[str, Collection[int]]) -> bool:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.es.client import Node
 from bdops.components.es.names import escape, name_lists
 from bdops.components.es.refusals import JsonResponse, reason_of
@@ -32,35 +32,35 @@ from bdops.components.es.snapshots.primaries import current_documents, read_prim
 from bdops.components.es.snapshots.replacement import Replacement
 from bdops.components.es.snapshots.restore import Beside, GlobalState, Over, wanted_of
 from bdops.components.es.snapshots.safety import SafetySnapshot, Saver
-from bdops.core.actor import DONE, Act, ActContext, Progress, pending
+from bdops.core.actor import DONE, Action, ActionContext, Progress, pending
 from bdops.core.plan import Step, Target
 from bdops.core.shell import command
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import BdopsError, OperationFailed
-from bdops.snapshots.arguments import Creation, Deletion, Marking, OfSnapshot
-from bdops.snapshots.census import Census
-from bdops.snapshots.confirmation import deletable
+from bdops.snapshots.arguments import CreateArgs, DeleteArgs, MarkArgs, SnapshotArgs
+from bdops.snapshots.census import Measurements
+from bdops.snapshots.confirmation import confirm_deletion
 from bdops.snapshots.holds import hold_before_losses
 from bdops.snapshots.record import (
     CLEAN_UP,
     COMPARE,
     CREATE,
     DELETE,
-    DRILL,
     MARK,
     RESTORE,
+    RESTORE_TEST,
     Reliance,
     SnapshotRecord,
-    combined,
     covers_failure,
-    limits_of,
-    marked,
+    mark_progress,
+    merge_test_marks,
     next_sequence,
-    snapshot_act,
+    restore_test_limits,
+    snapshot_action,
 )
-from bdops.snapshots.restore_tests import testing
-from bdops.snapshots.resuming import next_name, save_again, saved_for
+from bdops.snapshots.restore_tests import recording_failures
+from bdops.snapshots.resuming import next_name, pre_restore_reason, save_again
 from bdops.snapshots.targets import is_as_planned, require_as_planned
 
 BUSY_S = 1800.0
@@ -76,7 +76,7 @@ GLOBAL = "include_global_state"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class NewSnapshot(Creation):
+class NewSnapshot(CreateArgs):
     """What a step is told that makes a snapshot: `body` is what Elasticsearch is asked for."""
 
     body: Mapping[str, Any]
@@ -84,7 +84,7 @@ class NewSnapshot(Creation):
 
 def safety_snapshot(
     id: str,
-    restored: OfSnapshot,
+    restored: SnapshotArgs,
     indices: Collection[str],
     *,
     by: str | None,
@@ -92,7 +92,7 @@ def safety_snapshot(
     partial: bool = False,
 ) -> NewSnapshot:
     """Return the held snapshot of what a restore replaces. `partial` saves the available shards of red indices."""
-    reason = saved_for(restored.id)
+    reason = pre_restore_reason(restored.id)
     ours = {"by": by, "reason": reason, "partial_allowed": partial}
     body = parse.create_body(list(indices) or ["-*"], ours, global_state=global_state, partial=partial)
     # An index that has been deleted since the plan was made needs no saving.
@@ -118,7 +118,7 @@ class EsVault:
             known = parse.with_unreadable(known, unread)
         return with_mounts(known, mounts(self.entry()))
 
-    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
         names = {name for record in records for name in parse.indices_of(record)}
         return census.censuses(records, self._read("_all", details=True), self.live(names))
 
@@ -156,7 +156,7 @@ class EsVault:
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
         return parse.gone(records, all_names(self.entry()))
 
-    def why_oldest_alone(self) -> str | None:
+    def deletion_order_constraint(self) -> str | None:
         return None
 
     def version(self) -> str:
@@ -225,35 +225,35 @@ class EsVault:
 
     # -- acts --------------------------------------------------------------------------------------------------
 
-    def act(self, step: Step, name: str) -> Act:
+    def act(self, step: Step, name: str) -> Action:
         # A global state has its effect at once, and whatever clients do next changes it.
-        shows = not arguments_of(step, restore.Manner).global_state
+        shows = not step_arguments(step, restore.Manner).global_state
         acts = {
-            CREATE: snapshot_act(
-                lambda s, c: self._create(arguments_of(s, NewSnapshot), c), self._created, self._cancel
+            CREATE: snapshot_action(
+                lambda s, c: self._create(step_arguments(s, NewSnapshot), c), self._created, self._cancel
             ),
-            DELETE: snapshot_act(self._delete, self._deleted),
-            MARK: snapshot_act(self._mark, self._marked),
-            RESTORE: snapshot_act(self._restore, self._restored if shows else None, self._stands),
-            DRILL: testing(Act(self._restore), self.mark, self._clean_up),
-            COMPARE: testing(Act(self._compare), self.mark, self._clean_up),
-            CLEAN_UP: snapshot_act(
+            DELETE: snapshot_action(self._delete, self._deleted),
+            MARK: snapshot_action(self._mark, self._marked),
+            RESTORE: snapshot_action(self._restore, self._restored if shows else None, self._stands),
+            RESTORE_TEST: recording_failures(Action(self._restore), self.mark, self._clean_up),
+            COMPARE: recording_failures(Action(self._compare), self.mark, self._clean_up),
+            CLEAN_UP: snapshot_action(
                 self._clean_up,
-                lambda s: drill.cleaned_up(self.entry(), arguments_of(s, Beside)),
-                lambda s: drill.clean_up(self.entry(), arguments_of(s, Beside)),
+                lambda s: drill.cleaned_up(self.entry(), step_arguments(s, Beside)),
+                lambda s: drill.clean_up(self.entry(), step_arguments(s, Beside)),
             ),
         }
         return acts[name]
 
-    def _compare(self, step: Step, context: ActContext) -> None:
-        drill.compare(self.entry(), arguments_of(step, Beside), context)
+    def _compare(self, step: Step, context: ActionContext) -> None:
+        drill.compare(self.entry(), step_arguments(step, Beside), context)
 
-    def _clean_up(self, step: Step, context: ActContext) -> None:
+    def _clean_up(self, step: Step, context: ActionContext) -> None:
         """Delete the restored copies. A snapshot of all indices that began meanwhile, as by SLM, has to end first."""
         deadline = time.monotonic() + BUSY_S
         while True:
             try:
-                return drill.clean_up(self.entry(), arguments_of(step, Beside))
+                return drill.clean_up(self.entry(), step_arguments(step, Beside))
             except OperationFailed as e:
                 if "being snapshotted" not in e.message or time.monotonic() >= deadline:
                     raise
@@ -261,7 +261,7 @@ class EsVault:
             context.wait(INTERVAL_S)
 
     def _created(self, step: Step) -> Progress:
-        new = arguments_of(step, NewSnapshot)
+        new = step_arguments(step, NewSnapshot)
         id = new.id
         answer = self._read(escape(id), parse.marks_like(id))
         record = _of(parse.records(self.destination, answer), id)
@@ -274,12 +274,12 @@ class EsVault:
         return DONE if noted else pending("its global state to be noted")
 
     def _deleted(self, step: Step) -> Progress:
-        id = arguments_of(step, OfSnapshot).id
+        id = step_arguments(step, SnapshotArgs).id
         return pending("it to be gone") if self._read(escape(id), parse.marks_like(id))["snapshots"] else DONE
 
     def _marked(self, step: Step) -> Progress:
-        wanted = arguments_of(step, Marking)
-        return marked(self._with_marks(wanted.id), wanted.mark)
+        wanted = step_arguments(step, MarkArgs)
+        return mark_progress(self._with_marks(wanted.id), wanted.mark)
 
     def _restored(self, step: Step) -> Progress:
         wanted = wanted_of(step)
@@ -287,7 +287,7 @@ class EsVault:
 
     def _cancel(self, step: Step) -> None:
         """To delete a snapshot that is being made cancels it."""
-        if (id := arguments_of(step, OfSnapshot).id) in self._running():
+        if (id := step_arguments(step, SnapshotArgs).id) in self._running():
             self._delete_one(id)
 
     def _stands(self, step: Step) -> str | None:
@@ -306,9 +306,9 @@ class EsVault:
             return restore.stands(self.entry(), wanted, lambda: is_as_planned(self._one(wanted.id), wanted))
         live = self.live(restore.targets_of(wanted).values())
         there = sorted(live.keys() - restore.made_later(wanted, live))
-        return f"restored, perhaps not to the end, and stays: {listed(there)}" if there else None
+        return f"restored, perhaps not to the end, and stays: {format_list(there)}" if there else None
 
-    def _restore(self, step: Step, context: ActContext) -> None:
+    def _restore(self, step: Step, context: ActionContext) -> None:
         wanted = wanted_of(step)
         require_as_planned(self._one(wanted.id), wanted)
         if isinstance(wanted, GlobalState):
@@ -321,21 +321,21 @@ class EsVault:
         bytes_of = {name: found.size_bytes or 0 for name, found in self.sizes(wanted.id).items()}
         restore.await_restored(self.entry, wanted, context, bytes_of)
 
-    def _restore_state(self, wanted: GlobalState, context: ActContext) -> None:
+    def _restore_state(self, wanted: GlobalState, context: ActionContext) -> None:
         def save(first: NewSnapshot) -> None:
             self._cancel_saving(wanted)
             id = next_name(first.id, self._one)
             context.say(f"the job was paused, so the global state is saved again, as {id}")
             self._create(safety_snapshot(id, wanted, (), by=first.by, global_state=True), context)
 
-        if former := context.former_step(CREATE):
-            save_again(lambda: save(arguments_of(former, NewSnapshot)), context)
+        if former := context.previous_step(CREATE):
+            save_again(lambda: save(step_arguments(former, NewSnapshot)), context)
         restore.restore_state(self.entry(), wanted)
 
-    def _saver(self, wanted: Over, context: ActContext) -> Saver:
+    def _saver(self, wanted: Over, context: ActionContext) -> Saver:
         """After a pause, the open indices are saved again first, which keeps the time that they are closed short."""
-        former = context.former_step(CREATE)
-        first_id = arguments_of(former, NewSnapshot).id if former else wanted.saved_as or f"{wanted.id}-before"
+        former = context.previous_step(CREATE)
+        first_id = step_arguments(former, NewSnapshot).id if former else wanted.saved_as or f"{wanted.id}-before"
         latest = SafetySnapshot(first_id, wanted.sequence_numbers or {})
 
         def create(indices: Collection[str]) -> str:
@@ -358,10 +358,10 @@ class EsVault:
     def _cancel_saving(self, wanted: Over | GlobalState) -> None:
         """Cancel the snapshot that a killed resume has begun."""
         for id in self._running():
-            if (record := self._one(id)) and record.reason == saved_for(wanted.id):
+            if (record := self._one(id)) and record.reason == pre_restore_reason(wanted.id):
                 self._delete_one(id)
 
-    def _create(self, new: NewSnapshot, context: ActContext) -> None:
+    def _create(self, new: NewSnapshot, context: ActionContext) -> None:
         id, body = new.id, dict(new.body)
         if self._one(id) is None:
             self._await_others(context)
@@ -390,7 +390,7 @@ class EsVault:
         if not new.hold:  # A restore may be waiting with closed indices.
             hold_before_losses(self, context.say)
 
-    def _note_contents(self, record: SnapshotRecord, context: ActContext) -> None:
+    def _note_contents(self, record: SnapshotRecord, context: ActionContext) -> None:
         """Count after the snapshot, which has flushed each shard. If that fails, prune goes by sizes."""
         live: Mapping[str, LiveIndex] = {}
         counted: dict[str, Any] = {}
@@ -411,7 +411,7 @@ class EsVault:
         ):
             self._replace_mark(record.id, mark["kind"], mark)
 
-    def _watch(self, id: str, context: ActContext) -> None:
+    def _watch(self, id: str, context: ActionContext) -> None:
         """Wait for the end of one that is being made."""
         pace, began_s = Pace(), time.monotonic()
         while (found := seen(self._running, context).get(id)) is not None:
@@ -432,7 +432,7 @@ class EsVault:
         answer = self.entry().get("_snapshot/_status", timeout_s=CALL_S)
         return {s["snapshot"]: s for s in answer.get("snapshots", ()) if s["repository"] == self.destination}
 
-    def _await_others(self, context: ActContext) -> None:
+    def _await_others(self, context: ActionContext) -> None:
         """A repository takes one snapshot after the other here: another one that runs is waited for, then refused."""
         deadline = time.monotonic() + BUSY_S
         while running := ", ".join(self._running()):
@@ -449,10 +449,10 @@ class EsVault:
         for name in half:
             self._delete_one(name)
 
-    def _delete(self, step: Step, context: ActContext) -> None:
-        planned = arguments_of(step, Deletion)
+    def _delete(self, step: Step, context: ActionContext) -> None:
+        planned = step_arguments(step, DeleteArgs)
         free = "only if nobody needs their data, which are lost with the snapshot, delete these indices first"
-        if deletable(self, planned, context, free=free):
+        if confirm_deletion(self, planned, context, free=free):
             self._delete_one(planned.id)
         # The marks go last: without them a snapshot whose restore test failed would count as good.
         if self._one(planned.id) is None:
@@ -462,8 +462,8 @@ class EsVault:
         if self._read(parse.marks_like(id))["snapshots"]:
             self._delete_one(parse.marks_like(id))
 
-    def _mark(self, step: Step, context: ActContext) -> None:
-        planned = arguments_of(step, Marking)
+    def _mark(self, step: Step, context: ActionContext) -> None:
+        planned = step_arguments(step, MarkArgs)
         require_as_planned(self._one(planned.id), planned)
         self.mark(planned.id, planned.mark)
 
@@ -473,8 +473,8 @@ class EsVault:
             self._replace_mark(id, "released", {"kind": "released", "released": content.pop("released")})
         if kind in ("failed", "proved") and (record := self._with_marks(id)):
             # `check` reads only the marks, so they have the snapshot's time.
-            content = {**combined(record, mark), "taken_at": record.taken_at.isoformat()}
-            if kind == "proved" and covers_failure(limits_of(mark), record):
+            content = {**merge_test_marks(record, mark), "taken_at": record.taken_at.isoformat()}
+            if kind == "proved" and covers_failure(restore_test_limits(mark), record):
                 self._replace_mark(id, "failed", None)
         self._replace_mark(id, kind, None if kind == "hold" and not mark.get("reason") else content)
 
@@ -563,6 +563,6 @@ def _require_good(record: SnapshotRecord) -> None:
 def with_mounts(records: Iterable[SnapshotRecord], mounted: Mapping[str, Sequence[str]]) -> tuple[SnapshotRecord, ...]:
     """Needed is what an index is mounted from: Elasticsearch deletes it all the same, and the index is lost. Pure."""
     return tuple(
-        replace(r, needed=f"mounted as {listed(names, 3)}") if (names := mounted.get(r.state["uuid"])) else r
+        replace(r, needed=f"mounted as {format_list(names, 3)}") if (names := mounted.get(r.state["uuid"])) else r
         for r in records
     )

@@ -24,7 +24,7 @@ from bdops.core.checks import (
     Verdict,
     with_step,
 )
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 NAMED_APPLICATIONS = 3
 FIND_THE_ERROR = (
@@ -84,8 +84,8 @@ def _verdict(state: FlinkState, findings: Sequence[Finding], wrong: str, fine: s
     bad = [f for f in findings if f.severity in (Severity.WARNING, Severity.CRITICAL)]
     unknown = [f for f in findings if f.severity is Severity.UNKNOWN]
     unknown += [Finding(name, Severity.UNKNOWN, f"its jobs are not told: {why}") for name, why in _untold(state)]
-    parts = [f"{wrong}: {listed((f.object for f in bad), 4)}"] if bad else []
-    parts += [f"not known of {listed((f.object for f in unknown), 4)}"] if unknown else []
+    parts = [f"{wrong}: {format_list((f.object for f in bad), 4)}"] if bad else []
+    parts += [f"not known of {format_list((f.object for f in unknown), 4)}"] if unknown else []
     return Verdict("; ".join(parts) or fine, (*bad, *unknown), metrics, hint=_advice(state, bad))
 
 
@@ -141,7 +141,7 @@ def judge_missing(state: FlinkState, limits: Limits) -> Verdict:
     for name in state.declared:
         running = standing.live(state, name)
         if len(running) > 1:
-            ids = listed(f"{job.id} (for {format_duration(job.age_s)})" for job in running)
+            ids = format_list(f"{job.id} (for {format_duration(job.age_s)})" for job in running)
             findings.append(Finding(name, Severity.CRITICAL, f"it runs {len(running)} times: {ids}"))
         elif not running:
             last = ended.get(name)
@@ -268,7 +268,7 @@ def _earlier_restart(state: FlinkState) -> str:
         return ""
     (last, times, name), *others = sorted(lately, key=lambda one: one[0].age_s)
     what = f"{name} restarted {format_duration(last.age_s)} ago" + f" ({times} times in a day)" * (times > 1)
-    also = f"{WORTH_A_LOOK}{listed((one[2] for one in others), looks.NAMED_JOBS)} restarted within a day too"
+    also = f"{WORTH_A_LOOK}{format_list((one[2] for one in others), looks.NAMED_JOBS)} restarted within a day too"
     return _to_look_at(what, reason(last), last) + also * bool(others)
 
 
@@ -351,7 +351,7 @@ def judge_checkpoint_age(state: FlinkState, limits: Limits) -> Verdict:
                 unfailed.append(steps.for_stuck(state, job))
             findings.append(Finding(job.name, severity, detail, hanging))
     fine = f"the oldest is {format_duration(max(ages))} old" if ages else "no job writes checkpoints"
-    fine += f"; without checkpoints: {listed(without, 4)}" if without and ages else ""
+    fine += f"; without checkpoints: {format_list(without, 4)}" if without and ages else ""
     metrics = _worst(limits[AGE.name], ages, "checkpoint_age")
     fine += _failed_lately(state) + looks.at_checkpoints(state)
     verdict = _verdict(state, findings, "no new checkpoint", fine, *metrics)
@@ -439,11 +439,11 @@ def judge_checkpoint_folder(state: FlinkState, limits: Limits) -> Verdict:
         if any("FileNotFoundException" in cause and path in cause for cause in since):
             findings.append(Finding(job.name, Severity.CRITICAL, f"it misses files of its checkpoint in {folder}"))
         elif others:
-            detail = f"it shares {folder} with {listed(others, 4)}: they can overwrite each other's checkpoints"
+            detail = f"it shares {folder} with {format_list(others, 4)}: they can overwrite each other's checkpoints"
             findings.append(Finding(job.name, Severity.WARNING, detail))
     fine = "no two jobs share a folder"
     if local := [job.name for job, folder in folders if folder.startswith(("file:", "/"))]:
-        fine += f"; {listed(local, 4)} can restore on another host only if all hosts share the `file:` folder"
+        fine += f"; {format_list(local, 4)} can restore on another host only if all hosts share the `file:` folder"
     fine += looks.at_folders(state)
     return _verdict(state, findings, "may not restore", fine)
 

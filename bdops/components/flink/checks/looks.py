@@ -11,7 +11,7 @@ from bdops.components.flink.failures import advice, reason
 from bdops.components.flink.state import FlinkState, Job, Vertex
 from bdops.core.checks import WORTH_A_LOOK, with_step
 from bdops.core.shell import command
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 Look = tuple[str, str]
 """What is seen, and what to do."""
@@ -124,7 +124,7 @@ def of_each(state: FlinkState, jobs: Iterable[Job], looks: Callable[[FlinkState,
     text = ""
     for step, seen in by_step.items():
         (name, said), *others = seen.items()
-        also = f"; likewise {listed((other for other, _ in others), NAMED_JOBS)}" if others else ""
+        also = f"; likewise {format_list((other for other, _ in others), NAMED_JOBS)}" if others else ""
         text += _worded(f"{name} {said}{also}", step)
     return text
 
@@ -164,7 +164,7 @@ def _run(state: FlinkState, job: Job) -> Iterator[Look]:
             yield f"has a later start that failed {format_duration(other.in_state_s)} ago, {other.id}", NEVER_RAN
     same = [other.id for other in standing.live(state, job.name) if other.whole and not other.batch]
     if len(same) > 1 and job.in_state_s >= SETTLED_S:
-        yield f"runs {len(same)} times: {listed(same, 4)}", TWICE
+        yield f"runs {len(same)} times: {format_list(same, 4)}", TWICE
 
 
 def at_restarts(state: FlinkState) -> str:
@@ -309,18 +309,18 @@ def at_versions(state: FlinkState) -> str:
     versions = sorted({one.version for one in state.jobmanagers or () if one.version})
     if state.on_yarn or len({tuple(version.split(".")[:2]) for version in versions}) < 2:
         return ""
-    return _worded(f"the JobManagers run {listed(versions)}", VERSIONS)
+    return _worded(f"the JobManagers run {format_list(versions)}", VERSIONS)
 
 
 def at_taskmanagers(state: FlinkState) -> str:
     """Those that are silent though none of the inventory is lost, slots of no job, and memory that runs out."""
     said = ""
     if silent := [one.id for one in state.taskmanagers or () if standing.is_silent(state, one)]:
-        said += _worded(f"no heartbeat comes from {listed(silent, 4)}", SILENT)
+        said += _worded(f"no heartbeat comes from {format_list(silent, 4)}", SILENT)
     used = [one.host or one.id for one in standing.working(state) if (one.free_slots or 0) < (one.slots or 0)]
     told = all(one.free_slots is not None for one in standing.working(state))
     if used and told and state.jobs is not None and all(job.ended and job.in_state_s >= LONG_S for job in state.jobs):
-        said += _worded(f"no job runs, and slots are in use on {listed(used, 4)}", NO_JOB)
+        said += _worded(f"no job runs, and slots are in use on {format_list(used, 4)}", NO_JOB)
     return said + _at_jvms(state)
 
 

@@ -7,14 +7,14 @@ from dataclasses import replace
 
 from bdops.components.flink.state import FlinkState
 from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
-from bdops.core.units import listed, plural
-from bdops.snapshots.checks import AGE, PROVED_AGE
-from bdops.snapshots.standing import SnapshotStanding, age_of, failed_of, proved_of
+from bdops.core.units import format_list, plural
+from bdops.snapshots.checks import AGE, RESTORE_TEST_AGE
+from bdops.snapshots.standing import SnapshotStatus, age_verdict, failure_verdict, restore_test_verdict
 
 NONE_ASKED = "the inventory asks for no savepoints (`snapshot_dir` and `jobs`)"
 
 
-def _of_each(state: FlinkState, judge: Callable[[SnapshotStanding], list[Verdict]]) -> Verdict:
+def _of_each(state: FlinkState, judge: Callable[[SnapshotStatus], list[Verdict]]) -> Verdict:
     """The verdicts on each job as one, with the job as the object."""
     verdicts = {
         job: judge(replace(standing, folder=standing.folder and job))
@@ -29,20 +29,22 @@ def _of_each(state: FlinkState, judge: Callable[[SnapshotStanding], list[Verdict
         ((job, its),) = verdicts.items()
         summary = f"{job}: {findings[0].detail if findings else its[0].summary}"
     else:
-        wrong = listed(dict.fromkeys(finding.object for finding in findings), 4)
+        wrong = format_list(dict.fromkeys(finding.object for finding in findings), 4)
         summary = f"not as asked for: {wrong}" if findings else f"{plural(len(verdicts), 'job')} as asked for"
     return Verdict(summary, tuple(findings), tuple(metrics))
 
 
 def judge_age(state: FlinkState, limits: Limits) -> Verdict:
-    return _of_each(state, lambda s: [age_of(s, state.taken_at, limits, metric=f"backup_age {s.folder}"), failed_of(s)])
+    return _of_each(
+        state, lambda s: [age_verdict(s, state.taken_at, limits, metric=f"backup_age {s.folder}"), failure_verdict(s)]
+    )
 
 
 def judge_proved(state: FlinkState, limits: Limits) -> Verdict:
-    return _of_each(state, lambda s: [proved_of(s, state.taken_at, limits)])
+    return _of_each(state, lambda s: [restore_test_verdict(s, state.taken_at, limits)])
 
 
 CHECKS = (
     Check("FLINK_SAVEPOINT_AGE", judge_age, needs=("savepoints",), thresholds=(AGE,)),
-    Check("FLINK_SAVEPOINT_PROVED_AGE", judge_proved, needs=("savepoints",), thresholds=(PROVED_AGE,)),
+    Check("FLINK_SAVEPOINT_PROVED_AGE", judge_proved, needs=("savepoints",), thresholds=(RESTORE_TEST_AGE,)),
 )

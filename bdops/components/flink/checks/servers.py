@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from bdops.components.flink import standing
 from bdops.components.flink.checks import looks, steps
-from bdops.components.flink.log_lines import MESSAGES
+from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
 from bdops.components.flink.standing import short
 from bdops.components.flink.state import NO_LEADER, FlinkState, JobManager
 from bdops.core.checks import WORTH_A_LOOK, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
-from bdops.core.log_check import advice_by_logs, hint_by_logs, log_check
-from bdops.core.log_messages import Trouble, recognise, runs, why_ended
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.log_check import advice_from_logs, hint_from_logs, log_check
+from bdops.core.log_messages import LogRule, find_exit_cause, find_rule, split_runs
+from bdops.core.units import format_duration, format_list, plural
 
 LOST = Threshold("lost", "%", 0, 50)
 FREE = Threshold("free", "", 0, None, bad="below")
@@ -79,7 +79,7 @@ def judge_jobmanagers(state: FlinkState, limits: Limits) -> Verdict:
         findings.insert(0, Finding(LEADER, Severity.CRITICAL, text))
         summary = f"{text}; {summary}"
     summary += "" if findings else looks.at_versions(state)
-    hint = hint_by_logs(state.logs, MESSAGES, [one.name for one in every if one.answers is False])
+    hint = hint_from_logs(state.logs, LOG_RULES, [one.name for one in every if one.answers is False])
     if state.on_yarn and any(one.answers is False for one in every):
         hint = WAITS_IN_YARN
     return Verdict(summary, tuple(findings), (Metric("jobmanagers_up", len(up)),), hint=hint)
@@ -109,7 +109,7 @@ def judge_ha(state: FlinkState, limits: Limits) -> Verdict | None:
     if several and len({(setup.ha, (setup.ha_place or "").partition("/")[2]) for _, setup in told}) > 1:
         apart = (Finding(short(o.name), Severity.CRITICAL, f"its HA is at {s.ha_place}", (o.name,)) for o, s in told)
         return Verdict("the JobManagers are not one cluster: each has its HA in another place", tuple(apart))
-    return Verdict(f"HA is on, by {listed(sorted({setup.ha for _, setup in told}))}")
+    return Verdict(f"HA is on, by {format_list(sorted({setup.ha for _, setup in told}))}")
 
 
 def result_file(state: FlinkState, id: str) -> str:
@@ -133,13 +133,13 @@ def judge_failover(state: FlinkState, limits: Limits) -> Verdict:
     return Verdict("no result of a failed job is in the way of a new leader")
 
 
-def why_left_out(state: FlinkState) -> dict[str, tuple[Trouble, str]]:
+def why_left_out(state: FlinkState) -> dict[str, tuple[LogRule, str]]:
     """Of the TaskManagers whose logs tell of no end, why they do not register."""
     told = {}
     for log in state.logs or ():
-        run = runs(log.lines or (), MESSAGES)[-1]
-        ended = why_ended(run, MESSAGES) or any(MESSAGES.stopped in line for line in run)
-        if not ended and (found := recognise(run, MESSAGES.troubles()["not_serving"])):
+        run = split_runs(log.lines or (), LOG_RULES)[-1]
+        ended = find_exit_cause(run, LOG_RULES) or any(LOG_RULES.stopped in line for line in run)
+        if not ended and (found := find_rule(run, LOG_RULES.troubles()["not_serving"])):
             told[log.name] = found
     return told
 
@@ -157,9 +157,9 @@ def judge_taskmanagers(state: FlinkState, limits: Limits) -> Verdict | None:
     findings = [Finding(short(name), severity, f"it {why}", (name,)) for name, why in lost.items()]
     strangers = [one.host or one.id for one in working if one.instance is None]
     summary = f"{len(expected) - len(lost)} of {plural(len(expected), 'TaskManager')} working"
-    summary += f"; not in the inventory: {listed(strangers, 4)}" if strangers else ""
+    summary += f"; not in the inventory: {format_list(strangers, 4)}" if strangers else ""
     summary += "" if lost else looks.at_taskmanagers(state)
-    hint = hint_by_logs(state.logs, MESSAGES, lost) or advice_by_logs(why_left_out(state))
+    hint = hint_from_logs(state.logs, LOG_RULES, lost) or advice_from_logs(why_left_out(state))
     if lost and strangers and not hint:
         hint = "Is one of those that the inventory does not have the same host by another name? Then set `server_name`"
     if lost and not hint and lost.keys() <= {one.instance for one in state.taskmanagers}:
@@ -209,13 +209,13 @@ def _piled(state: FlinkState) -> str:
     if not most or not least or used[most] < max(used[least] + PILED_SLOTS, 2 * used[least]):
         return ""
     said = f"{used[most]} slots are in use on {most.host or most.id}, and {used[least]} on {least.host or least.id}"
-    jobs = listed((job.name for job in standing.live(state)), 8)
+    jobs = format_list((job.name for job in standing.live(state)), 8)
     return with_step(WORTH_A_LOOK + said + f"; the cluster runs {jobs}" * bool(jobs), SPREAD)
 
 
 CHECKS = (
     Check("FLINK_JOBMANAGER", judge_jobmanagers, needs=("jobmanagers",), uses=("jobs", "logs")),
-    log_check("FLINK_SERVER_LOG", MESSAGES, Severity.WARNING, running=why_left_out),
+    log_check("FLINK_SERVER_LOG", LOG_RULES, Severity.WARNING, running=why_left_out),
     Check("FLINK_HA_OFF", judge_ha, needs=("jobmanagers",)),
     Check("FLINK_FAILOVER", judge_failover, needs=("stuck_results",)),
     Check("FLINK_TASKMANAGERS", judge_taskmanagers, needs=("taskmanagers",), uses=("logs",), thresholds=(LOST,)),

@@ -10,8 +10,8 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
-from bdops.cli.rolling import AcceptRisk, accepted_risks, carry_out
-from bdops.cli.session import session_of
+from bdops.cli.rolling import AcceptRisk, accepted_risks, plan_and_run
+from bdops.cli.session import get_session
 from bdops.cli.snapshots import Destination, Snapshots, snapshots_app
 from bdops.errors import UsageError
 
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from bdops.components.flink.savepoints.vault import FlinkVault
     from bdops.components.flink.state import FlinkState
     from bdops.core.plan import Target
-    from bdops.snapshots.planning import Occasion
+    from bdops.snapshots.planning import RequestInfo
 
 LiveJob = Annotated[str, typer.Argument(metavar="FLINK_JOB", help="The job's name, or its id.")]
 Jar = Annotated[
@@ -46,18 +46,18 @@ def _change(
     ctx: typer.Context,
     command: str,
     selector: str | None,
-    plan: Callable[[FlinkVault, FlinkState, Occasion], Sequence[Target]],
+    plan: Callable[[FlinkVault, FlinkState, RequestInfo], Sequence[Target]],
     risks: list[str] | None = None,
     destination: str | None = None,
 ) -> None:
-    session = session_of(ctx)
+    session = get_session(ctx)
     asked = Snapshots(session, "flink", selector).occasion()
 
-    def targets(actor: Any, state: FlinkState, names: object) -> Sequence[Target]:
-        return plan(actor.vault(destination), state, asked)
+    def targets(driver: Any, state: FlinkState, names: object) -> Sequence[Target]:
+        return plan(driver.vault(destination), state, asked)
 
     options = {"accepted": accepted_risks(["flink"], risks)}
-    carry_out(session, "flink", selector, targets, command=f"flink {command}", options=options)
+    plan_and_run(session, "flink", selector, targets, command=f"flink {command}", options=options)
 
 
 def stop(ctx: typer.Context, job: LiveJob, selector: SelectorArgument = None, accept_risk: AcceptRisk = None) -> None:
@@ -143,8 +143,8 @@ def create(
     """
     from bdops.components.flink.savepoints.planning import creations, failed_jobs
 
-    def plan(vault: FlinkVault, state: FlinkState, asked: Occasion) -> Sequence[Target]:
-        session_of(ctx).leave_out({} if job else failed_jobs(state))
+    def plan(vault: FlinkVault, state: FlinkState, asked: RequestInfo) -> Sequence[Target]:
+        get_session(ctx).leave_out({} if job else failed_jobs(state))
         return creations(vault, state, job or (), name, asked)
 
     _change(ctx, "savepoint create", selector, plan, None, destination)

@@ -9,7 +9,7 @@ import typer
 from bdops.cli.application import Group
 from bdops.cli.component import component_app
 from bdops.cli.options import SelectorArgument, StateOption
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.components.flink.commands import jobs as job_commands
 
 
@@ -36,7 +36,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.flink import gates, lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.status(session.state("flink", selector, state, gates.READINGS)))
 
 
@@ -53,5 +53,5 @@ def jobs(
     """
     from bdops.components.flink import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.jobs(session.state("flink", selector, state, frozenset({"jobs"})), ended=ended))

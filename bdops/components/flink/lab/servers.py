@@ -14,7 +14,7 @@ from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER, Settings
 from bdops.errors import BdopsError
 from bdops.lab import class_data, java
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Program, Say
+from bdops.lab.recipe import Program, ProgressCallback
 
 HOSTS = {JOBMANAGER: ("node1", "node2"), TASKMANAGER: ("node2", "node3", "node4")}
 PORTS = {JOBMANAGER: (8081, 6123, 6124), TASKMANAGER: (6121, 6122)}
@@ -102,7 +102,7 @@ def write_config(lab: Lab, host: str, role: str, changes: Mapping[str, object] |
     (folder / "config.yaml").write_text("".join(f"{key}: {json.dumps(value)}\n" for key, value in settings.items()))
 
 
-def prepare(lab: Lab, say: Say) -> None:
+def prepare(lab: Lab, say: ProgressCallback) -> None:
     """Write the configurations and, once, compile the job."""
     for role, hosts in HOSTS.items():
         for host in hosts:
@@ -186,7 +186,7 @@ def submit(lab: Lab, args: Sequence[str], parallelism: int = PARALLELISM, savepo
     return id
 
 
-def start(lab: Lab, say: Say) -> None:
+def start(lab: Lab, say: ProgressCallback) -> None:
     """Start all servers that do not run, and the job unless ZooKeeper brings it back."""
     everybody = [(role, host) for role, hosts in HOSTS.items() for host in hosts]
     for role, host in everybody:

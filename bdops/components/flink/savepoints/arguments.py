@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bdops.snapshots.arguments import Creation
+from bdops.snapshots.arguments import CreateArgs
 
 TRY_JAR, STOP, START = "try-jar", "stop-with-savepoint", "start-job"
 
@@ -38,7 +38,7 @@ class Launch:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Saving(Creation):
+class Saving(CreateArgs):
     """A savepoint of a job. `folder` is where Flink writes it. `then`: what an upgrade starts after the stop.
 
     request: of this the id of the request to Flink is made. last: no other job of its name runs, so that a

@@ -13,7 +13,7 @@ from datetime import timedelta
 from difflib import get_close_matches
 from pathlib import Path
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.flink import gates, standing
 from bdops.components.flink.cluster import version_of
 from bdops.components.flink.savepoints import sessions
@@ -27,13 +27,13 @@ from bdops.components.flink.state import DRILL_MARK, FlinkState, Job, Setup
 from bdops.core.gate import Permission, Reason
 from bdops.core.plan import GATE, INDEPENDENT, Step, Target
 from bdops.core.shell import command
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 from bdops.errors import ConfigError, Refused, StateUnknown, UsageError
-from bdops.snapshots.arguments import OfSnapshot
-from bdops.snapshots.folder import checked_name
-from bdops.snapshots.planning import Occasion
-from bdops.snapshots.record import CREATE, DRILL, SnapshotRecord, newest_good
-from bdops.snapshots.targets import drill_target, find_good, hold_target, require_new
+from bdops.snapshots.arguments import SnapshotArgs
+from bdops.snapshots.folder import validate_name
+from bdops.snapshots.planning import RequestInfo
+from bdops.snapshots.record import CREATE, RESTORE_TEST, SnapshotRecord, newest_good
+from bdops.snapshots.targets import find_good, hold_target, require_new, restore_test_target
 
 OLDEST = (1, 15)
 """Since then a request for a savepoint can be made again without a second one coming of it."""
@@ -74,7 +74,7 @@ def find_job(state: FlinkState, word: str) -> Job:
     if len(found) == 1:
         return found[0]
     if found:
-        ids = listed(f"{job.id} (for {format_duration(job.age_s)})" for job in found)
+        ids = format_list(f"{job.id} (for {format_duration(job.age_s)})" for job in found)
         raise UsageError(
             f"{len(found)} jobs are called {word!r}", hint=f"name one by its id: {ids}", code="FLINK_NO_JOB"
         )
@@ -84,7 +84,7 @@ def find_job(state: FlinkState, word: str) -> Job:
     raise UsageError(f"no job {word!r} runs", hint=hint, code="FLINK_NO_JOB")
 
 
-def _saving(vault: FlinkVault, state: FlinkState, job: Job, asked: Occasion, name: str | None = None) -> Saving:
+def _saving(vault: FlinkVault, state: FlinkState, job: Job, asked: RequestInfo, name: str | None = None) -> Saving:
     _require_reach(state, job.jobmanager)
     folder = vault.cluster.settings.savepoint_dir or (standing.setup_of(state, job) or Setup()).savepoint_dir
     if not folder:
@@ -94,7 +94,7 @@ def _saving(vault: FlinkVault, state: FlinkState, job: Job, asked: Occasion, nam
     alone = not beside
     plain = re.sub(r"[^A-Za-z0-9_]+", "-", job.name).strip("-")[:100] or "job"
     # Two names may be one when they are made plain.
-    id = checked_name(name or asked.dated(plain if alone and plain == job.name else f"{plain}-{job.id[:6]}"))
+    id = validate_name(name or asked.dated(plain if alone and plain == job.name else f"{plain}-{job.id[:6]}"))
     require_new(vault.files.records(), id)
     return Saving(
         id=id,
@@ -156,7 +156,7 @@ def _placed(vault: FlinkVault, state: FlinkState, launch: Launch, path: str | No
 
 
 def creations(
-    vault: FlinkVault, state: FlinkState, words: Sequence[str], name: str | None, asked: Occasion
+    vault: FlinkVault, state: FlinkState, words: Sequence[str], name: str | None, asked: RequestInfo
 ) -> list[Target]:
     """A savepoint of each job that is named; by default of the inventory's that run, or without any of all."""
     require_acts(state)
@@ -210,13 +210,13 @@ def _start_target(starting: Starting, source: str) -> Target:
     return Target(name=f"start {launch.job}", acts=(GATE, START), rank=1, role="job", note=note, args=as_json(starting))
 
 
-def stopping(vault: FlinkVault, state: FlinkState, word: str, asked: Occasion) -> list[Target]:
+def stopping(vault: FlinkVault, state: FlinkState, word: str, asked: RequestInfo) -> list[Target]:
     require_acts(state)
     _require_jars(state)
     return [_stop_target(state, _saving(vault, state, find_job(state, word), asked))]
 
 
-def upgrading(vault: FlinkVault, state: FlinkState, word: str, wishes: Wishes, asked: Occasion) -> list[Target]:
+def upgrading(vault: FlinkVault, state: FlinkState, word: str, wishes: Wishes, asked: RequestInfo) -> list[Target]:
     """Try the jar, stop with a savepoint, start from that."""
     require_acts(state)
     sessions.require_told(state)
@@ -333,7 +333,7 @@ def _chosen(
 
 
 def drilling(
-    vault: FlinkVault, state: FlinkState, savepoint: str | None, wishes: Wishes, asked: Occasion
+    vault: FlinkVault, state: FlinkState, savepoint: str | None, wishes: Wishes, asked: RequestInfo
 ) -> list[Target]:
     """Start a job of its own from a savepoint, see all tasks run, and end it. By default the newest of each job that
     has `drill_args`."""
@@ -351,8 +351,8 @@ def drilling(
         how = f"{Path(launch.jar).name} ran from it"
         limits = (f"job {launch.job}", *(("--drop-state",) if launch.drop_state else ()))
         note = f"{launch.job} with its `drill_args` beside the real one, until all tasks run"
-        tested = OfSnapshot(id=record.id, destination=record.destination)
-        target = drill_target(record, tested, note, asked.at, how, limits=limits)
+        tested = SnapshotArgs(id=record.id, destination=record.destination)
+        target = restore_test_target(record, tested, note, asked.at, how, limits=limits)
         args = {**as_json(Starting(launch=launch, destination=record.destination, id=record.id)), **target.args}
         targets.append(replace(target, acts=(GATE, *target.acts), rank=rank, args=args))
     return targets
@@ -363,10 +363,10 @@ def obstacles(state: FlinkState, step: Step) -> Iterator[Reason]:
     if state.jobs is None or (state.taskmanagers is None and not state.on_yarn):
         why = state.unread.get("jobs") or state.unread.get("taskmanagers", "not read")
         yield Reason(rule=gates.UNKNOWN, verdict=Permission.WAIT, objects=("jobs",), harm=why)
-    elif START in step.acts or DRILL in step.acts:
-        yield from _before_start(state, arguments_of(step, Starting), drill=DRILL in step.acts)
+    elif START in step.acts or RESTORE_TEST in step.acts:
+        yield from _before_start(state, step_arguments(step, Starting), drill=RESTORE_TEST in step.acts)
     else:
-        yield from _before_savepoint(state, arguments_of(step, Saving), stops=STOP in step.acts)
+        yield from _before_savepoint(state, step_arguments(step, Saving), stops=STOP in step.acts)
 
 
 def has_ended_on_purpose(state: FlinkState, saving: Saving) -> bool:
@@ -405,7 +405,7 @@ def _replaced(state: FlinkState, saving: Saving) -> Iterator[Reason]:
     runs = [job for job in state.jobs or () if job.name == saving.job and not job.is_drill]
     ended_s = next((job.in_state_s for job in runs if job.id == saving.job_id), 0.0)
     if saving.last and (later := [job.id for job in runs if not job.ended or job.in_state_s < ended_s]):
-        harm = f"{saving.job_id} has ended, and {listed(later, 3)} came after it. Make a new plan"
+        harm = f"{saving.job_id} has ended, and {format_list(later, 3)} came after it. Make a new plan"
         yield Reason(rule=gates.REPLACED, verdict=Permission.REFUSE, objects=(saving.job,), harm=harm)
 
 
@@ -432,7 +432,7 @@ def _untold(state: FlinkState, only: str | None = None) -> Iterator[Reason]:
 def _twice(state: FlinkState, name: str, own: str) -> Iterator[Reason]:
     yield from _untold(state)
     if others := [job.id for job in standing.live(state, name) if job.id != own]:
-        harm = f"it runs as {listed(others, 3)}: there would be two. `bdops flink job upgrade` replaces a job"
+        harm = f"it runs as {format_list(others, 3)}: there would be two. `bdops flink job upgrade` replaces a job"
         yield Reason(rule=gates.TWICE, verdict=Permission.REFUSE, objects=(name,), harm=harm)
 
 

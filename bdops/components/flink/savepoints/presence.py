@@ -12,10 +12,10 @@ from urllib.parse import urlsplit
 
 from bdops.core.model import Deployment
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import BdopsError, OperationFailed, StateUnknown
 from bdops.hosts.ssh import SshPool
-from bdops.hosts.ssh_files import Remote, open_remote
+from bdops.hosts.ssh_files import SftpSession, open_sftp
 from bdops.snapshots.places import file_sizes, read_file
 
 METADATA = "_metadata"
@@ -48,7 +48,7 @@ def _problem(size_of: Callable[[str], int | None], read_metadata: Callable[[], I
     if not size_of(METADATA):
         return _NO_METADATA
     lacking = [name for name, size in _state_files(read_metadata()).items() if (size_of(name) or 0) < size]
-    return f"lacks its state file {listed(lacking, 2)}" if lacking else None
+    return f"lacks its state file {format_list(lacking, 2)}" if lacking else None
 
 
 def _state_files(metadata: Iterable[bytes]) -> dict[str, int]:
@@ -72,7 +72,7 @@ def _problem_on_hosts(folder: str, flink: Deployment) -> str | None:
     with SshPool(hosts) as pool:
         for host in hosts:
             try:
-                with open_remote(pool, host, timeout_s=request_timeout(LOOK_S)) as remote:
+                with open_sftp(pool, host, timeout_s=request_timeout(LOOK_S)) as remote:
                     problems.append(_problem_on(remote, folder))
             except BdopsError as e:
                 errors.append(e)
@@ -81,11 +81,11 @@ def _problem_on_hosts(folder: str, flink: Deployment) -> str | None:
     if lacking := [problem for problem in problems if problem != _NO_METADATA]:
         return lacking[0]
     if len(errors) == len(hosts):
-        raise StateUnknown(f"no host could be searched: {listed([e.message for e in errors], 1)}", where=folder)
+        raise StateUnknown(f"no host could be searched: {format_list([e.message for e in errors], 1)}", where=folder)
     return _NO_METADATA
 
 
-def _problem_on(remote: Remote, folder: str) -> str | None:
+def _problem_on(remote: SftpSession, folder: str) -> str | None:
     def size_of(name: str) -> int | None:
         status = remote.status(f"{folder}/{name}", follow=True)
         return status.size_bytes if status else None

@@ -18,10 +18,10 @@ from bdops.components.flink.savepoints.arguments import Launch
 from bdops.components.flink.settings import JobSettings
 from bdops.components.flink.standing import doing
 from bdops.components.flink.state import DRILL_MARK, Checkpoints, Job
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.redaction import redact_data, remember_secret
 from bdops.core.shell import command
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import BdopsError, ConfigError, OperationFailed
 
 MOST_FAILURES = 3
@@ -66,7 +66,7 @@ def _jar_name(launch: Launch) -> str:
 
 
 @contextmanager
-def _uploaded(cluster: FlinkCluster, launch: Launch, context: ActContext) -> Iterator[tuple[Rest, str]]:
+def _uploaded(cluster: FlinkCluster, launch: Launch, context: ActionContext) -> Iterator[tuple[Rest, str]]:
     """A JobManager that has the jar for a while, and the jar's page there."""
     jar = Path(launch.jar)
     if sha256_of(jar) != launch.sha256:
@@ -133,7 +133,8 @@ def _require_no_committer(rest: Rest, jar: str, program: Mapping[str, Any], laun
     """The restored state of such a sink names the real job's transactions and unfinished files."""
     if sinks := committers(rest.call("POST", f"{jar}/plan", program)["plan"]["nodes"]):
         raise OperationFailed(
-            f"the restore test was not started: {listed(sinks, 3)} could commit or abort the real job's transactions",
+            f"the restore test was not started: {format_list(sinks, 3)} could commit or abort the real "
+            f"job's transactions",
             where=launch.job,
             hint="Let `drill_args` replace that sink by a DiscardingSink named `discard`. "
             f"If the sink has another `uid` and target, add --accept-risk {DRILL_COMMITS}",
@@ -141,7 +142,7 @@ def _require_no_committer(rest: Rest, jar: str, program: Mapping[str, Any], laun
         )
 
 
-def try_jar(cluster: FlinkCluster, launch: Launch, old_id: str, context: ActContext) -> None:
+def try_jar(cluster: FlinkCluster, launch: Launch, old_id: str, context: ActionContext) -> None:
     """Have Flink run the jar's `main` up to the plan of the job that is to replace `old_id`. Raises OperationFailed."""
     hint = "nothing was changed. `bdops jobs abort`, and mend the jar or the job's `args` in the inventory"
     with _uploaded(cluster, launch, context) as (rest, jar):
@@ -158,7 +159,7 @@ def try_jar(cluster: FlinkCluster, launch: Launch, old_id: str, context: ActCont
     old = cluster.call("GET", f"/jobs/{old_id}")["vertices"] if cluster.job(old_id) else ()
     if (over := over_max_parallelism(plan["nodes"], old)) and not context.accepts(MAX_PARALLELISM):
         raise OperationFailed(
-            f"{launch.job} would not start again from its savepoint: {listed(over, 3)}",
+            f"{launch.job} would not start again from its savepoint: {format_list(over, 3)}",
             where=old_id,
             hint="nothing was changed. `bdops jobs abort`, and give a lower --parallelism. The State Processor API can "
             "raise the maximum of a savepoint",
@@ -177,7 +178,7 @@ def over_max_parallelism(nodes: Iterable[Json], vertices: Iterable[Json]) -> lis
 
 
 def submit(
-    cluster: FlinkCluster, launch: Launch, path: str | None, context: ActContext, before: Callable[[], None]
+    cluster: FlinkCluster, launch: Launch, path: str | None, context: ActionContext, before: Callable[[], None]
 ) -> None:
     """Give Flink the job, unless it has it. `before` is called at the last moment before that.
 
@@ -216,7 +217,7 @@ def _not_started(launch: Launch, why: str) -> NotStarted:
     return NotStarted(why, where=launch.job_id, hint="--drop-state leaves that state out" if unmapped else None)
 
 
-def await_restored(cluster: FlinkCluster, launch: Launch, path: str | None, context: ActContext) -> None:
+def await_restored(cluster: FlinkCluster, launch: Launch, path: str | None, context: ActionContext) -> None:
     """Wait until all tasks run, with the state of `path`. Raises NotStarted, OperationFailed."""
 
     def look() -> bool | None:
@@ -240,7 +241,7 @@ def await_restored(cluster: FlinkCluster, launch: Launch, path: str | None, cont
     cluster.until(context, f"{launch.job} to run" + (" with its state" if path else ""), look)
 
 
-def await_checkpoint(cluster: FlinkCluster, launch: Launch, context: ActContext) -> None:
+def await_checkpoint(cluster: FlinkCluster, launch: Launch, context: ActionContext) -> None:
     """Wait until the job has a checkpoint of its own: until then it needs its savepoint. Unless it writes none."""
     asked = False
 

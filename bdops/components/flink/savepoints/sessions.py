@@ -9,7 +9,7 @@ from bdops.components.flink import standing
 from bdops.components.flink.savepoints.arguments import Launch
 from bdops.components.flink.state import FlinkState, JobManager
 from bdops.core.shell import command
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import ConfigError, Refused, StateUnknown
 
 THEN_ARGS = ", followed by the job's arguments from the inventory"
@@ -85,7 +85,7 @@ def session_for(
         )
     if len(found) > 1:
         raise ConfigError(
-            f"{launch.job} could start in {len(found)} sessions: {listed(map(str, found), 4)}",
+            f"{launch.job} could start in {len(found)} sessions: {format_list(map(str, found), 4)}",
             hint="set `application` of the job in the inventory to the name or id of one",
             code="FLINK_WHICH_SESSION",
         )

@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.flink.cluster import POLL_S, ApplicationEnded, FlinkCluster
 from bdops.components.flink.savepoints import running
 from bdops.components.flink.savepoints.arguments import START, STOP, TRY_JAR, Launch, Saving, Starting
@@ -29,29 +29,29 @@ from bdops.components.flink.savepoints.choice import own_path, run_ids, why_need
 from bdops.components.flink.savepoints.presence import require_present
 from bdops.components.flink.savepoints.writing import Request, dispose
 from bdops.components.flink.state import Job
-from bdops.core.actor import Act, ActContext
+from bdops.core.actor import Action, ActionContext
 from bdops.core.model import Deployment
 from bdops.core.plan import Step, Target
 from bdops.core.shell import command
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import BdopsError, OperationFailed
-from bdops.snapshots.arguments import Deletion
-from bdops.snapshots.census import Census, Measure
-from bdops.snapshots.confirmation import deletable
-from bdops.snapshots.folder import SnapshotFolder
-from bdops.snapshots.places import default_folder
+from bdops.snapshots.arguments import DeleteArgs
+from bdops.snapshots.census import Measurement, Measurements
+from bdops.snapshots.confirmation import confirm_deletion
+from bdops.snapshots.folder import SnapshotDirectory
+from bdops.snapshots.places import default_directory
 from bdops.snapshots.record import (
     CLEAN_UP,
     COMPARE,
     CREATE,
     DELETE,
-    DRILL,
+    RESTORE_TEST,
     Reliance,
     SnapshotRecord,
     content_of,
-    snapshot_act,
+    snapshot_action,
 )
-from bdops.snapshots.restore_tests import testing
+from bdops.snapshots.restore_tests import recording_failures
 
 SIZE_S = 4.0
 REMEMBERED_S = 600.0
@@ -62,15 +62,15 @@ REMEMBERED_S = 600.0
 class FlinkVault:
     """See snapshots.record.Vault. `files` is the list; the savepoints themselves are where Flink has written them."""
 
-    files: SnapshotFolder
+    files: SnapshotDirectory
     cluster: FlinkCluster
     neighbours: Sequence[Deployment] = ()
 
     @classmethod
     def of(cls, folder: str | None, cluster: FlinkCluster, neighbours: Sequence[Deployment] = ()) -> FlinkVault:
         name, given = cluster.deployment.cluster, folder or cluster.settings.snapshot_dir
-        where = Path(given).expanduser().absolute() if given else default_folder(name, "flink")
-        return cls(SnapshotFolder(where, "flink", name), cluster, neighbours)
+        where = Path(given).expanduser().absolute() if given else default_directory(name, "flink")
+        return cls(SnapshotDirectory(where, "flink", name), cluster, neighbours)
 
     @property
     def destination(self) -> str:
@@ -96,12 +96,12 @@ class FlinkVault:
         there = {*self.cluster.settings.jobs, *(job.name for job in self.cluster.jobs() if not job.ended)}
         return dict.fromkeys(content_of(records) - there, True)
 
-    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
-        def size_of(record: SnapshotRecord) -> Measure:
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
+        def size_of(record: SnapshotRecord) -> Measurement:
             job = record.state.get(JOB)
-            return Measure(f"the state of {job}", "bytes", record.size_bytes, part=True, rough=True, thing=job)
+            return Measurement(f"the state of {job}", "bytes", record.size_bytes, part=True, rough=True, thing=job)
 
-        return {record.id: Census((size_of(record),)) for record in records}
+        return {record.id: Measurements((size_of(record),)) for record in records}
 
     def confirm(self, record: SnapshotRecord) -> None:
         require_present(record.state[PATH], self.cluster.deployment, self.neighbours)
@@ -112,25 +112,25 @@ class FlinkVault:
     def mark(self, id: str, mark: Mapping[str, str]) -> None:
         self.files.mark(id, mark)
 
-    def why_oldest_alone(self) -> str | None:
+    def deletion_order_constraint(self) -> str | None:
         return None
 
-    def act(self, step: Step, name: str) -> Act:
+    def act(self, step: Step, name: str) -> Action:
         """Each but the first two looks itself at what is done already."""
         acts = {
             CREATE: self.files.creation(partial(self._save, stop=False)),
             DELETE: self.files.deletion(self._delete),
-            TRY_JAR: snapshot_act(self._try_jar, abandon=self._remove_tried_jar),
-            STOP: snapshot_act(partial(self._save, stop=True), abandon=self._after_stop),
-            START: snapshot_act(self._start, abandon=self._after_start),
-            DRILL: testing(Act(self._start_drill), self.mark, self._remove_drill),
-            COMPARE: testing(Act(self._compare), self.mark, self._remove_drill),
-            CLEAN_UP: snapshot_act(self._end_drill, abandon=self._drop_drill),
+            TRY_JAR: snapshot_action(self._try_jar, abandon=self._remove_tried_jar),
+            STOP: snapshot_action(partial(self._save, stop=True), abandon=self._after_stop),
+            START: snapshot_action(self._start, abandon=self._after_start),
+            RESTORE_TEST: recording_failures(Action(self._start_drill), self.mark, self._remove_drill),
+            COMPARE: recording_failures(Action(self._compare), self.mark, self._remove_drill),
+            CLEAN_UP: snapshot_action(self._end_drill, abandon=self._drop_drill),
         }
         return acts.get(name) or self.files.act(name)
 
-    def _save(self, step: Step, context: ActContext, *, stop: bool) -> None:
-        saving = arguments_of(step, Saving)
+    def _save(self, step: Step, context: ActionContext, *, stop: bool) -> None:
+        saving = step_arguments(step, Saving)
         if self.files.created(saving.id).done:
             return
 
@@ -162,7 +162,7 @@ class FlinkVault:
 
     def _after_stop(self, step: Step) -> str:
         """A stop that was asked for cannot be taken back."""
-        saving = arguments_of(step, Saving)
+        saving = step_arguments(step, Saving)
         if self._live(saving.application, saving.job_id):
             return f"{saving.job} still runs. If Flink was asked to stop it, it may yet: see `bdops flink jobs`"
         return _not_running(saving.job)
@@ -176,30 +176,30 @@ class FlinkVault:
     def _of(self, launch: Launch) -> FlinkCluster:
         return self.cluster.at(launch.application)
 
-    def _delete(self, step: Step, context: ActContext) -> None:
-        planned = arguments_of(step, Deletion)
-        record = deletable(self, planned, context, free="abort this job, and prune again")
+    def _delete(self, step: Step, context: ActionContext) -> None:
+        planned = step_arguments(step, DeleteArgs)
+        record = confirm_deletion(self, planned, context, free="abort this job, and prune again")
         if record and (path := own_path(record, self.files.records())):
             # On YARN the application that runs its job, if one does: that one's user may delete it.
             near = (j.jobmanager for j in self.cluster.jobs() if j.name == record.state.get(JOB))
             dispose(self.cluster.at(next(near, None)), path, context)
         self.files.remove(planned.id)
 
-    def _try_jar(self, step: Step, context: ActContext) -> None:
-        saving = arguments_of(step, Saving)
+    def _try_jar(self, step: Step, context: ActionContext) -> None:
+        saving = step_arguments(step, Saving)
         assert saving.then is not None
         running.try_jar(self._of(saving.then), saving.then, saving.job_id, context)
 
     def _remove_tried_jar(self, step: Step) -> None:
-        if launch := arguments_of(step, Saving).then:
+        if launch := step_arguments(step, Saving).then:
             running.remove_jars(self._of(launch), launch)
 
     def _path(self, starting: Starting) -> str | None:
         """The path of the plan comes first: it may be a copy of a savepoint of the list."""
         return starting.path or (self.files.existing(starting.id).state[PATH] if starting.id else None)
 
-    def _start(self, step: Step, context: ActContext) -> None:
-        starting = arguments_of(step, Starting)
+    def _start(self, step: Step, context: ActionContext) -> None:
+        starting = step_arguments(step, Starting)
         launch, path = starting.launch, self._path(starting)
         cluster = self._of(launch)
         try:
@@ -226,7 +226,7 @@ class FlinkVault:
         runs = run_ids(records, self.cluster.jobs(), launch.job, own=launch.job_id)
         if since := [id for id in runs if id not in starting.known]:
             raise OperationFailed(
-                f"{launch.job} has run as {listed(since, 3)} since the plan was made, and may have newer state",
+                f"{launch.job} has run as {format_list(since, 3)} since the plan was made, and may have newer state",
                 where=launch.job,
                 hint=f"Run `bdops jobs abort`, then `{command('bdops flink job start', launch.job)}`",
                 code="FLINK_JOB_REPLACED",
@@ -259,35 +259,35 @@ class FlinkVault:
             self.files.write(replace(record, state=state))
 
     def _after_start(self, step: Step) -> str:
-        launch = arguments_of(step, Starting).launch
+        launch = step_arguments(step, Starting).launch
         running.remove_jars(self._of(launch), launch)
         if job := self._live(launch.application, launch.job_id):
             return f"{launch.job} is {job.state} as {job.id}, and is left so"
         return _not_running(launch.job)
 
-    def _start_drill(self, step: Step, context: ActContext) -> None:
-        starting = arguments_of(step, Starting)
+    def _start_drill(self, step: Step, context: ActionContext) -> None:
+        starting = step_arguments(step, Starting)
         running.submit(self._of(starting.launch), starting.launch, self._path(starting), context, before=lambda: None)
 
-    def _compare(self, step: Step, context: ActContext) -> None:
-        starting = arguments_of(step, Starting)
+    def _compare(self, step: Step, context: ActionContext) -> None:
+        starting = step_arguments(step, Starting)
         try:
             running.await_restored(self._of(starting.launch), starting.launch, self._path(starting), context)
         except OperationFailed as e:
             e.message, e.hint = f"{starting.id} is not proved: {e.message}", self._trap(starting.launch).lstrip(". ")
             raise
 
-    def _remove_drill(self, step: Step, context: ActContext) -> None:
+    def _remove_drill(self, step: Step, context: ActionContext) -> None:
         self._drop_drill(step)
         self._end_drill(step, context)
 
-    def _end_drill(self, step: Step, context: ActContext) -> None:
-        launch = arguments_of(step, Starting).launch
+    def _end_drill(self, step: Step, context: ActionContext) -> None:
+        launch = step_arguments(step, Starting).launch
         cluster = self._of(launch)
         cluster.until(context, "the drill's job to end", lambda: running.cancel(cluster, launch.job_id) or None)
 
     def _drop_drill(self, step: Step) -> None:
-        launch = arguments_of(step, Starting).launch
+        launch = step_arguments(step, Starting).launch
         running.remove_jars(self._of(launch), launch)
         running.cancel(self._of(launch), launch.job_id)
 

@@ -15,7 +15,7 @@ from bdops.components.flink.cluster import ApplicationEnded, FlinkCluster
 from bdops.components.flink.parse import root_cause
 from bdops.components.flink.savepoints.arguments import Saving
 from bdops.components.flink.state import Checkpoints, Job
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.shell import command
 from bdops.errors import OperationFailed
 
@@ -45,7 +45,7 @@ class Request:
         self._attempt, self._asked = 0, False
         self._failed_at: float | None = None
 
-    def wait(self, context: ActContext) -> str:
+    def wait(self, context: ActionContext) -> str:
         """Its path, when it is whole and a job that is to stop has ended. Raises OperationFailed."""
         what = f"{self._saving.job} to stop with a savepoint" if self._stop else f"the savepoint of {self._saving.job}"
         try:
@@ -120,7 +120,7 @@ class Request:
         )
 
 
-def dispose(cluster: FlinkCluster, path: str, context: ActContext) -> None:
+def dispose(cluster: FlinkCluster, path: str, context: ActionContext) -> None:
     """Have Flink delete a savepoint. One that is gone already is no error. Raises OperationFailed."""
     request = ""
 

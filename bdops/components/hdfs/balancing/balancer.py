@@ -12,28 +12,28 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.hdfs.ageing import at_least
 from bdops.components.hdfs.balancing import bandwidth
 from bdops.components.hdfs.balancing.bandwidth import Bandwidth, Wanted
 from bdops.components.hdfs.balancing.flaws import version_of
 from bdops.components.hdfs.balancing.report import time_words, words
 from bdops.components.hdfs.balancing.uneven import LOCK, Aim, arrived, obstacles, uneven, why_it_stays
-from bdops.components.hdfs.log_lines import MESSAGES
+from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.snapshots.hadoop_command import find_host
 from bdops.components.hdfs.source import nameservice
 from bdops.components.hdfs.state import HdfsState, name_of
-from bdops.core.actor import Act, ActContext, Borrowed
+from bdops.core.actor import Action, ActionContext, Override
 from bdops.core.gate import Reason
-from bdops.core.log_messages import recognise
+from bdops.core.log_messages import find_rule
 from bdops.core.model import Deployment, Host
-from bdops.core.pace import Pace
+from bdops.core.pace import Rate
 from bdops.core.plan import GATE, Step, Target
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import ConfigError, OperationFailed, Refused, StateUnknown, Unreachable
-from bdops.hosts.acts import ActState, cancel_act, start_act, wait_act
+from bdops.hosts.acts import DetachedState, cancel_detached, start_detached, wait_detached
 from bdops.hosts.ssh import SshPool
-from bdops.sight import Sight
+from bdops.sight import ProgressTimeout
 
 BALANCE = "balance"
 OBJECT, KEY = "balancer", "run"
@@ -99,7 +99,9 @@ def require_possible(state: HdfsState, aim: Aim) -> None:
     serving = {name_of(state, d) for d in state.datanodes or () if d.live and d.admin_state == "normal"}
     if absent := sorted({*aim.sources, *aim.targets} - serving):
         raise Refused(
-            f"not live, or not in service: {listed(absent)}", hint="bdops hdfs datanodes", code="HDFS_DATANODE_MISSING"
+            f"not live, or not in service: {format_list(absent)}",
+            hint="bdops hdfs datanodes",
+            code="HDFS_DATANODE_MISSING",
         )
 
 
@@ -134,21 +136,21 @@ class Balancer:
 
     def obstacles(self, step: Step) -> tuple[Reason, ...]:
         """Why it must not run now. A lock that came after the plan may be ours: the balancer itself finds that out."""
-        args = arguments_of(step, Balancing)
+        args = step_arguments(step, Balancing)
         return tuple(obstacles(self.read(), args.aim, locked=args.locked and self._is_locked()))
 
-    def act(self) -> Act:
+    def act(self) -> Action:
         """BALANCE. It pauses at any moment. A job that was killed adopts the balancer that it has left."""
-        return Act(self._balance)
+        return Action(self._balance)
 
-    def end(self, borrowed: Borrowed) -> str | None:
+    def end(self, override: Override) -> str | None:
         """End the run that the ledger names. Returns why that cannot be done any more."""
-        name, _, act = (borrowed.value or "").rpartition(" ")
+        name, _, act = (override.value or "").rpartition(" ")
         host = self._host(name)
         if host is None:
             return f"the inventory has no host {name} any more"
         try:
-            cancel_act(self.pool, host, act, timeout_s=CALL_S)
+            cancel_detached(self.pool, host, act, timeout_s=CALL_S)
         except Unreachable as e:
             return f"{name} does not answer ({e.message}); if it is still up, its balancer ends when all is even"
         return None
@@ -166,16 +168,16 @@ class Balancer:
             raise ConfigError(f"the balancer cannot run: {program}", hint="hadoop_command of hdfs in the inventory")
         return host, program
 
-    def _balance(self, step: Step, context: ActContext) -> None:
+    def _balance(self, step: Step, context: ActionContext) -> None:
         """Run it until the NameNode's own numbers say that all is even. Raises OperationFailed with the reason."""
-        args = arguments_of(step, Balancing)
+        args = step_arguments(step, Balancing)
         rate = Bandwidth(self.deployment, args.bandwidth)
         state = self._state(context)
         small_blocks = uneven(state, args.aim).small_blocks
         locked_until, disagreements = None, 0
         while uneven(state, args.aim).beyond:
             ended = self._run(args, state, context, rate, small_blocks=small_blocks)
-            context.give_back(OBJECT, KEY)
+            context.release_override(OBJECT, KEY)
             if ANOTHER in ended.output or RECOVERING in ended.output:
                 locked_until = locked_until or time.monotonic() + LOCKED_S
                 if time.monotonic() > locked_until:
@@ -195,33 +197,33 @@ class Balancer:
                 context.say("the balancer has ended, and the DataNodes are not even yet: it is started again")
             else:
                 raise failure(state, args.aim, ended)
-        context.give_back(OBJECT, KEY)
-        context.give_back(bandwidth.OBJECT, bandwidth.KEY)
+        context.release_override(OBJECT, KEY)
+        context.release_override(bandwidth.OBJECT, bandwidth.KEY)
 
     def _run(
-        self, args: Balancing, state: HdfsState, context: ActContext, rate: Bandwidth, *, small_blocks: bool
-    ) -> ActState:
+        self, args: Balancing, state: HdfsState, context: ActionContext, rate: Bandwidth, *, small_blocks: bool
+    ) -> DetachedState:
         """One run of the program, or the rest of one that a killed job has left: until it ends, or all is even.
 
         Left alone it goes on to the average, and moves more than was asked for. Where its host is lost, so is the run.
         """
-        loan = context.borrowed(OBJECT, KEY)
+        loan = context.override(OBJECT, KEY)
         host = self._host((loan.value or "").rpartition(" ")[0]) if loan else None
         if host is None:
-            context.give_back(OBJECT, KEY)
+            context.release_override(OBJECT, KEY)
             host, program = self._find_host()
             command = argv(program, self.deployment.settings.user, state, args.aim, small_blocks=small_blocks)
-            context.borrow(OBJECT, KEY, previous=None, value=f"{host.name} {args.act}")
+            context.record_override(OBJECT, KEY, previous=None, value=f"{host.name} {args.act}")
             # Borrowed second, it is put back second: when the balancer has ended.
             rate.keep(state, context)
-            start_act(self.pool, host, args.act, command, timeout_s=CALL_S)
-        pace, before = Pace(stalled_s=0), state
+            start_detached(self.pool, host, args.act, command, timeout_s=CALL_S)
+        pace, before = Rate(stalled_s=0), state
         while True:
             try:
-                now = wait_act(self.pool, host, args.act, timeout_s=LOOK_EVERY_S, poll_s=LOOK_EVERY_S / 2)
+                now = wait_detached(self.pool, host, args.act, timeout_s=LOOK_EVERY_S, poll_s=LOOK_EVERY_S / 2)
             except Unreachable as e:
                 context.say(f"{host.name} does not answer: {e.message}")
-                return ActState(state="lost", started=True)
+                return DetachedState(state="lost", started=True)
             began = time.monotonic()
             state = self._state(context)
             took_s = time.monotonic() - began
@@ -230,14 +232,14 @@ class Balancer:
                 return now
             with suppress(StateUnknown, Unreachable):  # a failover: the next look sets it
                 rate.keep(state, context)
-            pace.stands_still(found.to_move_bytes)
+            pace.is_stalled(found.to_move_bytes)
             context.waiting(f"the balancer on {host.name}: {words(found)}{pace.words}")
             # The report of thousands of DataNodes keeps the NameNode busy.
             context.wait(min(bandwidth.AGAIN_S, 5 * took_s))
 
-    def _state(self, context: ActContext) -> HdfsState:
+    def _state(self, context: ActionContext) -> HdfsState:
         """One with the DataNodes. Raises StateUnknown when they cannot be read for long, and when a pause is due."""
-        sight = Sight("the DataNodes", BLIND_S)
+        sight = ProgressTimeout("the DataNodes", BLIND_S)
         while True:
             context.pause_if_due()
             state = self.read()
@@ -248,7 +250,7 @@ class Balancer:
             context.waiting(f"an active NameNode to tell how full the DataNodes are: {why}")
             context.wait(LOOK_EVERY_S)
 
-    def _settled(self, context: ActContext) -> HdfsState:
+    def _settled(self, context: ActionContext) -> HdfsState:
         """A state in which what was moved counts once: the old copies are deleted, and the DataNodes have said so."""
         until, deleted_at = time.monotonic() + SETTLE_S, None
         while True:
@@ -264,13 +266,13 @@ class Balancer:
             context.wait(LOOK_EVERY_S / 2)
 
 
-def failure(state: HdfsState, aim: Aim, ended: ActState) -> OperationFailed:
+def failure(state: HdfsState, aim: Aim, ended: DetachedState) -> OperationFailed:
     """Why the balancer has ended before all is even, in words. Pure."""
     found = uneven(state, aim)
     lines = [line for line in ended.output.splitlines() if line.strip() and not line.lstrip().startswith("at ")]
     why = next((line for line in reversed(lines) if "Exception" in line), " | ".join(lines[-3:])) or "no words"
     hint = None
-    if own := recognise(lines, [t for t in MESSAGES.others if t.key == OWN_LOCK]):
+    if own := find_rule(lines, [t for t in LOG_RULES.others if t.key == OWN_LOCK]):
         why, hint = own[0].means, own[0].advice
     elif ANOTHER in ended.output:
         why = "another balancer is running, or somebody's mover"

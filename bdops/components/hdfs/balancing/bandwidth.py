@@ -11,7 +11,7 @@ from typing import Literal
 from bdops.components.hdfs.servers import DataNodeServer
 from bdops.components.hdfs.source import nameservice
 from bdops.components.hdfs.state import HdfsState
-from bdops.core.actor import ActContext, Borrowed
+from bdops.core.actor import ActionContext, Override
 from bdops.core.model import Deployment, Instance
 from bdops.core.units import format_size, plural
 from bdops.errors import StateUnknown
@@ -72,21 +72,21 @@ class Bandwidth:
     """At the first look, and at the last."""
     _set_at: float = field(default=float("-inf"), init=False)
 
-    def keep(self, state: HdfsState, context: ActContext) -> None:
+    def keep(self, state: HdfsState, context: ActionContext) -> None:
         """Set it now and then. Raises what the active NameNode does, and StateUnknown when no DataNode answers."""
         if self.wanted is None or time.monotonic() - self._set_at < AGAIN_S:
             return
-        if loan := context.borrowed(OBJECT, KEY):
+        if loan := context.override(OBJECT, KEY):
             usual = int(loan.previous or 0)
         else:
             usual, all_alike = self.now()
             if not all_alike:
                 context.say(f"not all DataNodes have the same bandwidth: in the end all get {format_size(usual)}/s")
-            context.borrow(OBJECT, KEY, previous=str(usual), value=str(self.wanted))
+            context.record_override(OBJECT, KEY, previous=str(usual), value=str(self.wanted))
         self._set(self._adapt(usual, state, context) if self.wanted == "auto" else self.wanted)
         self._set_at = time.monotonic()
 
-    def _adapt(self, usual: int, state: HdfsState, context: ActContext) -> int:
+    def _adapt(self, usual: int, state: HdfsState, context: ActionContext) -> int:
         now = Strain.of(state, self.deployment.settings.restart.contact_age_s)
         before, (first, last) = self._rate or usual, self._strains or (now, now)
         self._rate, why = adapted(before, max(usual, MOST_PER_S), first=first, last=last, now=now)
@@ -95,18 +95,18 @@ class Bandwidth:
             context.say(f"the bandwidth is halved to {format_size(self._rate)}/s: {why}")
         return self._rate
 
-    def restore(self, borrowed: Borrowed) -> str | None:
+    def restore(self, override: Override) -> str | None:
         """Set what most of them had before. Returns why not, if somebody has set a third value for all.
 
         The ledger does not have the values that `auto` has set, so none of them can be told from somebody else's.
         """
-        if borrowed.value != "auto":
+        if override.value != "auto":
             # All of them: some that have restarted say nothing of the others.
             found = read_all({i.name: partial(_ask, i) for i in self._datanodes}, timeout_s=CALL_S)
             rates = set(found.values.values())
-            if not found.unread and len(rates) == 1 and str(min(rates)) not in (borrowed.value, borrowed.previous):
+            if not found.unread and len(rates) == 1 and str(min(rates)) not in (override.value, override.previous):
                 return f"all DataNodes have {format_size(min(rates))}/s by now, and that stays"
-        self._set(int(borrowed.previous or 0))
+        self._set(int(override.previous or 0))
         return None
 
     @property

@@ -12,7 +12,7 @@ from bdops.components.hdfs.places import late_reports
 from bdops.components.hdfs.standing import STALE_S
 from bdops.components.hdfs.state import DataNodeState, HdfsState, VolumeState
 from bdops.components.hdfs.volumes import by_kind, with_volume
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 MANY_DELETED = 1_000_000
 """Blocks that are to be deleted: so many take long, and are room that comes by itself."""
@@ -51,7 +51,7 @@ def unseen_by_it(state: HdfsState, threshold: float) -> dict[str, str]:
     own = [_share(d.volumes) for d in live]
     if len(shares) > 1 and max(shares.values()) - min(shares.values()) > threshold:
         found["storage types"] = (
-            f"{listed(f'{kind} is {share:.0f}% used' for kind, share in shares.items())}, and the balancer moves "
+            f"{format_list(f'{kind} is {share:.0f}% used' for kind, share in shares.items())}, and the balancer moves "
             "nothing between types: set a storage policy (`hdfs storagepolicies`), then `hdfs mover -p DIR`"
         )
     elif len(shares) == 1 and max(own) - min(own) > threshold:
@@ -63,14 +63,16 @@ def unseen_by_it(state: HdfsState, threshold: float) -> dict[str, str]:
     filled = [name for name, share in others.items() if share - min(others.values()) > 2 * threshold]
     if filled and not at_least(version_of(state), "3.4"):
         found["other files"] = (
-            f"other programs fill {listed(filled, 3)}, which the balancer does not count before Hadoop 3.4: see "
+            f"other programs fill {format_list(filled, 3)}, which the balancer does not count before Hadoop 3.4: see "
             "HDFS_NON_DFS_USE"
         )
     sizes = [d.capacity_bytes for d in live]
     if sizes and max(sizes) > UNLIKE * min(sizes):
         found["sizes"] = "DataNodes differ in size, and the balancer makes their percentages even, not their bytes"
     if out := [d.hostname for d in state.datanodes or () if d.live and d.admin_state != "normal"]:
-        found["left out"] = f"{listed(out, 3)}: out of service, so no block is moved there: see HDFS_DATANODE_LEAVING"
+        found["left out"] = (
+            f"{format_list(out, 3)}: out of service, so no block is moved there: see HDFS_DATANODE_LEAVING"
+        )
     return found
 
 
@@ -96,7 +98,7 @@ def _late_takers(state: HdfsState) -> str | None:
     late = [d.hostname for d in _serving(state) if (d.contact_age_s or 0) > STALE_S]
     if not late:
         return None
-    return f"moves to and from {listed(late, 3)} may hang, and hold up each round: see HDFS_DATANODE_STALE first"
+    return f"moves to and from {format_list(late, 3)} may hang, and hold up each round: see HDFS_DATANODE_STALE first"
 
 
 def _of_other_pools(state: HdfsState) -> str | None:
@@ -134,7 +136,7 @@ def after_failover(state: HdfsState, version: str | None) -> str | None:
     if not (late := _late(state)):
         return None
     then = "takes no block off them" if at_least(version, "3.3.5") else "copies blocks again and again, and frees none"
-    return f"till {listed(late, 3)} have reported all blocks since the failover, the balancer {then}: {_REPORT}"
+    return f"till {format_list(late, 3)} have reported all blocks since the failover, the balancer {then}: {_REPORT}"
 
 
 def loses_units(state: HdfsState, version: str | None) -> str | None:
@@ -142,7 +144,8 @@ def loses_units(state: HdfsState, version: str | None) -> str | None:
     if not _has_groups(state) or at_least(version, "3.3.2") or not (late := _late(state)):
         return None
     return (
-        f"{listed(late, 3)} have not reported all blocks since the failover, so surplus units of erasure-coded files "
+        f"{format_list(late, 3)} have not reported all blocks since the failover, so surplus units of "
+        f"erasure-coded files "
         f"pile up. Before Hadoop 3.3.2 HDFS may then delete needed ones too (HDFS-16420). First run {_REPORT}"
     )
 
@@ -155,7 +158,7 @@ def mistakes_units(state: HdfsState, version: str | None) -> str | None:
         return None
     return (
         f"before Hadoop {mended} moves fail for groups with a unit on a DataNode that is out of service "
-        f"({listed(leaving, 3)}; HDFS-16333): let its decommission or maintenance end first"
+        f"({format_list(leaving, 3)}; HDFS-16333): let its decommission or maintenance end first"
     )
 
 

@@ -12,7 +12,7 @@ from bdops.components.hdfs.checks.room import RUN_IT, about_balancer
 from bdops.components.hdfs.disks.moves import moves
 from bdops.components.hdfs.state import HdfsState, name_of
 from bdops.core.result import Column, Report, Table
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 SHOWN = 20
 """So many DataNodes and racks are in a table for people; JSON has all."""
@@ -32,7 +32,7 @@ _RACKS = (Column("rack"), Column("kind", "storage"), *_DATANODES[-2:])
 def words(found: Uneven) -> str:
     """`at least 12 GiB to move; 2 DataNodes with too much: node1, node2; 1 DataNode with too little: node4`."""
     sides = (("too much", found.over), ("too little", found.under))
-    told = [f"{plural(len(names), 'DataNode')} with {what}: {listed(names, 3)}" for what, names in sides if names]
+    told = [f"{plural(len(names), 'DataNode')} with {what}: {format_list(names, 3)}" for what, names in sides if names]
     return "; ".join([f"at least {format_size(found.to_move_bytes)} to move", *told])
 
 
@@ -53,7 +53,9 @@ def _inside(state: HdfsState, aim: Aim) -> str:
         if all((d.version or "3").startswith("2.") for d in found)
         else "see `bdops hdfs disks --dry-run`"
     )
-    return f"; the volumes of {listed((d.hostname for d in found), 3)} are uneven, which no rebalance mends: {cure}"
+    return (
+        f"; the volumes of {format_list((d.hostname for d in found), 3)} are uneven, which no rebalance mends: {cure}"
+    )
 
 
 def plan_report(state: HdfsState, aim: Aim, bytes_per_s: int | None, *, brief: bool) -> Report:

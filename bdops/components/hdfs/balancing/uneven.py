@@ -14,7 +14,7 @@ from bdops.components.hdfs.gates import in_safe_mode
 from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import DataNodeState, HdfsState, VolumeState, name_of
 from bdops.components.hdfs.volumes import by_kind, miscounted, with_volume
-from bdops.core.gate import Permission, Reason, unread
+from bdops.core.gate import Permission, Reason, unknown_reason
 from bdops.core.units import format_size
 from bdops.errors import StateUnknown
 
@@ -203,7 +203,7 @@ def obstacles(state: HdfsState, aim: Aim, *, locked: bool = False, found: Uneven
         yield Reason(
             rule="HDFS_BALANCE_FOREIGN", verdict=Permission.REFUSE, objects=(LOCK,), harm=harm, acceptable=True
         )
-    if missing := unread(state, ("datanodes",), "HDFS_BALANCE_READING"):
+    if missing := unknown_reason(state, ("datanodes",), "HDFS_BALANCE_READING"):
         yield missing
         return
     for o in in_safe_mode(HdfsView(state), frozenset()):

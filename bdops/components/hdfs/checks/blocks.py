@@ -9,7 +9,7 @@ from bdops.components.hdfs.safe_mode import uncounted
 from bdops.components.hdfs.state import BlockState, HdfsState, datanode_at, instance_of, name_of, unreported
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 MOST_BLAMED = 50
 
@@ -120,7 +120,7 @@ def of_failed_volumes(state: HdfsState) -> str | None:
     if not failed or absent(state):
         return None
     return (
-        f"see whether the failed volumes of {listed(failed)} can be read again (`dmesg`, `mount`), then restart "
+        f"see whether the failed volumes of {format_list(failed)} can be read again (`dmesg`, `mount`), then restart "
         f"{'that DataNode' if len(failed) == 1 else 'these DataNodes, one after the other'}: the last copies may be "
         "there. Replace no such disk, and delete no files before that"
     )
@@ -146,7 +146,7 @@ def _corrupt(state: HdfsState, limits: Limits) -> Verdict:
     if stuck := kept_corrupt(state):
         hint = (
             "every DataNode has a copy already, so that there is no place for a good one: add a DataNode, or write the "
-            f"files anew (`hdfs dfs -cp`, then `-mv`): {listed(stuck)}"
+            f"files anew (`hdfs dfs -cp`, then `-mv`): {format_list(stuck)}"
         )
     return Verdict(summary, tuple(findings), (limits["corrupt"].metric(count),), severity=severity, hint=hint)
 
@@ -170,7 +170,7 @@ def _under_replicated(state: HdfsState, limits: Limits) -> Verdict:
         blocks = [b for b in degraded(state, striped=False) if b.under_replicated and not b.missing]
         findings = _named(state, blocks, severity, blames)
         if blames:
-            summary += f"; look at {listed(blames)}"
+            summary += f"; look at {format_list(blames)}"
     too_many, hint = _asked_for(state, striped=False)
     if counts.low_redundancy and not hint and _only_badly_placed(state):
         summary = f"{plural(counts.low_redundancy, 'block')} with all copies, on too few racks"
@@ -184,14 +184,14 @@ def _under_replicated(state: HdfsState, limits: Limits) -> Verdict:
     if counts.low_redundancy and not hint and _all_for_those_that_leave(state):
         hint = "see HDFS_DATANODE_LEAVING: what is on those DataNodes is copied to others. See that the count falls"
     if counts.low_redundancy and not hint and state.datanodes and not lost_datanodes(state):
-        back = f"{listed(empty)} may have come" if (empty := emptied(state)) else "one came"
+        back = f"{format_list(empty)} may have come" if (empty := emptied(state)) else "one came"
         hint = (
             f"no DataNode is away: {back} back with less than before, or more copies are asked for "
             "(`hdfs dfs -setrep`). They are made by themselves: see that the count falls"
         )
         if half := half_reported(state):
             hint = (
-                f"ask {listed(half)} for a new list of blocks: the NameNode knows of few there for what is on the "
+                f"ask {format_list(half)} for a new list of blocks: the NameNode knows of few there for what is on the "
                 "disks. `hdfs dfsadmin -triggerBlockReport HOST:PORT`, with the port of dfs.datanode.ipc.address"
             )
     return Verdict(

@@ -20,7 +20,7 @@ from bdops.components.hdfs.state import (
     name_of,
 )
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 LEAVING_WORDS = {
     "decommissioning": "is being decommissioned",
@@ -107,7 +107,7 @@ def _dead(state: HdfsState, limits: Limits) -> Verdict:
         hint=taken_out
         or by_logs(state, (name_of(state, d) for d in dead))
         or of_stopped(state, [name_of(state, d) for d in dead])
-        or (f"restart {listed(running)}: {UNHEARD}{_again(state)}" if running else _of_rack(state, dead)),
+        or (f"restart {format_list(running)}: {UNHEARD}{_again(state)}" if running else _of_rack(state, dead)),
     )
 
 
@@ -175,7 +175,8 @@ def _of_ended(state: HdfsState, stale: list[DataNodeState]) -> str | None:
         by_logs(state, ended)
         or of_stopped(state, ended)
         or (
-            f"nothing listens on {listed(ended, 2)}: read the end of its log, and `dmesg -T` for a kill for want of "
+            f"nothing listens on {format_list(ended, 2)}: read the end of its log, and `dmesg -T` for a "
+            f"kill for want of "
             "memory. Then start it"
         )
     )

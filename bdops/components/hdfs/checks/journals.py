@@ -8,7 +8,7 @@ from bdops.components.hdfs.standing import HdfsView, severity_of
 from bdops.components.hdfs.state import ExpectedInstance, HdfsState, JournalNodeState, JournalStream, instance_at
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.quorum import Quorum
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 _UNKNOWN = (
     "add it to the inventory, or name there the address under which the NameNodes know it. Was a JournalNode moved? "
@@ -76,9 +76,10 @@ def _quorum(state: HdfsState, limits: Limits) -> Verdict:
                 "JournalNodes' logs say why they do not copy from each other. Empty none of them"
             )
     if unwritten and foreign:
-        old = listed(s.address for s in foreign)
+        old = format_list(s.address for s in foreign)
         hint = (
-            f"the NameNodes still write to {old}, and not to {listed(sorted(unwritten))}: keep the old one running, "
+            f"the NameNodes still write to {old}, and not to {format_list(sorted(unwritten))}: keep the "
+            f"old one running, "
             "or start it. Put all JournalNodes of the inventory into dfs.namenode.shared.edits.dir of the NameNodes, "
             "and restart these, the standby first (ask `bdops hdfs can-stop`)"
         )
@@ -124,7 +125,8 @@ def _of_empty(empty: list[str], whole: frozenset[str], nodes: tuple[JournalNodeS
     has_majority = Quorum.of([n.instance for n in nodes], whole).has_majority
     if not has_majority and (away := [n.instance for n in nodes if n.error and n.instance not in empty]):
         return (
-            f"start {listed(away)} first: it may have the last edits. Fill the empty ones ({listed(empty)}) after that"
+            f"start {format_list(away)} first: it may have the last edits. Fill the empty ones "
+            f"({format_list(empty)}) after that"
         )
     if has_majority:
         return (
@@ -133,7 +135,8 @@ def _of_empty(empty: list[str], whole: frozenset[str], nodes: tuple[JournalNodeS
         )
     source = sorted(whole)[0] if whole else f"{' or '.join(others)}, whichever has the newest edits,"
     return (
-        f"JournalNodes are empty: {listed(empty)}. See whether a disk is not mounted there. If it is lost, stop the "
+        f"JournalNodes are empty: {format_list(empty)}. See whether a disk is not mounted there. If it is "
+        f"lost, stop the "
         f"NameNodes and all JournalNodes, copy the whole edits directory of {source} to the "
         "empty ones, and start them again. `VERSION` alone is not enough: a majority without the last edits would "
         "forget them"

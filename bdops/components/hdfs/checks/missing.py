@@ -13,7 +13,7 @@ from bdops.components.hdfs.checks.blocks import (
 from bdops.components.hdfs.places import emptied, half_reported
 from bdops.components.hdfs.state import BlockState, HdfsState, datanode_at, name_of, unreported
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 
 def _missing(state: HdfsState, limits: Limits) -> Verdict:
@@ -56,7 +56,8 @@ def _missing(state: HdfsState, limits: Limits) -> Verdict:
             hint = late
         if empty := emptied(state):
             hint = (
-                f"look at {listed(empty)}: next to no data there. A new DataNode is like that. Any other has a data "
+                f"look at {format_list(empty)}: next to no data there. A new DataNode is like that. Any "
+                f"other has a data "
                 "disk that is not mounted (stop the DataNode, mount it, start it), or was installed anew: stop what "
                 "does that. Delete no files before that"
             )
@@ -71,7 +72,8 @@ def _missing(state: HdfsState, limits: Limits) -> Verdict:
         hint = _of_corrupt(list(rest.values()))
     if half:
         hint = (
-            f"first restart {listed(half)}: the NameNode knows of few blocks there for what is on the disks, and may "
+            f"first restart {format_list(half)}: the NameNode knows of few blocks there for what is on the "
+            f"disks, and may "
             "not have heard of all volumes. Delete no files before that"
         )
     return Verdict(summary, tuple(findings), metrics, severity=severity, hint=_untold(state) or hint)
@@ -90,7 +92,8 @@ def _read_by_nobody(blocks: list[BlockState], resting: tuple[str, ...], limits: 
         f"{plural(len(blocks), 'block')} with copies on DataNodes in maintenance alone",
         tuple(Finding(b.file, severity, f"{b.block}: {detail}", blamed_per_file(resting)) for b in blocks),
         (limits["missing"].metric(len(blocks)),),
-        hint=f"take {listed(resting)} out of maintenance: `bdops hdfs recommission`; start those that are down. Delete "
+        hint=f"take {format_list(resting)} out of maintenance: `bdops hdfs recommission`; start those that are "
+        f"down. Delete "
         "no files, and nothing on their disks",
     )
 
@@ -121,7 +124,7 @@ def _untold(state: HdfsState) -> str | None:
     if not (late := unreported(state)):
         return None
     return (
-        f"delete nothing: the NameNode waits for the block reports of {listed(late)}. Wait too, or ask for one: "
+        f"delete nothing: the NameNode waits for the block reports of {format_list(late)}. Wait too, or ask for one: "
         "`hdfs dfsadmin -triggerBlockReport HOST:PORT`, with the port of dfs.datanode.ipc.address"
     )
 

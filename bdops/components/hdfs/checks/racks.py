@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
 from bdops.components.hdfs.state import DataNodeState, HdfsState, instance_of
 from bdops.core.checks import Check, Limits, Severity, Verdict
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 FALLBACKS = frozenset({"default", "default-rack", "rack-unknown", "unknown-rack", "unknown"})
 """What the path of a rack has in it that stands for "not in the table": Hadoop's own (NetworkTopology.DEFAULT_RACK),
@@ -47,7 +47,7 @@ def _never_told(state: HdfsState, datanodes: list[DataNodeState]) -> Verdict:
         return Verdict(ALL_WELL)
     summary = (
         f"HDFS has all DataNodes on {datanodes[0].rack}, and the inventory has them on {len(racks)} racks "
-        f"({listed(racks)}): all copies of a block may be on one"
+        f"({format_list(racks)}): all copies of a block may be on one"
     )
     return Verdict(summary, severity=Severity.WARNING, hint=NEVER_TOLD)
 

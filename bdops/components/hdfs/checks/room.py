@@ -10,7 +10,7 @@ from bdops.components.hdfs.places import COPIES, emptied
 from bdops.components.hdfs.state import DataNodeState, HdfsState, VolumeState, name_of
 from bdops.components.hdfs.volumes import KINDS, by_kind, counted_once, miscounted, spread, used_share
 from bdops.core.checks import WORTH_A_LOOK, Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.core.units import format_size, listed
+from bdops.core.units import format_list, format_size
 
 ONE_KIND = (
     "files whose storage policy wants that type find no room, though other types have some, and no balancer moves "
@@ -119,7 +119,8 @@ def _why_deleting_does_not_help(state: HdfsState, live: list[DataNodeState]) -> 
         return "most of it is not HDFS's: see HDFS_NON_DFS_USE; deleting files in HDFS would help little"
     if kept := [b.path for b in state.backups or () if b.snapshots]:
         return (
-            f"delete or archive data, empty the trash, or add DataNodes; below {listed(kept)} deleted files take room "
+            f"delete or archive data, empty the trash, or add DataNodes; below {format_list(kept)} deleted "
+            f"files take room "
             "until the last snapshot that has them is deleted too: `bdops hdfs snapshot list`"
         )
     return None
@@ -161,7 +162,7 @@ def _far_apart(state: HdfsState) -> str:
     found = [(d, v) for d in _live(state) if d.admin_state == "normal" and (v := _ahead(d))]
     if not found:
         return ""
-    names = listed((f"{d.hostname} ({spread(d)})" for d, _ in found), 3)
+    names = format_list((f"{d.hostname} ({spread(d)})" for d, _ in found), 3)
     return (
         f"{WORTH_A_LOOK}the volumes of {names} are far apart, as after a disk was replaced or added, and HDFS does not "
         f"even them out by itself. {_between_volumes(found)}"
@@ -235,7 +236,7 @@ def about_balancer(state: HdfsState, full: list[DataNodeState]) -> str | None:
     It moves a copy only to a DataNode without one, and leaves a block on as many racks as it was.
     """
     if wrong := miscounted(state):
-        return f"see HDFS_VOLUME_FAILED first: the balancer counts on room that is not there on {listed(wrong)}"
+        return f"see HDFS_VOLUME_FAILED first: the balancer counts on room that is not there on {format_list(wrong)}"
     live = [d for d in _live(state) if d.admin_state == "normal" and d.capacity_bytes]
     full = [d for d in full if d.admin_state == "normal"]
     if not full or len(live) < 2:
@@ -326,7 +327,9 @@ def _skew(state: HdfsState, limits: Limits) -> Verdict:
         if (averages[d.name] - shares[d.name] - 100 * BALANCED) * d.capacity_bytes / 100 > d.remaining_bytes
     ]
     if no_room and not miscounted(state):
-        hint = f"see HDFS_NON_DFS_USE before you run the balancer: other files leave it no room on {listed(no_room)}"
+        hint = (
+            f"see HDFS_NON_DFS_USE before you run the balancer: other files leave it no room on {format_list(no_room)}"
+        )
     if state.replicated_blocks and state.replicated_blocks.missing and emptied(state):
         # On a disk that is not mounted the balancer would fill the one of the system.
         hint = "see HDFS_MISSING_BLOCKS before you run the balancer: DataNodes may have lost their disks"

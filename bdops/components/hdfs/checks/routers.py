@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from bdops.components.hdfs.state import HdfsState, RouterState
 from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 
 def _routers(state: HdfsState, limits: Limits) -> Verdict | None:
@@ -24,7 +24,7 @@ def _of(router: RouterState, severity: Severity) -> Iterator[Finding]:
     elif router.status != "RUNNING":
         yield Finding(router.address, severity, f"it is {router.status or 'in no known state'}")
     if router.without_active:
-        detail = f"it knows no active NameNode of {listed(router.without_active)}"
+        detail = f"it knows no active NameNode of {format_list(router.without_active)}"
         yield Finding(router.address, Severity.CRITICAL, detail)
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from bdops.components.hdfs.state import DirectorySnapshots, HdfsState, SnapshotsWanted
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.units import plural
-from bdops.snapshots.checks import AGE, PROVED_AGE, age_limit, judge_newest, judge_proof
-from bdops.snapshots.standing import SnapshotStanding, age_of, failed_of, proved_of
+from bdops.snapshots.checks import AGE, RESTORE_TEST_AGE, age_limit, evaluate_restore_test_age, evaluate_snapshot_age
+from bdops.snapshots.standing import SnapshotStatus, age_verdict, failure_verdict, restore_test_verdict
 
 
 def _wanted(state: HdfsState) -> list[DirectorySnapshots]:
@@ -35,23 +35,25 @@ def _age(state: HdfsState, limits: Limits) -> Verdict:
         else:
             name = f"snapshot_age {snapshots.path}"
             found.append(
-                judge_newest(snapshots.path, snapshots.newest, snapshots.newest_at, state.taken_at, limit, name)
+                evaluate_snapshot_age(
+                    snapshots.path, snapshots.newest, snapshots.newest_at, state.taken_at, limit, name
+                )
             )
     return _verdict(found)
 
 
-def _images(state: HdfsState) -> SnapshotStanding:
+def _images(state: HdfsState) -> SnapshotStatus:
     assert state.images is not None
     return state.images
 
 
 def _image_age(state: HdfsState, limits: Limits) -> Verdict:
     none_asked = "the inventory asks for no images of the NameNode (image_dir)"
-    return age_of(_images(state), state.taken_at, limits, metric="image_age", none_asked=none_asked)
+    return age_verdict(_images(state), state.taken_at, limits, metric="image_age", none_asked=none_asked)
 
 
 def _failed(state: HdfsState, limits: Limits) -> Verdict:
-    images = failed_of(_images(state))
+    images = failure_verdict(_images(state))
     if images.severity is not None:
         return images
     gone = (
@@ -69,14 +71,14 @@ def _proved(state: HdfsState, limits: Limits) -> Verdict:
     """Of the directories together, and of the images."""
     policy, wanted, images = state.backup_policy or SnapshotsWanted(), _wanted(state), _images(state)
     if images.error:
-        return proved_of(images, state.taken_at, limits)
+        return restore_test_verdict(images, state.taken_at, limits)
     found: dict[str, Verdict] = {}
     if wanted:
         proved_at = max((b.proved_at for b in wanted if b.proved_at is not None), default=None)
         where = wanted[0].path if len(wanted) == 1 else "all directories"
-        found[where] = judge_proof(where, proved_at, state.taken_at, limits, policy.proved_max_age_d)
+        found[where] = evaluate_restore_test_age(where, proved_at, state.taken_at, limits, policy.proved_max_age_d)
     if images.folder:
-        found[images.folder] = proved_of(images, state.taken_at, limits)
+        found[images.folder] = restore_test_verdict(images, state.taken_at, limits)
     if not found:
         return Verdict("the inventory asks for no snapshots (snapshot_dirs, image_dir)")
     return Verdict(
@@ -110,6 +112,6 @@ CHECKS: tuple[Check[HdfsState], ...] = (
     Check("HDFS_BACKUP_AGE", _age, needs=("backups",), thresholds=(AGE,)),
     Check("HDFS_IMAGE_AGE", _image_age, needs=("images",), thresholds=(AGE,)),
     Check("HDFS_BACKUP_FAILED", _failed, needs=("backups", "images")),
-    Check("HDFS_BACKUP_PROVED_AGE", _proved, needs=("backups", "images"), thresholds=(PROVED_AGE,)),
+    Check("HDFS_BACKUP_PROVED_AGE", _proved, needs=("backups", "images"), thresholds=(RESTORE_TEST_AGE,)),
     Check("HDFS_SNAPSHOT_LIMIT", _snapshot_limit, needs=("backups",), thresholds=(Threshold("used", "%", 80, 95),)),
 )

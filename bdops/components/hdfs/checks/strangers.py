@@ -10,7 +10,7 @@ from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import DataNodeProbe, HdfsState, instance_of
 from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
 from bdops.core.model import is_ip
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 REGISTERS_S = 600
 """So long a DataNode with many blocks may take from its start until it registers."""
@@ -47,7 +47,8 @@ def _missing(state: HdfsState, limits: Limits) -> Verdict:
     elif missing and 0 < len(others := _under_another_address(state)) <= len(missing):
         # More than are missing: the servers just have a network of their own.
         hint = (
-            f"start the DataNode; if it runs: {listed(others)}; DataNodes that reach the NameNode from one address, as "
+            f"start the DataNode; if it runs: {format_list(others)}; DataNodes that reach the NameNode "
+            f"from one address, as "
             "through a proxy, take each other's place"
         )
     elif hint is None:
@@ -59,14 +60,16 @@ def _of_unknown(asked: list[DataNodeProbe]) -> str | None:
     """What to do with those that run, or say nothing: a start would not help. None: what the check says of all."""
     if silent := [p.instance for p in asked if p.error_kind == "silent"]:
         return (
-            f"see whether the host of {listed(silent)} is up, then its process: if that is there it hangs, on a disk "
+            f"see whether the host of {format_list(silent)} is up, then its process: if that is there it "
+            f"hangs, on a disk "
             "as a rule; `jstack PID` and `dmesg` tell. Start it only if it is not there"
         )
     runs = [p for p in asked if p.error is None or p.error_kind == "answered"]
     if not runs or len(runs) < len(asked):
         return None
     return (
-        f"read the log of {listed([p.instance for p in runs])}; `bdops hdfs log FILE` explains it. It runs, and the "
+        f"read the log of {format_list([p.instance for p in runs])}; `bdops hdfs log FILE` explains it. It "
+        f"runs, and the "
         "NameNode refuses it or is somewhere else to it. `hostname cannot be resolved`: give its address a name on the "
         "NameNodes' hosts. Not in the file of dfs.hosts: add it there, then `hdfs dfsadmin -refreshNodes`. Has "
         "it written nothing since its start? `jstack PID` into a file, then restart it"
@@ -80,7 +83,8 @@ def _at_other_ports(view: HdfsView) -> Verdict:
     return Verdict(
         f"{plural(len(view.elsewhere), 'DataNode')} at another port than in the inventory",
         findings,
-        hint=f"set `data_port: {listed(map(str, ports))}` of the role datanode in the inventory, and see that ipc_port "
+        hint=f"set `data_port: {format_list(map(str, ports))}` of the role datanode in the inventory, and see "
+        f"that ipc_port "
         "and http_port are right too: dfs.datanode.address, .ipc.address and .http.address. Start no DataNode for this",
     )
 
@@ -94,7 +98,7 @@ def _under_another_address(state: HdfsState) -> list[str]:
             continue
         theirs = (expected.address,) if is_ip(expected.address) else expected.ips
         if theirs and d.address not in theirs:
-            found.append(f"{expected.host} is registered under {d.address}, and not under {listed(theirs)}")
+            found.append(f"{expected.host} is registered under {d.address}, and not under {format_list(theirs)}")
     return found
 
 
@@ -124,9 +128,11 @@ def _pools(state: HdfsState, limits: Limits) -> Verdict | None:
     # A pool that is left over may be that of a nameservice which does not tell its own.
     asked = (state, *state.beside) if strange else (state,)
     if silent := [s.nameservice or s.cluster for s in asked if not any(n.block_pool for n in s.namenodes or ())]:
-        return Verdict(f"not known: no NameNode of {listed(silent)} tells its block pool", severity=Severity.UNKNOWN)
+        return Verdict(
+            f"not known: no NameNode of {format_list(silent)} tells its block pool", severity=Severity.UNKNOWN
+        )
     findings = tuple(
-        Finding(p.id, Severity.WARNING, f"its NameNode is on {listed(p.namenodes) or 'a host that was not told'}")
+        Finding(p.id, Severity.WARNING, f"its NameNode is on {format_list(p.namenodes) or 'a host that was not told'}")
         for p in strange
     )
     return Verdict(f"{plural(len(strange), 'block pool')} unknown to the inventory", findings)

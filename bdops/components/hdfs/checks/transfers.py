@@ -10,7 +10,7 @@ from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
 from bdops.components.hdfs.state import DataNodeState, HdfsState, name_of
 from bdops.components.hdfs.volumes import KINDS, by_kind
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 MANY = 500
 """Fewer threads are nothing to look at, however few the others have."""
@@ -146,7 +146,8 @@ def _slow(state: HdfsState, limits: Limits) -> Verdict | None:
 
 def _of_hanging(findings: list[Finding], version: str | None) -> str:
     return (
-        f"see what the threads do: `jstack PID` on {listed([f.object for f in findings])}. If they hang, or only use "
+        f"see what the threads do: `jstack PID` on {format_list([f.object for f in findings])}. If they "
+        f"hang, or only use "
         f"the processor, restart it: a DataNode of Hadoop {version} may get slower the longer it runs, until 3.2.3 "
         "and 3.3.2"
     )

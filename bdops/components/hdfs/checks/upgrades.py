@@ -10,7 +10,7 @@ from bdops.components.hdfs.ageing import line_of, newer
 from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
 from bdops.components.hdfs.state import HdfsState
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 
 def _rolling_upgrade(state: HdfsState, limits: Limits) -> Verdict:
@@ -63,7 +63,7 @@ def _versions(state: HdfsState, limits: Limits) -> Verdict | None:
     count = Counter([n.version for n in namenodes] + [d.version for d in datanodes])
     if len(count) == 1:
         return Verdict(f"all servers run {next(iter(count))}")
-    said = listed(f"{version} ({plural(many, 'server')})" for version, many in count.most_common())
+    said = format_list(f"{version} ({plural(many, 'server')})" for version, many in count.most_common())
     if state.rolling_upgrade and state.rolling_upgrade.under_way:
         return Verdict(f"several versions, while a rolling upgrade is under way: {said}")
     age_s = _since_start(state)
@@ -101,7 +101,7 @@ def _to_one_version(active: str | None, usual: str | None, versions: Collection[
         )
     if ahead := sorted(v for v in versions if v and newer(v, active) and line_of(v) != line_of(active)):
         return (
-            f"do not install an older version where {listed(ahead)} runs: its data may have a newer layout, with "
+            f"do not install an older version where {format_list(ahead)} runs: its data may have a newer layout, with "
             "which an older server does not start. Upgrade the NameNodes: begin with `hdfs dfsadmin -rollingUpgrade "
             "prepare`. Is it there by mistake? Decommission these DataNodes, then give them the old version "
             "and empty disks"

@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from bdops.cli.options import StateOption, parse_time
-from bdops.cli.rolling import AcceptRisk, accepted_risks, carry_out
-from bdops.cli.session import session_of
+from bdops.cli.rolling import AcceptRisk, accepted_risks, plan_and_run
+from bdops.cli.session import get_session
 
 if TYPE_CHECKING:
     from bdops.cli.application import App
@@ -55,7 +55,7 @@ def register(app: App) -> None:
 
         Example: bdops hdfs decommission node3 --stop --reason 'lease is over'
         """
-        session, accepted = session_of(ctx), accepted_risks(["hdfs"], accept_risk)
+        session, accepted = get_session(ctx), accepted_risks(["hdfs"], accept_risk)
         act: Callable[..., None] = partial(_show, file=state) if state else _carry_out
         act(session, datanode, "decommission", accepted, stop=stop, streams=streams, copies=set_replication)
 
@@ -74,7 +74,7 @@ def register(app: App) -> None:
         Example: bdops hdfs maintenance node3 --for 2h --reason 'new memory'
         """
         act: Callable[..., None] = partial(_show, file=state) if state else _carry_out
-        act(session_of(ctx), datanode, "maintenance", accepted_risks(["hdfs"], accept_risk), for_s)
+        act(get_session(ctx), datanode, "maintenance", accepted_risks(["hdfs"], accept_risk), for_s)
 
     @app.command()
     def recommission(ctx: typer.Context, datanode: DataNodesArgument) -> None:
@@ -82,7 +82,7 @@ def register(app: App) -> None:
 
         Example: bdops hdfs recommission node3
         """
-        _carry_out(session_of(ctx), datanode, "recommission")
+        _carry_out(get_session(ctx), datanode, "recommission")
 
 
 def _carry_out(
@@ -100,17 +100,17 @@ def _carry_out(
     from bdops.components.hdfs.decommission.preview import outlook
     from bdops.components.hdfs.decommission.stop import targets as targets_with_stop
 
-    def targets(actor: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
-        fewer = actor.fewer(state, names, copies) if copies else None
+    def targets(driver: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
+        fewer = driver.fewer(state, names, copies) if copies else None
         if stop:
-            found = targets_with_stop(state, names, actor.why_no_service, streams, fewer)
+            found = targets_with_stop(state, names, driver.why_no_service, streams, fewer)
         else:
             found = leaving.targets(state, names, act, for_s, streams, fewer)
         if act != leaving.RECOMMISSION and (told := outlook(state, found[0])).tables:
             session.show_first(told)
         return found
 
-    carry_out(session, "hdfs", ",".join(words), targets, command=session.command, options={"accepted": accepted})
+    plan_and_run(session, "hdfs", ",".join(words), targets, command=session.command, options={"accepted": accepted})
 
 
 def _show(

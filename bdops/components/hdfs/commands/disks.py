@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from bdops.cli.options import StateOption
-from bdops.cli.rolling import AcceptRisk, Between, Within, accepted_risks, carry_out, window_s
-from bdops.cli.session import session_of
+from bdops.cli.rolling import AcceptRisk, Between, Within, accepted_risks, plan_and_run, window_seconds
+from bdops.cli.session import get_session
 from bdops.components.hdfs.commands.rebalance import Threshold, datanodes_named, in_saved_state, parse_bandwidth
 from bdops.errors import UsageError
 
@@ -72,7 +72,7 @@ def register(app: App) -> None:
         paths = [*(add or ()), *(remove or ())]
         if paths:
             _require_fitting(paths, datanode, bandwidth, state)
-        session = session_of(ctx)
+        session = get_session(ctx)
         rate = whole_rate(bandwidth)
         accepted = accepted_risks(["hdfs"], accept_risk)
         if state:
@@ -80,18 +80,18 @@ def register(app: App) -> None:
             return
         chosen = datanodes_named(session, datanode or ["@datanode"])
 
-        def targets(actor: Any, now: Any, names: Collection[str]) -> tuple[Target, ...]:
+        def targets(driver: Any, now: Any, names: Collection[str]) -> tuple[Target, ...]:
             if not paths:
-                return _evening(session, actor, now, chosen, threshold, rate)
-            return tuple(actor.changer().targets(chosen, add or (), remove or ()))
+                return _evening(session, driver, now, chosen, threshold, rate)
+            return tuple(driver.changer().targets(chosen, add or (), remove or ()))
 
         selector, options = ",".join(datanode or ()) or None, {"accepted": accepted}
-        limits = Limits(within_s=window_s(session, within, between), accepted=accepted)
-        carry_out(session, "hdfs", selector, targets, command="hdfs disks", options=options, limits=limits)
+        limits = Limits(within_s=window_seconds(session, within, between), accepted=accepted)
+        plan_and_run(session, "hdfs", selector, targets, command="hdfs disks", options=options, limits=limits)
 
 
 def _evening(
-    session: Session, actor: HdfsActor, now: HdfsState, chosen: tuple[str, ...], threshold: float, rate: int
+    session: Session, driver: HdfsActor, now: HdfsState, chosen: tuple[str, ...], threshold: float, rate: int
 ) -> tuple[Target, ...]:
     """The targets that even out these DataNodes. Their volumes are shown before the plan."""
     from bdops.components.hdfs.disks import evening
@@ -99,7 +99,7 @@ def _evening(
 
     found = evening.targets(now, chosen, threshold, rate)
     live = serving(now, chosen)
-    session.show_first(volumes_report(live, actor.evener().paths(live), threshold, rate))
+    session.show_first(volumes_report(live, driver.evener().paths(live), threshold, rate))
     return found
 
 

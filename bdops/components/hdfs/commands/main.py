@@ -9,7 +9,7 @@ import typer
 
 from bdops.cli.component import component_app
 from bdops.cli.options import SelectorArgument, StateOption
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.components.hdfs.commands import decommission, disks, rebalance, snapshots, usage
 
 app = component_app("hdfs")
@@ -27,7 +27,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     from bdops.components.hdfs import lists
     from bdops.components.hdfs.read import LISTED
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.status(session.state("hdfs", selector, state, LISTED)))
 
 
@@ -45,7 +45,7 @@ def datanodes(
     from bdops.components.hdfs import lists
     from bdops.components.hdfs.read import LISTED
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.datanodes(session.state("hdfs", selector, state, LISTED), with_problems=problems))
 
 
@@ -71,7 +71,7 @@ def blocks(
     from bdops.components.hdfs import lists
     from bdops.components.hdfs.source import live_blocks, live_degraded_blocks, saved_blocks
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     only = lists.BlockFilter(under_replicated=under_replicated, missing=missing, corrupt=corrupt)
     if state:
         session.show(lists.blocks(saved_blocks(session.state("hdfs", selector, state), path), only))
@@ -93,14 +93,14 @@ def failover(
 
     Example: bdops hdfs failover prod/hdfs --to node2 --reason "new memory in node1"
     """
-    from bdops.cli.rolling import carry_out
+    from bdops.cli.rolling import plan_and_run
     from bdops.components.hdfs.restart import failover_targets
 
-    carry_out(
-        session_of(ctx),
+    plan_and_run(
+        get_session(ctx),
         "hdfs",
         selector,
-        lambda actor, state, names: failover_targets(actor.view(state), to),  # type: ignore[attr-defined]
+        lambda driver, state, names: failover_targets(driver.view(state), to),  # type: ignore[attr-defined]
         command="hdfs failover",
     )
 

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from bdops.cli.options import SelectorArgument, StateOption
-from bdops.cli.rolling import AcceptRisk, Between, Within, accepted_risks, carry_out, window_s
-from bdops.cli.session import session_of
-from bdops.core.units import listed, parse_rate
+from bdops.cli.rolling import AcceptRisk, Between, Within, accepted_risks, plan_and_run, window_seconds
+from bdops.cli.session import get_session
+from bdops.core.units import format_list, parse_rate
 from bdops.errors import StateUnknown, UsageError
 
 if TYPE_CHECKING:
@@ -95,7 +95,7 @@ def register(app: App) -> None:
         from bdops.components.hdfs.balancing.uneven import Aim
         from bdops.jobs.executor import Limits
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         wanted: Wanted = None if bandwidth is None else "auto" if bandwidth == "auto" else parse_bandwidth(bandwidth)
         saved = session.state("hdfs", selector, state, READINGS) if state else None
         named = partial(in_saved_state, saved) if saved else partial(datanodes_named, session)
@@ -105,10 +105,10 @@ def register(app: App) -> None:
             session.show(plan_report(saved, aim, wanted if isinstance(wanted, int) else None, brief=brief))
             return
         accepted = accepted_risks(["hdfs"], accept_risk)
-        limits = Limits(within_s=window_s(session, within, between), accepted=accepted)
+        limits = Limits(within_s=window_seconds(session, within, between), accepted=accepted)
         targets = _balancing(session, selector, aim, wanted, brief=brief)
         options = {"accepted": accepted}
-        carry_out(session, "hdfs", selector, targets, command="hdfs rebalance", options=options, limits=limits)
+        plan_and_run(session, "hdfs", selector, targets, command="hdfs rebalance", options=options, limits=limits)
 
 
 def _balancing(
@@ -118,17 +118,17 @@ def _balancing(
     from bdops.components.hdfs.balancing.bandwidth import Bandwidth
     from bdops.components.hdfs.balancing.report import plan_report
     from bdops.core.review import Review
-    from bdops.render.figures import figures_of
+    from bdops.render.figures import save_report
 
     rate = wanted if isinstance(wanted, int) else None
     if rate is None:
         with suppress(StateUnknown):  # the plan says that the time is not known
             rate, _ = Bandwidth(session.deployment("hdfs", selector)).now()
 
-    def targets(actor: Any, now: Any, names: Collection[str]) -> tuple[Target, ...]:
-        found: tuple[Target, ...] = actor.balancer().targets(now, aim, wanted, rate)
+    def targets(driver: Any, now: Any, names: Collection[str]) -> tuple[Target, ...]:
+        found: tuple[Target, ...] = driver.balancer().targets(now, aim, wanted, rate)
         slower = "files are read and written while their blocks move: the copying may slow that down"
-        session.review = Review(figures=figures_of(plan_report(now, aim, rate, brief=False)), consequences=(slower,))
+        session.review = Review(figures=save_report(plan_report(now, aim, rate, brief=False)), consequences=(slower,))
         session.show_first(plan_report(now, aim, rate, brief=brief))
         return found
 
@@ -153,6 +153,6 @@ def in_saved_state(state: HdfsState, words: Sequence[str] | None) -> tuple[str, 
     for word in (word for each in words or () for word in each.split(",")):
         spelled = ((e.name, (e.host, e.name, e.address, f"{e.host}/datanode")) for e in there)
         if not (named := [name for name, its in spelled if any(fnmatchcase(one, word) for one in its)]):
-            raise UsageError(f"the state has no DataNode {word}", hint=f"it has {listed(e.host for e in there)}")
+            raise UsageError(f"the state has no DataNode {word}", hint=f"it has {format_list(e.host for e in there)}")
         found += named
     return tuple(dict.fromkeys(found))

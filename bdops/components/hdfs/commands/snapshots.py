@@ -9,8 +9,8 @@ from typing import Annotated, Any
 import typer
 
 from bdops.cli.application import App
-from bdops.cli.options import SelectorArgument, value_of
-from bdops.cli.session import session_of
+from bdops.cli.options import SelectorArgument, parse_option
+from bdops.cli.session import get_session
 from bdops.cli.snapshots import Destination, Name, NewestByDefault, SnapshotArgument, Snapshots, snapshots_app
 from bdops.errors import ExitCode, UsageError
 
@@ -35,7 +35,7 @@ def register(app: App) -> None:
         from bdops.components.hdfs.snapshots.planning import checked_name, of_directory
         from bdops.snapshots import planning
 
-        snapshots = Snapshots(session_of(ctx), "hdfs", selector, destination)
+        snapshots = Snapshots(get_session(ctx), "hdfs", selector, destination)
         asked = snapshots.occasion()
         id = checked_name(name or asked.dated(snapshots.deployment.cluster))
         snapshots.change("create", lambda vault: planning.create(of_directory(vault), id, asked, "of"))
@@ -50,7 +50,7 @@ def register(app: App) -> None:
         from bdops.components.hdfs.snapshots.lists import directories
         from bdops.components.hdfs.source import nameservice
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         with nameservice(session.deployment("hdfs", selector), timeout_s=session.timeout_s) as service:
             session.show(directories(service.on_active(snapshot_roots)))
 
@@ -62,7 +62,7 @@ def register(app: App) -> None:
         """
         from bdops.components.hdfs.snapshots.planning import ALLOW, change_directory, checked_directory
 
-        snapshots = Snapshots(session_of(ctx), "hdfs", selector, checked_directory(directory))
+        snapshots = Snapshots(get_session(ctx), "hdfs", selector, checked_directory(directory))
         snapshots.change("allow", lambda vault: change_directory(vault, ALLOW))
 
     @verbs.command()
@@ -73,7 +73,7 @@ def register(app: App) -> None:
         """
         from bdops.components.hdfs.snapshots.planning import DISALLOW, change_directory, checked_directory
 
-        snapshots = Snapshots(session_of(ctx), "hdfs", selector, checked_directory(directory))
+        snapshots = Snapshots(get_session(ctx), "hdfs", selector, checked_directory(directory))
         snapshots.change("disallow", lambda vault: change_directory(vault, DISALLOW))
 
     @verbs.command()
@@ -90,7 +90,7 @@ def register(app: App) -> None:
         """
         from bdops.components.hdfs.snapshots.planning import renaming
 
-        snapshots = Snapshots(session_of(ctx), "hdfs", selector, destination)
+        snapshots = Snapshots(get_session(ctx), "hdfs", selector, destination)
         snapshots.change("rename", lambda vault: renaming(vault, snapshot, to))
 
     @verbs.command(reads=True)
@@ -112,7 +112,7 @@ def register(app: App) -> None:
         from bdops.components.hdfs.snapshots.lists import difference
         from bdops.components.hdfs.snapshots.planning import changes_since
 
-        Snapshots(session_of(ctx), "hdfs", selector, destination).show(
+        Snapshots(get_session(ctx), "hdfs", selector, destination).show(
             lambda vault: difference(changes_since(vault, snapshot, to, sized=not no_sizes), listed=not totals)
         )
 
@@ -131,12 +131,12 @@ def register(app: App) -> None:
         Example: bdops hdfs snapshot image --to /mnt/backups/hdfs
         """
         from bdops.snapshots import planning
-        from bdops.snapshots.folder import checked_name
+        from bdops.snapshots.folder import validate_name
 
         where = f"file:{Path(folder).expanduser().absolute()}" if folder else "image"
-        snapshots = Snapshots(session_of(ctx), "hdfs", selector, where)
+        snapshots = Snapshots(get_session(ctx), "hdfs", selector, where)
         asked = snapshots.occasion()
-        id = checked_name(name or asked.dated(f"{snapshots.deployment.cluster}-image"))
+        id = validate_name(name or asked.dated(f"{snapshots.deployment.cluster}-image"))
         snapshots.change("image", lambda vault: planning.create(vault, id, asked, "the newest image, to"))
 
     @verbs.command()
@@ -160,13 +160,13 @@ def register(app: App) -> None:
 
         Example: bdops hdfs snapshot drill --destination /data --files 50
         """
-        from bdops.cli.throwaway import server_for
+        from bdops.cli.throwaway import temp_server_factory
         from bdops.components.hdfs.snapshots import planning
         from bdops.core.units import parse_size
 
-        size_bytes = value_of("--size", size, parse_size)
-        snapshots = Snapshots(session_of(ctx), "hdfs", selector, destination)
-        server = server_for("hdfs", snapshots.deployment.settings.hadoop_home)
+        size_bytes = parse_option("--size", size, parse_size)
+        snapshots = Snapshots(get_session(ctx), "hdfs", selector, destination)
+        server = temp_server_factory("hdfs", snapshots.deployment.settings.hadoop_home)
         now = datetime.now(UTC)
         snapshots.change(
             "drill",
@@ -188,7 +188,7 @@ def register(app: App) -> None:
         """
         from bdops.components.hdfs.snapshots.planning import verified
 
-        Snapshots(session_of(ctx), "hdfs", selector, destination).show(lambda vault: verified(vault, snapshot))
+        Snapshots(get_session(ctx), "hdfs", selector, destination).show(lambda vault: verified(vault, snapshot))
 
     @verbs.command()
     def restore(
@@ -233,19 +233,19 @@ def register(app: App) -> None:
         """
         from bdops.components.hdfs.snapshots import lists, planning
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         wish = planning.Wish(inside=path.strip("/"), to=to, in_place=in_place, overwrite=overwrite or ())
         snapshots = Snapshots(session, "hdfs", selector, destination)
         with snapshots.site() as site:
-            actor: Any = site.actors["hdfs"]
-            vault = planning.of_directory(snapshots.vault_of(actor))
+            actor: Any = site.drivers["hdfs"]
+            vault = planning.of_directory(snapshots.open_repository(actor))
             record = wish.find(vault, snapshot)
             if compare:
                 session.show(planning.compared(vault, record, wish.inside, wish.target(record), files))
                 return
             plan = actor.restore_plan(record, wish, snapshots.occasion(), checksums=files)
             if plan.targets:
-                snapshots.carry_out("restore", lambda actor, state: plan.proposal, site=site)
+                snapshots.carry_out("restore", lambda driver, state: plan.proposal, site=site)
                 return
             for note in plan.notes:
                 session.say(f"note: {note}")
@@ -270,7 +270,7 @@ def register(app: App) -> None:
             raise UsageError("either --by TEXT or --none")
         from bdops.components.hdfs.snapshots.planning import needing
 
-        snapshots = Snapshots(session_of(ctx), "hdfs", selector, destination)
+        snapshots = Snapshots(get_session(ctx), "hdfs", selector, destination)
         snapshots.change("need", lambda vault: needing(vault, snapshot, by))
 
     @verbs.command(reads=True)
@@ -303,7 +303,7 @@ def register(app: App) -> None:
         from bdops.components.hdfs.snapshots.planning import of_directory
         from bdops.components.hdfs.source import nameservice
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         other, there = deployment_of(session.inventory().clusters, target), None
         snapshots = Snapshots(session, "hdfs", selector, destination)
         with snapshots.opened() as opened:

@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from bdops.cli.application import App
-from bdops.cli.options import parse_time, value_of
-from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks, carry_out
-from bdops.cli.session import session_of
+from bdops.cli.options import parse_option, parse_time
+from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks, plan_and_run
+from bdops.cli.session import get_session
 from bdops.core.units import parse_age, parse_size
 from bdops.errors import ConfigError, ExitCode, UsageError
 
@@ -66,7 +66,7 @@ def quotas(
     """
     from bdops.components.hdfs.usage.quotas import quota_list
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     watched = session.deployment("hdfs", None).settings.quota_dirs
     if not paths and not watched:
         raise UsageError(
@@ -95,7 +95,7 @@ def small_files(
     """
     from bdops.components.hdfs.usage import small_files as counting
 
-    session, small_bytes = session_of(ctx), value_of("--smaller-than", smaller_than, parse_size)
+    session, small_bytes = get_session(ctx), parse_option("--smaller-than", smaller_than, parse_size)
     told_at = time.monotonic()
 
     def tell(seen: int) -> None:
@@ -117,7 +117,7 @@ def list_trash(ctx: typer.Context, users: Users = None, zones: Zones = None, for
     """
     from bdops.components.hdfs.usage import trash
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     settings = trash.read_settings(session.deployment("hdfs", None), timeout_s=session.timeout_s)
     with _gently(session, for_s) as gentle:
         found = trash.read_trash(gentle, settings, _users(users), [_directory(gentle, zone) for zone in zones or ()])
@@ -147,10 +147,10 @@ def empty_trash(
     Example: bdops hdfs trash empty --older-than 7d --dry-run
     """
     from bdops.cli.changes import confirm
-    from bdops.cli.site import opened_site
+    from bdops.cli.site import open_site
     from bdops.components.hdfs.usage import emptying, trash
 
-    session, older_than_s = session_of(ctx), value_of("--older-than", older_than, parse_age)
+    session, older_than_s = get_session(ctx), parse_option("--older-than", older_than, parse_age)
     if checkpoint and current:
         raise UsageError("--checkpoint keeps Current, and --current deletes it", hint="give one of them")
     deployment, now = session.deployment("hdfs", None), datetime.now(UTC)
@@ -163,9 +163,9 @@ def empty_trash(
     targets = emptying.targets(found, going, now, checkpoint=checkpoint)
     for line in emptying.notes(found, going, settings, leaves_current=not checkpoint and not current):
         session.say(line)
-    with opened_site(session, deployment.cluster, ["hdfs"]) as site:
-        site.actors["hdfs"].read_for({act for target in targets for act in target.acts})
-        carry_out(
+    with open_site(session, deployment.cluster, ["hdfs"]) as site:
+        site.drivers["hdfs"].limit_reads({act for target in targets for act in target.acts})
+        plan_and_run(
             session,
             "hdfs",
             None,

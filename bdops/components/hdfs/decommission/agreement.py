@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 
 from bdops.components.hdfs.decommission.proof import spellings
 from bdops.components.hdfs.state import HdfsState, NameNodeState, datanode_at
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 
 def conflicts(state: HdfsState) -> dict[str, str]:
@@ -21,7 +21,7 @@ def conflicts(state: HdfsState) -> dict[str, str]:
     for address in {address for view in views.values() for address in view}:
         out = [name for name, view in views.items() if address in view]
         if serving := [name for name in views if name not in out]:
-            found[address] = f"is out of service on {listed(out)}, but in service on {listed(serving)}"
+            found[address] = f"is out of service on {format_list(out)}, but in service on {format_list(serving)}"
     # A NameNode does not know a DataNode that was stopped before its own start.
     return {address: found[address] for address in sorted(live & found.keys())}
 
@@ -31,7 +31,8 @@ def restart_warnings(state: HdfsState, instances: Collection[str]) -> Iterator[s
     for namenode in (n for n in state.namenodes or () if n.instance in instances):
         if names := [datanode_at(state, address) or address for address in _unlisted(state, namenode)]:
             yield (
-                f"WARNING: the hosts file of {namenode.instance} does not list {listed(names)}. When that NameNode "
+                f"WARNING: the hosts file of {namenode.instance} does not list {format_list(names)}. When "
+                f"that NameNode "
                 "starts, it forgets the decommission or maintenance. Repeat that command first"
             )
 

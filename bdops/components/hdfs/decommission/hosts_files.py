@@ -10,12 +10,12 @@ from dataclasses import dataclass
 from functools import partial, reduce
 
 from bdops.components.hdfs.namenode import NameNode
-from bdops.core.actor import Borrowed, KeptFile
+from bdops.core.actor import AccessFile, Override
 from bdops.core.model import Deployment, Instance
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import BdopsError, OperationFailed, Refused
 from bdops.hadoop import doors
-from bdops.hadoop.hosts_text import CLOUDERA, out_of_service, readmitted, without_out
+from bdops.hadoop.hosts_text import CLOUDERA, parse_exclusions, readmitted, remove_exclusions
 from bdops.hadoop.rpc import NotListening
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.texts import change_text, read_text
@@ -92,7 +92,7 @@ class HostsFiles:
     def out_of_service(self, file: HostsFile) -> Mapping[str, str]:
         """The names that are not to serve by this file, with their states in it. Raises what `change` does."""
         with _told(file):
-            return out_of_service(read_text(self.pool, file.namenode, file.path, timeout_s=CALL_S), time.time())
+            return parse_exclusions(read_text(self.pool, file.namenode, file.path, timeout_s=CALL_S), time.time())
 
     def change(self, file: HostsFile, change: Callable[[str], str]) -> None:
         """Raises what `change_text` does, and OperationFailed for a text that is not what HDFS reads."""
@@ -104,19 +104,19 @@ class HostsFiles:
         for file in self.found():
             self.change(file, lambda text: reduce(readmitted, datanodes, text))
 
-    def restore(self, borrowed: Borrowed) -> str | None:
+    def restore(self, override: Override) -> str | None:
         """Take out what a job has put into the files: that, and nothing else.
 
         Raises what the first NameNode or host raises that cannot be reached, after all others are done.
         """
         gone, errors = [], list[BdopsError]()
-        for name, (path, ours) in json.loads(borrowed.value or "{}").items():
+        for name, (path, ours) in json.loads(override.value or "{}").items():
             namenode = next((n for n in self.namenodes if n.name == name), None)
             if namenode is None:
                 gone.append(name)
                 continue
             try:
-                self.change(HostsFile(namenode=namenode, path=path), partial(without_out, names=ours))
+                self.change(HostsFile(namenode=namenode, path=path), partial(remove_exclusions, names=ours))
                 self._refreshed(namenode)
             except NotListening:  # it reads the file when it starts
                 continue
@@ -124,7 +124,7 @@ class HostsFiles:
                 errors.append(e)
         if errors:
             raise errors[0]
-        return f"{listed(gone)} is not in the inventory any more" if gone else None
+        return f"{format_list(gone)} is not in the inventory any more" if gone else None
 
     def refresh(self, datanodes: Collection[str], *, out: bool) -> None:
         """Have all NameNodes read their files again. Raises OperationFailed when one has it otherwise than wanted."""
@@ -132,7 +132,7 @@ class HostsFiles:
             states = self._refreshed(namenode)
             wrong = [d for d in datanodes if d in states and (states[d] != "normal") != out]
             if wrong:
-                why = f"still has {listed(wrong)} as {states[wrong[0]]} after it has read its hosts file again"
+                why = f"still has {format_list(wrong)} as {states[wrong[0]]} after it has read its hosts file again"
                 hint = (
                     "has the path changed in hdfs-site.xml since its start? Then restart the NameNode first"
                     if out
@@ -157,14 +157,14 @@ def _told(file: HostsFile) -> Iterator[None]:
         raise OperationFailed(f"{file.path}: {e}", where=file.namenode.host.name, code="HDFS_HOSTS_FILE") from None
 
 
-def kept_files(deployment: Deployment, timeout_s: float) -> list[KeptFile]:
+def kept_files(deployment: Deployment, timeout_s: float) -> list[AccessFile]:
     """The files that say who may be a DataNode and who is to leave, of each NameNode; or why it does not tell."""
     namenodes = [i for i in deployment.instances if "namenode" in i.roles]
     told = read_all({n.name: partial(configuration, n) for n in namenodes}, timeout_s=timeout_s)
-    found = [KeptFile(server=n, error=told.unread[n.name]) for n in namenodes if n.name in told.unread]
+    found = [AccessFile(server=n, error=told.unread[n.name]) for n in namenodes if n.name in told.unread]
     for key in ("dfs.hosts.exclude", "dfs.hosts"):
         paths = ((n, told.values.get(n.name, {}).get(key, "").strip()) for n in namenodes)
-        found += [KeptFile(server=n, path=path) for n, path in paths if path]
+        found += [AccessFile(server=n, path=path) for n, path in paths if path]
     return found
 
 

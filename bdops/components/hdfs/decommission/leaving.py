@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.hdfs.decommission import replication
 from bdops.components.hdfs.decommission.hosts_files import KEY, OBJECT, HostsFile, HostsFiles
 from bdops.components.hdfs.decommission.proof import address, known, obstacles, spellings, written_there_alone
@@ -20,17 +20,17 @@ from bdops.components.hdfs.read import read_exactly
 from bdops.components.hdfs.source import written_in
 from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, datanode_at, instance_of
-from bdops.core.actor import Act, ActContext
+from bdops.core.actor import Action, ActionContext
 from bdops.core.gate import Permission, Reason, describe
 from bdops.core.model import Deployment
-from bdops.core.pace import Pace
-from bdops.core.plan import EMPTY, GATE, Step, Target, left_out
+from bdops.core.pace import Rate
+from bdops.core.plan import EMPTY, GATE, Step, Target, not_undone
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.errors import BdopsError, OperationFailed, Refused, StateUnknown, Unreachable, UsageError
-from bdops.hadoop.hosts_text import with_out
+from bdops.hadoop.hosts_text import add_exclusions
 from bdops.hosts.ssh import SshPool
-from bdops.sight import Sight
+from bdops.sight import ProgressTimeout
 
 DECOMMISSION, MAINTENANCE, RECOMMISSION = "decommission", "maintenance", "recommission"
 ACTS = (DECOMMISSION, MAINTENANCE, RECOMMISSION, EMPTY)
@@ -89,7 +89,7 @@ def targets(
     forgotten = (unknown & ended) - view.elsewhere.keys() if act == DECOMMISSION else set()
     if act != RECOMMISSION and (doubtful := sorted(unknown - forgotten)):
         raise Refused(
-            f"the NameNode does not know {listed(doubtful)}", hint="bdops hdfs check", code="HDFS_DATANODE_MISSING"
+            f"the NameNode does not know {format_list(doubtful)}", hint="bdops hdfs check", code="HDFS_DATANODE_MISSING"
         )
     wish = Leaving(
         datanodes=tuple(sorted({**wanted, **there}.values())),
@@ -105,7 +105,7 @@ def targets(
 def way_back(state: HdfsState, steps: Sequence[Step]) -> tuple[Target, ...]:
     """Let those serve again that these steps have taken out."""
     those = [step for step in steps if TAKEN_OUT.intersection(step.acts)]
-    wishes = [arguments_of(step, Leaving) for step in those]
+    wishes = [step_arguments(step, Leaving) for step in those]
     others = {d for wish in wishes for d in _not_ours(state, wish)}
     gone = tuple(sorted({d for wish in wishes for d in wish.datanodes} - others))
     fewer = next((wish.fewer for wish in wishes if wish.fewer), None)
@@ -113,8 +113,8 @@ def way_back(state: HdfsState, steps: Sequence[Step]) -> tuple[Target, ...]:
     names = [datanode_at(state, d) or d for d in others]
     return (
         *back,
-        *left_out(names, "this job has not begun that decommission. `bdops hdfs recommission` ends it"),
-        *left_out(fewer.files if fewer and not gone else (), "the number of copies, as no DataNode comes back"),
+        *not_undone(names, "this job has not begun that decommission. `bdops hdfs recommission` ends it"),
+        *not_undone(fewer.files if fewer and not gone else (), "the number of copies, as no DataNode comes back"),
     )
 
 
@@ -143,7 +143,7 @@ def _target(state: HdfsState, wish: Leaving, act: str) -> Target:
     more = [f"{plural(wish.streams, 'stream')} a DataNode meanwhile"] if wish.streams else []
     if wish.fewer:
         copies = "their former copies" if act == RECOMMISSION else f"{wish.fewer.copies} copies"
-        more.append(f"{copies} for {plural(len(wish.fewer.files), 'file')}: {listed(list(wish.fewer.files), 3)}")
+        more.append(f"{copies} for {plural(len(wish.fewer.files), 'file')}: {format_list(list(wish.fewer.files), 3)}")
     return Target(
         name=f"{act} {','.join(sorted(datanode_at(state, d) or d for d in datanodes))}",
         acts=(act,) if act == RECOMMISSION else (GATE, act),
@@ -194,25 +194,25 @@ class Leaver:
         found = (r for s, written in both for r in obstacles(s, wish.datanodes, copies=copies, written=written))
         return (*found, *(self.streams.obstacles() if wish.streams else ()))
 
-    def act(self, name: str) -> Act:
+    def act(self, name: str) -> Action:
         """One of ACTS."""
-        return Act({RECOMMISSION: self._recommission, EMPTY: self._await_empty}.get(name, self._take_out))
+        return Action({RECOMMISSION: self._recommission, EMPTY: self._await_empty}.get(name, self._take_out))
 
-    def _take_out(self, step: Step, context: ActContext) -> None:
+    def _take_out(self, step: Step, context: ActionContext) -> None:
         """Write the DataNodes into all hosts files, and wait until HDFS lets them go. Their entries are borrowed until
         then, and stay after."""
-        wish = arguments_of(step, Leaving)
+        wish = step_arguments(step, Leaving)
         until = None if wish.for_s is None else time.time() + wish.for_s
         if wish.streams:
-            self.streams.borrow(wish.streams, context)
+            self.streams.record_override(wish.streams, context)
         if wish.fewer:
             former = json.dumps(wish.fewer.files)
-            context.borrow(replication.OBJECT, replication.KEY, previous=former, value=str(wish.fewer.copies))
+            context.record_override(replication.OBJECT, replication.KEY, previous=former, value=str(wish.fewer.copies))
             self.set_copies(dict.fromkeys(wish.fewer.files, wish.fewer.copies))
         files = self.files.found(for_a_while=until is not None)
         absent = [(f, sorted(set(wish.datanodes) - self.files.out_of_service(f).keys())) for f in files]
         if ours := {f.namenode.name: (f.path, names) for f, names in absent if names}:
-            context.borrow(OBJECT, KEY, previous=None, value=json.dumps(ours))
+            context.record_override(OBJECT, KEY, previous=None, value=json.dumps(ours))
         for file, names in absent:
             # Who rests already gets a new end.
             if new := names if until is None else wish.datanodes:
@@ -223,7 +223,7 @@ class Leaver:
         if wish.fewer:
             context.keep(replication.OBJECT, replication.KEY)
         if wish.streams:
-            self.streams.give_back(context)
+            self.streams.release_override(context)
         if until is not None:
             context.say(
                 f"in maintenance until {datetime.fromtimestamp(until, UTC).astimezone():%d %b %H:%M}. If they are down "
@@ -233,40 +233,40 @@ class Leaver:
     def _write(self, file: HostsFile, datanodes: Collection[str], until: float | None) -> None:
         state = self.whole() if file.combined else None
         aliases = {datanode: spellings(state, [datanode]) for datanode in datanodes} if state else {}
-        change = partial(with_out, datanodes=datanodes, combined=file.combined, until=until, aliases=aliases)
+        change = partial(add_exclusions, datanodes=datanodes, combined=file.combined, until=until, aliases=aliases)
         self.files.change(file, change)
 
-    def _await_empty(self, step: Step, context: ActContext) -> None:
+    def _await_empty(self, step: Step, context: ActionContext) -> None:
         """Wait until no block is being written on the DataNodes: HDFS calls them decommissioned before that.
 
         Raises OperationFailed when a writer keeps its block open for long.
         """
-        datanodes = frozenset(arguments_of(step, Leaving).datanodes)
-        pace = Pace(STALLED_S)
+        datanodes = frozenset(step_arguments(step, Leaving).datanodes)
+        pace = Rate(STALLED_S)
         while True:
             try:
                 # What cannot be told was accepted at the gate.
                 files = [b.file for some in self.written() for b in some or () if datanodes.intersection(b.locations)]
             except (StateUnknown, Unreachable) as e:  # a failover
-                if pace.stands_still(-1):
+                if pace.is_stalled(-1):
                     raise
                 context.waiting(f"the NameNodes to tell what is being written: {e.message}")
             else:
                 if not files:
                     return
-                if pace.stands_still(len(files)):
+                if pace.is_stalled(len(files)):
                     raise OperationFailed(
-                        f"after {format_duration(STALLED_S)} files are still being written there: {listed(files)}",
+                        f"after {format_duration(STALLED_S)} files are still being written there: {format_list(files)}",
                         hint="let their writers close them; `hdfs debug recoverLease -path FILE` where a writer is "
                         "gone. Or stop it now with `bdops hdfs stop`: the writers go on with their other DataNodes",
                         code="HDFS_DATANODE_NOT_EMPTY",
                     )
-                context.waiting(f"writers to finish {plural(len(files), 'block')} there: {listed(files, 3)}")
+                context.waiting(f"writers to finish {plural(len(files), 'block')} there: {format_list(files, 3)}")
             context.pause_if_due()
             context.wait(INTERVAL_S)
 
-    def _recommission(self, step: Step, context: ActContext) -> None:
-        wish = arguments_of(step, Leaving)
+    def _recommission(self, step: Step, context: ActionContext) -> None:
+        wish = step_arguments(step, Leaving)
         datanodes, states = wish.datanodes, self.each()
         if wish.fewer:
             self.set_copies(wish.fewer.files)
@@ -279,11 +279,11 @@ class Leaver:
             return
         self.files.refresh(datanodes, out=False)
 
-    def _await_gone(self, wish: Leaving, context: ActContext, until: float | None) -> float | None:
+    def _await_gone(self, wish: Leaving, context: ActionContext, until: float | None) -> float | None:
         """Returns when a maintenance ends. Raises OperationFailed when nothing has got on for a while, with why."""
         datanodes, wanted = wish.datanodes, "decommissioned" if wish.for_s is None else "in_maintenance"
-        pace, own = Pace(STALLED_S), Pace(PATIENT_S)
-        sight = Sight("the state of the DataNodes", PATIENT_S)
+        pace, own = Rate(STALLED_S), Rate(PATIENT_S)
+        sight = ProgressTimeout("the state of the DataNodes", PATIENT_S)
         while True:
             until = self._extended(wish, until, used=0.5)
             states = self.each()
@@ -297,11 +297,11 @@ class Leaver:
                     waiting, unread = [f"the NameNodes to tell what is being written: {e.message}"], e.message
                 else:
                     return self._extended(wish, until, used=0.01)
-            elif pace.stands_still(left, at_work=bool(unread) or any(map(_is_copying, states))):
+            elif pace.is_stalled(left, at_work=bool(unread) or any(map(_is_copying, states))):
                 raise self._stalled(wish, waiting[0], self.obstacles(wish), STALLED_S)
-            elif own.stands_still(left, at_work=bool(unread)):
+            elif own.is_stalled(left, at_work=bool(unread)):
                 self._require_a_way(wish, waiting[0], context)
-                own = Pace(PATIENT_S)
+                own = Rate(PATIENT_S)
             sight.require(unread)
             context.waiting("; ".join(waiting) + pace.words)
             context.pause_if_due()
@@ -317,7 +317,7 @@ class Leaver:
         self.files.refresh(wish.datanodes, out=True)
         return until
 
-    def _require_a_way(self, wish: Leaving, waiting: str, context: ActContext) -> None:
+    def _require_a_way(self, wish: Leaving, waiting: str, context: ActionContext) -> None:
         """A busy cluster always copies some block. Ours may only wait for their turn, unless a rule forbids them."""
         try:
             found = [r for r in self.obstacles(wish) if r.verdict is Permission.REFUSE and not context.accepts(r.rule)]
@@ -346,7 +346,8 @@ class Leaver:
         files = [b.file for state, blocks in both for b in written_there_alone(state, datanodes, blocks or ())]
         if files:
             raise OperationFailed(
-                f"{listed(files, 3)}: being written, and no DataNode that stays has it: its writer could not close it",
+                f"{format_list(files, 3)}: being written, and no DataNode that stays has it: its writer "
+                f"could not close it",
                 hint="the DataNodes serve again; the job waits for the writer when it is resumed",
                 code="HDFS_LEAVE_WRITTEN",
             )
@@ -377,17 +378,17 @@ def still(
         return f"an active NameNode of {state.nameservice} to tell how far it is"
     records = _records(state, datanodes)
     if unknown := known(state, datanodes) - {*map(address, records), *forgotten}:
-        return f"{listed(sorted(unknown))} to be known to its NameNode"
+        return f"{format_list(sorted(unknown))} to be known to its NameNode"
     leaving = [d for d in records if d.admin_state != wanted]
     if not leaving:
         return None
     if back := [d for d in leaving if d.admin_state == "normal"]:
-        return f"{listed(d.name for d in back)} to leave: it serves again, as somebody has changed the hosts file"
+        return f"{format_list(d.name for d in back)} to leave: it serves again, as somebody has changed the hosts file"
     if down := [d for d in leaving if not d.live]:
-        return f"{listed(d.name for d in down)} to be back: it went down with blocks that are still to be copied"
+        return f"{format_list(d.name for d in down)} to be back: it went down with blocks that are still to be copied"
     left = blocks_left(state, datanodes)
     if not left:
-        return f"the NameNode to look at the blocks of {listed(d.name for d in leaving)}"
+        return f"the NameNode to look at the blocks of {format_list(d.name for d in leaving)}"
     there = sum(d.blocks for d in leaving)  # Hadoop 2 does not tell
     size = f", about {format_size(sum(d.used_bytes for d in leaving) / there * left)}" if there else ""
     return f"{plural(left, 'block')} to be copied{size}"

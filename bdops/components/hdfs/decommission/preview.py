@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.hdfs.decommission import proof, replication
 from bdops.components.hdfs.decommission.leaving import MAINTENANCE, Leaving
 from bdops.components.hdfs.decommission.stalls import foreseen
@@ -13,7 +13,7 @@ from bdops.components.hdfs.gates import gate_facts
 from bdops.components.hdfs.places import COPIES
 from bdops.components.hdfs.state import BlockState, HdfsState, name_of
 from bdops.components.hdfs.volumes import used_share
-from bdops.core.gate import Reason, judge
+from bdops.core.gate import Reason, evaluate
 from bdops.core.plan import Target
 from bdops.core.result import Column, Report, Table
 from bdops.core.units import format_size, plural
@@ -21,7 +21,7 @@ from bdops.core.units import format_size, plural
 
 def outlook(state: HdfsState, target: Target) -> Report:
     """How full those that stay will be, and a table of what may hold it up, where there is something."""
-    wish = arguments_of(target, Leaving)
+    wish = step_arguments(target, Leaving)
     stay = proof.staying(state, wish.datanodes)
     summary = f"{plural(len(stay), 'DataNode stays', 'DataNodes stay')} in service"
     if wish.for_s is None:
@@ -39,7 +39,7 @@ def outlook(state: HdfsState, target: Target) -> Report:
 
 def obstacles(state: HdfsState, target: Target) -> tuple[Reason, ...]:
     """As `Leaver.obstacles`, and what speaks against the stop afterwards."""
-    wish = arguments_of(target, Leaving)
+    wish = step_arguments(target, Leaving)
     copies = _usual_copies(state) if wish.for_s is None else None
     lowered = replication.lowered(state, wish.datanodes, wish.fewer)
     found = [
@@ -48,7 +48,7 @@ def obstacles(state: HdfsState, target: Target) -> tuple[Reason, ...]:
         for reason in proof.obstacles(one, wish.datanodes, copies=copies, written=list(_written(one)))
     ]
     if wish.taken_down:
-        found += judge(gate_facts(emptied(state, wish.taken_down)), wish.taken_down).reasons
+        found += evaluate(gate_facts(emptied(state, wish.taken_down)), wish.taken_down).reasons
     return tuple(found)
 
 

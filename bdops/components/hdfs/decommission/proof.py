@@ -15,9 +15,9 @@ from bdops.components.hdfs.gates import in_safe_mode
 from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, datanode_at, instance_at, records_at
 from bdops.components.hdfs.volumes import KINDS, on_one_disk, with_volume
-from bdops.core.gate import Permission, Reason, unread
+from bdops.core.gate import Permission, Reason, unknown_reason
 from bdops.core.shell import command
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 NEEDED = ("datanodes", "survey", "replicated_blocks", "ec_groups")
 PENDING_RULE = "HDFS_SITE_PENDING"
@@ -69,7 +69,7 @@ def obstacles(
     `copies`: its `dfs.replication`; None: they only rest for a while, and few blocks are copied. `written`: the blocks
     that are being written, None: nobody can tell.
     """
-    if missing := unread(state, NEEDED, "HDFS_LEAVE_READING"):
+    if missing := unknown_reason(state, NEEDED, "HDFS_LEAVE_READING"):
         return (missing,)
     datanodes = known(state, datanodes)
     for_good = () if copies is None else (
@@ -163,7 +163,7 @@ def no_room(state: HdfsState, datanodes: Collection[str], usual: int) -> Iterato
         lacking = max(0, lacking + coming[kind] - room[kind])
     advice = "add a DataNode, or delete data, first"
     if lacking and coming.total() <= room.total():
-        short = listed([kind for kind in FALLBACKS if coming[kind] > room[kind]])
+        short = format_list([kind for kind in FALLBACKS if coming[kind] > room[kind]])
         advice = (
             f"storage type {short} lacks it, and other types do not take these blocks. Add such volumes, or set "
             "another storage policy for some folders, then `hdfs mover`"
@@ -218,7 +218,7 @@ def _kept_apart(
     if full_racks:
         why = f"there is more on {full_racks[0]}, but each block needs a copy on another rack: add a DataNode there"
     elif large := [_name(state, name) for name in takes if takes[name] < room[name]]:
-        why = f"there is more on {listed(large, 3)}, but a DataNode takes only one copy of a block: add a DataNode"
+        why = f"there is more on {format_list(large, 3)}, but a DataNode takes only one copy of a block: add a DataNode"
     else:
         return None
     return usable, f"{why}, or delete data, first"

@@ -14,7 +14,7 @@ from bdops.components.hdfs.state import BlockState, HdfsState
 from bdops.components.hdfs.web_files import WebFiles
 from bdops.core.model import Deployment
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import OperationFailed, Refused
 
 OBJECT, KEY = "files", "replication"
@@ -60,7 +60,7 @@ def fewer_of(blocks: Iterable[BlockState], snapshot_roots: Collection[str], stay
         if len(files) > MOST_FILES:
             raise Refused(
                 f"refused, nothing was changed: over {MOST_FILES} files want more than {stay} copies, too many to "
-                f"take back: {listed(list(files)[:3])}, ...",
+                f"take back: {format_list(list(files)[:3])}, ...",
                 hint=f"add a DataNode first; or lower dfs.replication, and "
                 f"`{command('hdfs dfs -setrep', copies, 'FOLDER')}`",
                 code=_RULE,
@@ -68,7 +68,8 @@ def fewer_of(blocks: Iterable[BlockState], snapshot_roots: Collection[str], stay
     roots = tuple(f"{root.rstrip('/')}/" for root in snapshot_roots)
     if held := [path for path in files if path.startswith(roots)]:
         raise Refused(
-            f"refused, nothing was changed: {listed(held, 3)}: in a folder with snapshots, which keep the copies that "
+            f"refused, nothing was changed: {format_list(held, 3)}: in a folder with snapshots, which keep "
+            f"the copies that "
             "a file wanted",
             hint="add a DataNode first, or delete those snapshots: `bdops hdfs snapshot list`",
             code=_RULE,

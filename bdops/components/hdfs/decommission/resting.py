@@ -9,7 +9,7 @@ from bdops.components.hdfs.decommission.hosts_files import configuration, hosts_
 from bdops.components.hdfs.decommission.proof import address, spellings
 from bdops.components.hdfs.state import DataNodeState, HdfsState
 from bdops.core.model import Deployment, Instance
-from bdops.hadoop.hosts_text import ends_of_rest, out_of_service
+from bdops.hadoop.hosts_text import maintenance_expiry_times, parse_exclusions
 from bdops.hosts.ssh import SshPool
 from bdops.hosts.texts import read_text
 from bdops.readings.reading import read_all
@@ -24,7 +24,7 @@ def with_hosts_files(state: HdfsState, deployment: Deployment, *, timeout_s: flo
         def read(namenode: Instance) -> tuple[dict[str, str], dict[str, float]]:
             path = hosts_file(namenode, configuration(namenode)).path
             text = read_text(pool, namenode, path, timeout_s=timeout_s)
-            return out_of_service(text, state.taken_at.timestamp()), ends_of_rest(text)
+            return parse_exclusions(text, state.taken_at.timestamp()), maintenance_expiry_times(text)
 
         files = read_all({n.name: partial(read, n) for n in namenodes}, timeout_s=timeout_s).values
     active = (n.instance for n in state.namenodes or () if n.state == "active")

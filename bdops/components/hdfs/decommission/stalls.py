@@ -15,7 +15,7 @@ from bdops.components.hdfs.places import COPIES, finds_no_place, kept_corrupt, l
 from bdops.components.hdfs.standing import STALE_S
 from bdops.components.hdfs.state import DataNodeState, HdfsState, unreported
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 UNITS_REST = (
     "\nUnits of erasure-coded files are copied from that DataNode alone. Does it send in bursts, and rest for minutes? "
@@ -128,14 +128,16 @@ def _not_looked_at(state: HdfsState, under_way: Collection[DataNodeState]) -> It
     """Why those do not end of which no block is known to be left."""
     if down := [d.name for d in under_way if not d.live and d.admin_state == "decommissioning"]:
         yield (
-            f"start {listed(down, 3)} if you can, and keep the disks: a dead DataNode stays on its way out while any "
+            f"start {format_list(down, 3)} if you can, and keep the disks: a dead DataNode stays on its "
+            f"way out while any "
             "block of the cluster lacks copies. See HDFS_MISSING_BLOCKS and HDFS_UNDER_REPLICATED"
         )
     yield from _unreported(state, under_way)
     done = [d for d in under_way if d.live and d.leaving and d.leaving.low_redundancy == 0]
     if late := [d.name for d in done if d.leaving and (d.leaving.for_s or 0) > LOOKED_AT_S]:
         yield (
-            f"the NameNode should be done with {listed(late, 3)} by now: look for `DatanodeAdminMonitor` in its log "
+            f"the NameNode should be done with {format_list(late, 3)} by now: look for "
+            f"`DatanodeAdminMonitor` in its log "
             "(Hadoop 2: `DecommissionManager`). Does that fail, or say nothing any more? Then fail over"
         )
 
@@ -158,7 +160,8 @@ def _empty_rack(state: HdfsState, those: Collection[DataNodeState]) -> Iterator[
     racks = {d.rack for d in staying(state, {address(d) for d in those})}
     if racks and (empty := sorted({d.rack for d in those if d.rack} - racks)):
         yield (
-            f"no DataNode stays on {listed(empty)}, and blocks that are on all racks find no place: add one there, or "
+            f"no DataNode stays on {format_list(empty)}, and blocks that are on all racks find no place: "
+            f"add one there, or "
             "let one stay until the others are done: `bdops hdfs recommission`"
         )
 
@@ -172,7 +175,7 @@ def _too_few(state: HdfsState, those: Collection[DataNodeState], *, sure: bool =
     if wide := [b for b in named if b.striped and b.wanted > stay]:
         yield (
             f"{would}, and erasure-coded files want {max(b.wanted for b in wide)}, one for each unit: add a DataNode, "
-            f"or copy them to a folder with a narrower policy ({listed({b.file: 0 for b in wide}, 2)}). {give_up}"
+            f"or copy them to a folder with a narrower policy ({format_list({b.file: 0 for b in wide}, 2)}). {give_up}"
         )
     wanted = max((b.wanted for b in named if not b.striped), default=0 if sure else COPIES)
     if stay < (min(wanted, COPIES) if sure else wanted):
@@ -190,7 +193,8 @@ def _full(state: HdfsState, those: Collection[DataNodeState]) -> Iterator[str]:
 def _corrupt(state: HdfsState) -> Iterator[str]:
     if files := kept_corrupt(state):
         yield (
-            f"corrupt copies of {listed(files, 3)} take the places of good ones: see HDFS_CORRUPT_REPLICAS. Do not "
+            f"corrupt copies of {format_list(files, 3)} take the places of good ones: see "
+            f"HDFS_CORRUPT_REPLICAS. Do not "
             "stop it as it is"
         )
 
@@ -198,14 +202,17 @@ def _corrupt(state: HdfsState) -> Iterator[str]:
 def _silent(state: HdfsState, those: Collection[DataNodeState]) -> Iterator[str]:
     """DataNodes that the NameNode cannot count on: it gives its orders with the answers to their heartbeats."""
     if late := [d.name for d in those if d.live and (d.contact_age_s or 0) > STALE_S]:
-        yield f"the heartbeats of {listed(late, 3)} are late, so it gets no orders to copy: see HDFS_DATANODE_STALE"
+        yield (
+            f"the heartbeats of {format_list(late, 3)} are late, so it gets no orders to copy: see HDFS_DATANODE_STALE"
+        )
     yield from _unreported(state, those)
 
 
 def _unreported(state: HdfsState, those: Collection[DataNodeState]) -> Iterator[str]:
     if unreported(state) and (names := [d.name for d in those if d.live and d.block_report_age_s is None]):
         yield (
-            f"it does not end before {listed(names, 3)} has reported its blocks: `hdfs dfsadmin -triggerBlockReport "
+            f"it does not end before {format_list(names, 3)} has reported its blocks: `hdfs dfsadmin "
+            f"-triggerBlockReport "
             "HOST:IPC_PORT`. If no report arrives, its log says why"
         )
 
@@ -213,7 +220,8 @@ def _unreported(state: HdfsState, those: Collection[DataNodeState]) -> Iterator[
 def _surplus(state: HdfsState) -> Iterator[str]:
     if late := late_reports(state):
         yield (
-            f"since the last failover {listed(late, 3)} have not reported all their blocks, and surplus copies stay on "
+            f"since the last failover {format_list(late, 3)} have not reported all their blocks, and "
+            f"surplus copies stay on "
             "them till then: `hdfs dfsadmin -triggerBlockReport HOST:IPC_PORT` for each"
         )
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import replace
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.hdfs import restart
 from bdops.components.hdfs.decommission import leaving
 from bdops.components.hdfs.decommission.proof import address
@@ -35,7 +35,7 @@ def targets(
     names = [name for name in view.of_role("datanode") if name in instances]
     lost = {n: why for n in names if view.how(n) in ("down", "silent") and (why := why_no_service(n))}
     stopped = tuple(name for name in names if name not in lost)
-    wish = arguments_of(drain, leaving.Leaving)
+    wish = step_arguments(drain, leaving.Leaving)
     first = replace(
         drain,
         acts=(*drain.acts, EMPTY) if lost else drain.acts,

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import partial
 
 from bdops.components.hdfs.site import SiteFile
-from bdops.core.actor import ActContext, Borrowed
+from bdops.core.actor import ActionContext, Override
 from bdops.core.gate import Reason
 from bdops.core.model import Instance
 from bdops.hadoop.rpc import NotListening
@@ -30,9 +30,9 @@ def values_for(streams: int) -> tuple[str, ...]:
     return str(streams), str(2 * streams), str(streams)
 
 
-def put_back(now: Mapping[str, str], borrowed: Borrowed) -> dict[str, str | None]:
+def put_back(now: Mapping[str, str], override: Override) -> dict[str, str | None]:
     """The values of before, but for those that somebody else has changed since. Pure."""
-    each = zip(KEYS, json.loads(borrowed.previous or ""), json.loads(borrowed.value or ""), strict=True)
+    each = zip(KEYS, json.loads(override.previous or ""), json.loads(override.value or ""), strict=True)
     return {key: previous for key, previous, ours in each if now.get(key) == ours}
 
 
@@ -47,29 +47,29 @@ class Streams:
         for namenode in self.namenodes:
             yield from SiteFile(self.pool, namenode).obstacles(KEYS)
 
-    def borrow(self, streams: int, context: ActContext) -> None:
+    def record_override(self, streams: int, context: ActionContext) -> None:
         values = values_for(streams)
         wanted = dict(zip(KEYS, values, strict=True))
         for namenode in self.namenodes:
             file = SiteFile(self.pool, namenode)
             there = file.values()
             previous = json.dumps([there.get(key) for key in KEYS])
-            context.borrow(namenode.name, KEY, previous=previous, value=json.dumps(values))
+            context.record_override(namenode.name, KEY, previous=previous, value=json.dumps(values))
             file.change(lambda _: wanted)
             file.reconfigure(KEYS)
             if (has := file.running().get(KEYS[0])) != values[0]:
                 raise file.not_its_file(f"it still has {has} for {KEYS[0]}")
 
-    def give_back(self, context: ActContext) -> None:
+    def release_override(self, context: ActionContext) -> None:
         for namenode in self.namenodes:
-            context.give_back(namenode.name, KEY)
+            context.release_override(namenode.name, KEY)
 
-    def restore(self, borrowed: Borrowed) -> str | None:
-        namenode = next((n for n in self.namenodes if n.name == borrowed.object), None)
+    def restore(self, override: Override) -> str | None:
+        namenode = next((n for n in self.namenodes if n.name == override.object), None)
         if namenode is None:
-            return f"{borrowed.object} is not in the inventory any more"
+            return f"{override.object} is not in the inventory any more"
         file = SiteFile(self.pool, namenode)
-        file.change(partial(put_back, borrowed=borrowed))
+        file.change(partial(put_back, override=override))
         with suppress(NotListening):  # it reads the file when it starts
             file.reconfigure(KEYS)
         return None

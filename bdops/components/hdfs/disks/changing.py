@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.hdfs.blocks import Scanned
 from bdops.components.hdfs.disks import rules
 from bdops.components.hdfs.disks.mover import mover
@@ -24,12 +24,12 @@ from bdops.components.hdfs.snapshots.held import all_blocks
 from bdops.components.hdfs.source import nameservice
 from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import BlockState, HdfsState, instance_at
-from bdops.core.actor import Act, ActContext
-from bdops.core.gate import Permission, Reason, unread
+from bdops.core.actor import Action, ActionContext
+from bdops.core.gate import Permission, Reason, unknown_reason
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import GATE, Step, Target
 from bdops.core.shell import command
-from bdops.core.units import format_duration, listed
+from bdops.core.units import format_duration, format_list
 from bdops.errors import BdopsError, OperationFailed, Refused, Unreachable
 from bdops.hadoop import doors
 from bdops.hadoop.rpc import RemoteError
@@ -66,7 +66,7 @@ def _target(change: Change, rank: int) -> Target:
 
 def way_back(steps: Sequence[Step]) -> tuple[Target, ...]:
     """Remove what these steps have added, and add what they have removed."""
-    done = [arguments_of(step, Change) for step in reversed(steps) if ACTS.intersection(step.acts)]
+    done = [step_arguments(step, Change) for step in reversed(steps) if ACTS.intersection(step.acts)]
     return tuple(_target(replace(change, add=not change.add), rank) for rank, change in enumerate(done))
 
 
@@ -89,7 +89,7 @@ class Changer:
             written = {folder_of(e): e for e in entries(self._file(name).values().get(DATA_DIR, ""))}
             used = self._used(name)
             if not written or (strange := set(used) - written.keys() - set(map(folder_of, remove))):
-                raise self._file(name).not_its_file(f"its {DATA_DIR} lacks {listed(strange if written else used)}")
+                raise self._file(name).not_its_file(f"its {DATA_DIR} lacks {format_list(strange if written else used)}")
             for entry in add:
                 if folder_of(entry) in written.keys() - set(used):
                     why = f"{folder_of(entry)} is in its {DATA_DIR}, and is not in use: it may have failed"
@@ -105,7 +105,7 @@ class Changer:
 
     def obstacles(self, step: Step) -> tuple[Reason, ...]:
         """Why it must not be done now. Raises Refused for what cannot be done at all, and what the servers raise."""
-        change = arguments_of(step, Change)
+        change = step_arguments(step, Change)
         file, used = self._file(change.datanode), self._used(change.datanode)
         found = list(file.obstacles([DATA_DIR]))
         if change.add and change.folder not in used:
@@ -119,13 +119,13 @@ class Changer:
             found += self._last_copies(change) if change.folder in used else ()
         return tuple(found)
 
-    def act(self) -> Act:
+    def act(self) -> Action:
         """One of ACTS."""
-        return Act(self._change, abandon=self._abandon)
+        return Action(self._change, abandon=self._abandon)
 
-    def _change(self, step: Step, context: ActContext) -> None:
+    def _change(self, step: Step, context: ActionContext) -> None:
         """Raises OperationFailed when the DataNode refuses: its file is as it was then."""
-        change = arguments_of(step, Change)
+        change = step_arguments(step, Change)
         file = self._file(change.datanode)
         self._write(change, there=change.add)
         try:
@@ -140,7 +140,7 @@ class Changer:
 
     def _abandon(self, step: Step) -> str:
         """Make the file say what the DataNode does: its next start must not finish a change that was given up."""
-        change = arguments_of(step, Change)
+        change = step_arguments(step, Change)
         look = f"Before its next start, see whether {DATA_DIR} in its hdfs-site.xml should have {change.folder}"
         if all(i.name != change.datanode for i in self.deployment.instances):
             return f"{change.datanode} is not in the inventory any more. {look}"
@@ -160,7 +160,7 @@ class Changer:
         file = self._file(change.datanode)
         file.change(lambda values: {DATA_DIR: with_entry(values.get(DATA_DIR, ""), change.entry, there=there)})
 
-    def _await_told(self, change: Change, context: ActContext) -> None:
+    def _await_told(self, change: Change, context: ActionContext) -> None:
         """Until the NameNode counts the volumes that the DataNode has: the gate of the next step goes by its word."""
         until = time.monotonic() + TOLD_S
         while True:
@@ -211,7 +211,7 @@ class Changer:
         """By a walk through the files of every nameservice on the DataNode."""
         volumes = self._volume_ids(change)
         for deployment, state, name in self._nameservices(change):
-            if missing := unread(state, ("datanodes",), "HDFS_VOLUME_UNSEEN"):
+            if missing := unknown_reason(state, ("datanodes",), "HDFS_VOLUME_UNSEEN"):
                 yield missing
                 continue
             view, those, scanned = HdfsView(state), frozenset({name}), Scanned()

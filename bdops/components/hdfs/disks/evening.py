@@ -9,20 +9,20 @@ from datetime import UTC, datetime
 from functools import partial
 from typing import TypeVar
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.hdfs.disks.mover import CALL_S, CANCEL_S, Mover, Work, mover, why_none
 from bdops.components.hdfs.disks.moves import moves, planned, serving, words
 from bdops.components.hdfs.disks.rules import kept_for_rollback
 from bdops.components.hdfs.state import DataNodeState, HdfsState
-from bdops.core.actor import Act, ActContext, Borrowed
+from bdops.core.actor import Action, ActionContext, Override
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Instance
-from bdops.core.pace import Pace
+from bdops.core.pace import Rate
 from bdops.core.plan import GATE, Step, Target
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 from bdops.errors import BdopsError, OperationFailed
 from bdops.hadoop.rpc import RemoteError
-from bdops.readings.reading import Readings, read_all
+from bdops.readings.reading import Collected, read_all
 
 T = TypeVar("T")
 EVEN = "even-volumes"
@@ -52,7 +52,7 @@ def targets(state: HdfsState, names: Collection[str], threshold: float, rate: in
         return ()
     name = f"bdops-{datetime.now(UTC):%Y%m%d-%H%M%S}"
     args = as_json(Evening(datanodes=tuple(sorted(plan)), threshold=threshold, bytes_per_s=rate, name=name))
-    note = f"{words(plan, rate)}: {listed(sorted(plan), 3)}"
+    note = f"{words(plan, rate)}: {format_list(sorted(plan), 3)}"
     return (Target(name=f"{state.cluster}/hdfs volumes", acts=(GATE, EVEN), role=EVEN, note=note, args=args),)
 
 
@@ -97,7 +97,7 @@ class Evener:
 
     def obstacles(self, step: Step) -> tuple[Reason, ...]:
         """An upgrade, and disk balancers that are off or busy. The act tells of a DataNode that does not answer."""
-        args = arguments_of(step, Evening)
+        args = step_arguments(step, Evening)
 
         def why_not(client: Mover) -> tuple[str, str] | None:
             try:
@@ -117,11 +117,11 @@ class Evener:
             for (rule, harm), names in alike.items()
         )
 
-    def act(self) -> Act:
+    def act(self) -> Action:
         """EVEN. It pauses at any moment, and goes on from how full the volumes are then."""
-        return Act(self._even)
+        return Action(self._even)
 
-    def cancel(self, borrowed: Borrowed) -> str | None:
+    def cancel(self, override: Override) -> str | None:
         """Cancel the plans that the ledger names. Returns who could not be asked: a plan ends with its DataNode."""
 
         def cancel(client: Mover) -> None:
@@ -131,20 +131,20 @@ class Evener:
                 if why_none(e):
                     return
                 raise
-            if work.running and work.name == borrowed.value:
+            if work.running and work.name == override.value:
                 client.cancel(work)
 
         names = [name for name, i in self.instances.items() if "datanode" in i.roles]
         silent = self._ask(names, cancel, CANCEL_S).unread
-        return f"{listed(sorted(silent), 3)} did not answer; a move there ends by itself" if silent else None
+        return f"{format_list(sorted(silent), 3)} did not answer; a move there ends by itself" if silent else None
 
-    def _even(self, step: Step, context: ActContext) -> None:
+    def _even(self, step: Step, context: ActionContext) -> None:
         """Raises OperationFailed, when all others are even, for those that cannot go on."""
-        args = arguments_of(step, Evening)
-        context.borrow(OBJECT, KEY, previous=None, value=args.name)
+        args = step_arguments(step, Evening)
+        context.record_override(OBJECT, KEY, previous=None, value=args.name)
         left = {name: Course() for name in args.datanodes}
         failed: dict[str, str] = {}
-        pace = Pace(stalled_s=0)
+        pace = Rate(stalled_s=0)
         while left:
             context.pause_if_due()
             read_at = time.monotonic()
@@ -165,13 +165,13 @@ class Evener:
                 del left[name]
             # To the average, where a move in hand goes, and not to the threshold.
             rest = sum(m.bytes for d in records.values() for m in moves(d, 0))
-            pace.stands_still(rest)
+            pace.is_stalled(rest)
             context.waiting(f"{plural(len(left), 'DataNode')} to move at most {format_size(rest)}{pace.words}")
             context.wait(max(INTERVAL_S, 2 * (time.monotonic() - read_at)) if left else 0)
-        context.give_back(OBJECT, KEY)
+        context.release_override(OBJECT, KEY)
         if failed:
             raise OperationFailed(
-                "not even yet: " + listed([f"{name}: {why}" for name, why in sorted(failed.items())], 3),
+                "not even yet: " + format_list([f"{name}: {why}" for name, why in sorted(failed.items())], 3),
                 hint="see the DataNode's log. A larger --threshold helps where whole blocks do not fit",
                 code="HDFS_DISKS_FAILED",
             )
@@ -186,7 +186,7 @@ class Evener:
                 client.start(args.name, datanode.uuid or "", moves(datanode, args.threshold)[0], args.bytes_per_s)
         return what != "done"
 
-    def _ask(self, names: Collection[str], call: Callable[[Mover], T], timeout_s: float = CALL_S) -> Readings:
+    def _ask(self, names: Collection[str], call: Callable[[Mover], T], timeout_s: float = CALL_S) -> Collected:
         def ask(name: str) -> T:
             with mover(self.instances[name]) as client:
                 return call(client)

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from bdops.components.hdfs.state import DataNodeState, HdfsState, VolumeState, name_of
 from bdops.components.hdfs.volumes import by_kind, on_one_disk, used_share
 from bdops.core.result import Column, Report, Table
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.errors import StateUnknown
 
 USUAL_PER_S = 10 << 20
@@ -158,7 +158,7 @@ def volumes_report(
     for name, d in datanodes.items():
         if why := stays_uneven(d, threshold):
             alike.setdefault(why, []).append(name)
-    notes = [{"note": f"{listed(names, 3)}: {why}"} for why, names in alike.items()]
+    notes = [{"note": f"{format_list(names, 3)}: {why}"} for why, names in alike.items()]
     nothing = f"nothing to move at a threshold of {threshold:g}% on {plural(len(datanodes), 'live DataNode')}"
     return Report(
         summary=words(plan, bytes_per_s) if plan else nothing,

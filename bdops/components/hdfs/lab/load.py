@@ -13,7 +13,7 @@ from bdops.core.units import format_size, plural
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab
-    from bdops.lab.recipe import Say
+    from bdops.lab.recipe import ProgressCallback
 
 EC_POLICY = "XOR-2-1-1024k"
 """The one built-in policy that four DataNodes on two racks suffice for."""
@@ -21,7 +21,7 @@ EC_FOLDER = "/data/archive"
 WRITERS = 4
 
 
-def load(lab: Lab, factor: float, say: Say) -> None:
+def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
     """About a hundred files, 75 MB before copies, for a factor of 1."""
     coded = release_of(lab).erasure_coding
     if coded:

@@ -20,7 +20,7 @@ from bdops.hadoop import doors
 from bdops.hadoop.rpc import Connection
 from bdops.hadoop.server_files import WEBAPPS
 from bdops.lab import kdc, security
-from bdops.lab.recipe import Program, Say
+from bdops.lab.recipe import Program, ProgressCallback
 from bdops.lab.security import OPERATOR
 
 if TYPE_CHECKING:
@@ -86,7 +86,7 @@ def roles_of(host: str) -> list[str]:
     return [role for role, hosts in parts.items() if host in hosts]
 
 
-def prepare(lab: Lab, say: Say) -> None:
+def prepare(lab: Lab, say: ProgressCallback) -> None:
     """Write the configuration of every host and compile the socket factory; what is formatted stays."""
     lab.small_volume("hdfs", SMALL_VOLUME_HOST, SMALL_VOLUME_MB)
     if lab.kerberos:
@@ -154,7 +154,7 @@ def exclude_file(lab: Lab, host: str) -> Path:
     return node(lab, host).conf_dir / "exclude"
 
 
-def _classes(lab: Lab, say: Say) -> Path:
+def _classes(lab: Lab, say: ProgressCallback) -> Path:
     """The folder with what the class path needs beside the jars; made once per lab."""
     folder = lab.folder / "hdfs-classes"
     if not (folder / f"{config.SOCKET_FACTORY}.class").exists():
@@ -203,7 +203,7 @@ def programs(lab: Lab) -> list[Program]:
     ]
 
 
-def start(lab: Lab, say: Say) -> None:
+def start(lab: Lab, say: ProgressCallback) -> None:
     """Start everything, formatting a new namespace first; returns when a NameNode is active with all DataNodes."""
     journals = [("journalnode", host) for host in JOURNALS]
     _start(lab, journals)

@@ -17,7 +17,7 @@ from typing import Any
 from bdops.components.hdfs.namenode import NameNode
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
-from bdops.snapshots.record import SnapshotRecord, combined, covers_failure, limits_of
+from bdops.snapshots.record import SnapshotRecord, covers_failure, merge_test_marks, restore_test_limits
 
 OF, MADE, HOLD, PROVED, NEEDED = "bdops.of", "bdops.made", "bdops.hold", "bdops.proved", "bdops.needed"
 FAILED, RELEASED, CONTENTS = "bdops.failed", "bdops.released", "bdops.contents"
@@ -76,8 +76,8 @@ class Catalogue:
         if KINDS[mark["kind"]] in (PROVED, FAILED):
             notes = decoded(calls.attributes_of(namenode, f"{self.folder}/{snapshot.id}"))
             record = _record(self.root, snapshot, notes)
-            note = combined(record, mark)
-            if mark["kind"] == "proved" and covers_failure(limits_of(mark), record):
+            note = merge_test_marks(record, mark)
+            if mark["kind"] == "proved" and covers_failure(restore_test_limits(mark), record):
                 self.write(namenode, snapshot, FAILED, {})
         kind = KINDS[note.pop("kind")]
         if kind != RELEASED and "released" in note:
@@ -152,8 +152,8 @@ def _record(root: SnapshotRoot, snapshot: Snapshot, notes: Notes, *, gone_as: st
         proof=proved.get("how"),
         failed_drill=failed.get("error"),
         failed_drill_at=_moment(failed.get("at")),
-        proved_limits=limits_of(proved),
-        failed_limits=limits_of(failed),
+        proved_limits=restore_test_limits(proved),
+        failed_limits=restore_test_limits(failed),
         released=tuple(notes.get(RELEASED, {}).get("released", "").split()),
     )
 

@@ -33,15 +33,22 @@ from bdops.components.hdfs.snapshots.restore import (
     restore_metadata,
 )
 from bdops.components.hdfs.web_files import WebFiles
-from bdops.core.actor import DONE, Act, ActContext, Progress, pending
+from bdops.core.actor import DONE, Action, ActionContext, Progress, pending
 from bdops.core.model import Deployment, Host
 from bdops.core.plan import Target
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 from bdops.errors import BdopsError, OperationFailed, Unreachable
 from bdops.hadoop.rpc import RemoteError
-from bdops.hosts.acts import ActState, cancel_act, forget_act, read_act, start_act, wait_act
+from bdops.hosts.acts import (
+    DetachedState,
+    cancel_detached,
+    forget_detached,
+    read_detached,
+    start_detached,
+    wait_detached,
+)
 from bdops.hosts.ssh import CommandTimeout, SshPool
-from bdops.snapshots.arguments import Dated
+from bdops.snapshots.arguments import DatedArgs
 from bdops.snapshots.record import SnapshotRecord
 
 COPY, COMPARE, PUBLISH = "restore-copy", "restore-compare", "restore-publish"
@@ -70,7 +77,7 @@ class Item:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Copy(Dated):
+class Copy(DatedArgs):
     """What a step is told: the `program` on `host` that copies `items` to `stage`, which then go to `folder`.
 
     `checksums` of so many files are compared, None: of all. `made` is the topmost directory that has to be made, `act`
@@ -181,7 +188,7 @@ class Copying:
     pool: SshPool
     deployment: Deployment
     args: Copy
-    require_planned: Callable[[Dated], None]
+    require_planned: Callable[[DatedArgs], None]
 
     @property
     def host(self) -> Host:
@@ -200,30 +207,30 @@ class Copying:
 
         return DONE if self.service.on_active(done) else pending("the copies to get their names")
 
-    def act(self, name: str) -> Act:
+    def act(self, name: str) -> Action:
         """One of ACTS. A copy and a comparison leave no trace that says so."""
         acts = {
-            COPY: Act(lambda _, context: self._copy(context), abandon=lambda _: self._abandon()),
-            COMPARE: Act(lambda _, context: self._compare(context)),
-            PUBLISH: Act(lambda _, context: self._publish(context), lambda *_: self._published(), each_run=True),
+            COPY: Action(lambda _, context: self._copy(context), abandon=lambda _: self._abandon()),
+            COMPARE: Action(lambda _, context: self._compare(context)),
+            PUBLISH: Action(lambda _, context: self._publish(context), lambda *_: self._published(), once_per_run=True),
         }
         return acts[name]
 
-    def _copy(self, context: ActContext) -> None:
+    def _copy(self, context: ActionContext) -> None:
         """Start the program, or adopt the one that was started, and wait for its end. Raises OperationFailed."""
         host, act = self.host, self.args.act
-        state = read_act(self.pool, host, act, timeout_s=CALL_S)
+        state = read_detached(self.pool, host, act, timeout_s=CALL_S)
         if not state.started and state.state != "running":
             self.require_planned(self.args)
-            forget_act(self.pool, host, act, timeout_s=CALL_S)
+            forget_detached(self.pool, host, act, timeout_s=CALL_S)
             self.service.on_active(lambda n: self._make_stage(n, context))
-            start_act(self.pool, host, act, self._argv(), timeout_s=CALL_S)
+            start_detached(self.pool, host, act, self._argv(), timeout_s=CALL_S)
         while (state := self._followed(host, act, context)).state == "running":
             context.waiting(f"the copy on {host.name}: {self._how_far()}")
             context.wait(0)
         if state.state == "ended" and state.exit_status == 0:
             return
-        forget_act(self.pool, host, act, timeout_s=CALL_S)
+        forget_detached(self.pool, host, act, timeout_s=CALL_S)
         lines = [line for line in state.output.splitlines() if line.strip()]
         ended = f"exits {state.exit_status}" if state.state == "ended" else "was lost with its host"
         raise OperationFailed(
@@ -235,19 +242,19 @@ class Copying:
             code="RESTORE_COPY_FAILED",
         )
 
-    def _followed(self, host: Host, act: str, context: ActContext) -> ActState:
+    def _followed(self, host: Host, act: str, context: ActionContext) -> DetachedState:
         """The act's state a moment later, or when it has ended. A host that is silent for a while is waited for."""
         deadline = time.monotonic() + SILENCE_S
         while True:
             try:
-                return wait_act(self.pool, host, act, timeout_s=LOOK_EVERY_S)
+                return wait_detached(self.pool, host, act, timeout_s=LOOK_EVERY_S)
             except (Unreachable, CommandTimeout) as e:
                 if time.monotonic() > deadline:
                     raise
                 context.waiting(f"{host.name}: {e.message}")
                 context.wait(LOOK_EVERY_S)
 
-    def _make_stage(self, namenode: NameNode, context: ActContext) -> None:
+    def _make_stage(self, namenode: NameNode, context: ActionContext) -> None:
         args = self.args
         root = calls.snapshot_path(args.destination, args.id)
         for path, counterpart in missing_parents(namenode, args.folder, args.items[0].source, root):
@@ -276,7 +283,7 @@ class Copying:
             return f"{e.message}: {e.hint}" if e.hint else e.message
         return f"{format_size(there.size_bytes)} of {format_size(self.args.size_bytes)}"
 
-    def _compare(self, context: ActContext) -> None:
+    def _compare(self, context: ActionContext) -> None:
         """Complete the metadata of the copies, and compare them with the snapshot. Raises OperationFailed."""
         self._copy_again([item for item in self.args.items if not self._is_staged(item)], context)
         files = size = checksums = 0
@@ -304,25 +311,25 @@ class Copying:
     def _is_staged(self, item: Item) -> bool:
         return self.service.on_active(lambda n: n.exists(self.args.staged(item)))
 
-    def _copy_again(self, vanished: Sequence[Item], context: ActContext) -> None:
+    def _copy_again(self, vanished: Sequence[Item], context: ActionContext) -> None:
         """Repeat the step's copy if somebody has deleted a part of it, usually with a parent directory."""
         if vanished:
             context.say(f"{self.args.staged(vanished[0])} was deleted during the job, so it is copied again")
-            forget_act(self.pool, self.host, self.args.act, timeout_s=CALL_S)
+            forget_detached(self.pool, self.host, self.args.act, timeout_s=CALL_S)
             self._copy(context)
 
     def _is_published(self, namenode: NameNode, item: Item) -> bool:
         live = calls.entry_of(namenode, self.args.target(item))
         return live is not None and live.signature != item.replaces and not namenode.exists(self.args.staged(item))
 
-    def _publish(self, context: ActContext) -> None:
+    def _publish(self, context: ActionContext) -> None:
         """Give everything its name. Raises OperationFailed (HDFS_PATH_EXISTS) for a name that is taken by now."""
         items = self.args.items
         if context.attempt > 1:
             items = tuple(i for i in items if not self.service.on_active(partial(self._is_published, item=i)))
         if not all(map(self._is_staged, items)):
             replace(self, args=replace(self.args, items=items))._compare(context)
-        forget_act(self.pool, self.host, self.args.act, timeout_s=CALL_S)
+        forget_detached(self.pool, self.host, self.args.act, timeout_s=CALL_S)
         for item in items:
             copied, target = self.args.staged(item), self.args.target(item)
             self._require_as_planned(item, target)
@@ -380,7 +387,7 @@ class Copying:
         if why := self._cancel():
             said.append(f"the copy may still run ({why}). If {self.args.stage} comes back, delete it")
         if there := self.service.on_active(self._remove):
-            said.append(f"restored, and stays: {listed(there, NAMED)}")
+            said.append(f"restored, and stays: {format_list(there, NAMED)}")
         return "; ".join(said) or None
 
     def _cancel(self) -> str | None:
@@ -388,7 +395,7 @@ class Copying:
         if all(i.host.name != self.args.host for i in self.deployment.instances):
             return f"the inventory has no host {self.args.host} any more"
         try:
-            cancel_act(self.pool, self.host, self.args.act, timeout_s=CANCEL_S)
+            cancel_detached(self.pool, self.host, self.args.act, timeout_s=CANCEL_S)
         except Unreachable as e:
             return f"{self.args.host} does not answer: {e.message}"
         return None

@@ -21,11 +21,11 @@ from bdops.components.hdfs.namenode import FileEntry, NameNode, Nameservice
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import PRIVATE, decoded
 from bdops.components.hdfs.web_files import WebFiles
-from bdops.core.actor import DONE, ActContext, Progress, pending
+from bdops.core.actor import DONE, ActionContext, Progress, pending
 from bdops.core.shell import command
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 from bdops.errors import OperationFailed
-from bdops.snapshots.arguments import OfSnapshot
+from bdops.snapshots.arguments import SnapshotArgs
 
 COPY, SAMPLE = "bdops.copy", "bdops.sample"
 NAMED = 5
@@ -117,7 +117,7 @@ def look_at(service: Nameservice, path: str, sample: Sample, patience: Patience)
     if found.unreadable:
         raise OperationFailed(
             f"{plural(len(found.unreadable), 'file')} of {found.files} cannot be read any more: "
-            + listed(found.unreadable, NAMED),
+            + format_list(found.unreadable, NAMED),
             where=path,
             hint=command("bdops hdfs blocks --path", path, "--missing"),
             code="SNAPSHOT_UNREADABLE",
@@ -146,7 +146,7 @@ def look(path: str, files: Iterable[tuple[str, FileEntry]], sample: Sample, cont
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class FileDrill(OfSnapshot):
+class FileDrill(SnapshotArgs):
     """What a drill's steps are told: so many `files` of so many bytes at the most are copied to `folder`."""
 
     files: int
@@ -171,7 +171,7 @@ class Drill:
     def folder(self) -> str:
         return self.args.folder
 
-    def restore(self, context: ActContext) -> None:
+    def restore(self, context: ActionContext) -> None:
         """Look at all files, and copy the sample. Raises OperationFailed when a file is lost, or cannot be read."""
         sample = Sample(self.args.seed, self.args.files, self.args.size_bytes)
         looked = look_at(self.service, self.source, sample, context)
@@ -201,7 +201,7 @@ class Drill:
         note = json.dumps({"path": path, "size_bytes": size_bytes}).encode()
         self.service.on_active(lambda n: calls.set_attribute(n, target, COPY, note))
 
-    def compare(self, context: ActContext) -> None:
+    def compare(self, context: ActionContext) -> None:
         """Each copy against its file in the snapshot, by SHA-256 of what is read back; and the snapshot's file against
         the live one, by HDFS's own checksums, where that has not changed. Raises OperationFailed when one differs."""
         copies = self.service.on_active(self._copies)
@@ -232,7 +232,7 @@ class Drill:
         )
         if differ:
             raise OperationFailed(
-                f"{plural(len(differ), 'file')} of the restored copy differ: {listed(differ, NAMED)}",
+                f"{plural(len(differ), 'file')} of the restored copy differ: {format_list(differ, NAMED)}",
                 where=self.source,
                 code="DRILL_DIFFERS",
             )

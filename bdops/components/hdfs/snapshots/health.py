@@ -12,9 +12,9 @@ from bdops.components.hdfs.snapshots.catalogue import Catalogue, records
 from bdops.components.hdfs.state import DirectorySnapshots, SnapshotsWanted
 from bdops.core.model import Deployment
 from bdops.errors import NotAuthorised
-from bdops.snapshots.record import SnapshotRecord, newest_proved, newest_trusted
-from bdops.snapshots.restore_tests import open_failure
-from bdops.snapshots.standing import SnapshotStanding, read_folder
+from bdops.snapshots.record import SnapshotRecord, newest_tested, newest_trusted
+from bdops.snapshots.restore_tests import unresolved_failure
+from bdops.snapshots.standing import SnapshotStatus, read_directory_status
 
 
 def policy_of(settings: Settings) -> SnapshotsWanted:
@@ -36,14 +36,14 @@ def directory_snapshots(namenode: NameNode, settings: Settings) -> tuple[Directo
             found[path] = DirectorySnapshots(path=path)
             continue
         known = _read(namenode, settings, root)
-        newest, proved = newest_trusted(known), newest_proved(known)
+        newest, proved = newest_trusted(known), newest_tested(known)
         found[path] = replace(
             found[path],
             newest=newest.id if newest else None,
             newest_at=newest.taken_at if newest else None,
             proved_at=proved.proved_at if proved else None,
             gone=tuple(sorted(r.id for r in known if r.status == "failed")),
-            failed_drill=open_failure(known),
+            failed_drill=unresolved_failure(known),
         )
     if not roots:
         return tuple(found.values())
@@ -51,7 +51,9 @@ def directory_snapshots(namenode: NameNode, settings: Settings) -> tuple[Directo
         noted = {entry.name for entry in namenode.listing(f"{settings.snapshot_catalogue}/snapshots")}
         for root in roots.values():
             if str(root.inode) in noted and root.path not in settings.snapshot_dirs:
-                found[root.path] = replace(found[root.path], failed_drill=open_failure(_read(namenode, settings, root)))
+                found[root.path] = replace(
+                    found[root.path], failed_drill=unresolved_failure(_read(namenode, settings, root))
+                )
     return tuple(found.values())
 
 
@@ -60,7 +62,7 @@ def _read(namenode: NameNode, settings: Settings, root: calls.SnapshotRoot) -> t
     return records(root, calls.snapshots_of(namenode, root.path), notes)
 
 
-def image_snapshots(deployment: Deployment, *, timeout_s: float) -> SnapshotStanding:
+def image_snapshots(deployment: Deployment, *, timeout_s: float) -> SnapshotStatus:
     """The images in the inventory's folder on this machine. Never raises: why not is in the answer."""
     settings = deployment.settings
-    return read_folder(settings.image_dir, settings.image_max_age_h, deployment, timeout_s=timeout_s)
+    return read_directory_status(settings.image_dir, settings.image_max_age_h, deployment, timeout_s=timeout_s)

@@ -14,21 +14,21 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.hdfs.settings import SETTINGS
 from bdops.components.hdfs.snapshots import image_drill
 from bdops.components.hdfs.snapshots.drill import Patience
-from bdops.core.actor import Act, ActContext
+from bdops.core.actor import Action, ActionContext
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step
 from bdops.core.units import format_size
 from bdops.errors import BdopsError, OperationFailed, Unreachable
 from bdops.hadoop import doors
 from bdops.hadoop.http import at_minimum_rate
-from bdops.snapshots.arguments import Creation, ServerDrill
-from bdops.snapshots.file_vault import FileVault
+from bdops.snapshots.arguments import CreateArgs, TempServerArgs
+from bdops.snapshots.file_vault import FileRepository
 from bdops.snapshots.folder import CHUNK_BYTES, FILE, SHA256
-from bdops.snapshots.record import COMPARE, CREATE, DRILL, SnapshotRecord
+from bdops.snapshots.record import COMPARE, CREATE, RESTORE_TEST, SnapshotRecord
 from bdops.snapshots.standing import MADE_AT
 
 SCHEME = "file:"
@@ -55,7 +55,7 @@ class Offer:
 
 
 @dataclass(frozen=True, slots=True)
-class ImageVault(FileVault):
+class ImageVault(FileRepository):
     """The images of one nameservice in a folder on this machine (or mounted on it)."""
 
     @property
@@ -82,29 +82,29 @@ class ImageVault(FileVault):
             ends.check()
         return f"{format_size(record.size_bytes or 0)}, SHA-256 as written, and as long as its summary says"
 
-    def act(self, step: Step, name: str) -> Act:
-        acts: Mapping[str, Act] = {
+    def act(self, step: Step, name: str) -> Action:
+        acts: Mapping[str, Action] = {
             CREATE: self.creation(self._create),
-            DRILL: self.testing(Act(self._drill)),
-            COMPARE: self.testing(Act(self._compare)),
+            RESTORE_TEST: self.testing(Action(self._drill)),
+            COMPARE: self.testing(Action(self._compare)),
         }
-        return acts.get(name) or FileVault.act(self, step, name)
+        return acts.get(name) or FileRepository.act(self, step, name)
 
-    def _create(self, step: Step, context: ActContext) -> None:
-        self.files.create(arguments_of(step, Creation), lambda asked: self._fetched(asked, context))
+    def _create(self, step: Step, context: ActionContext) -> None:
+        self.files.create(step_arguments(step, CreateArgs), lambda asked: self._fetched(asked, context))
 
-    def _drill(self, step: Step, context: ActContext) -> None:
-        args = arguments_of(step, ServerDrill)
+    def _drill(self, step: Step, context: ActionContext) -> None:
+        args = step_arguments(step, TempServerArgs)
         record = self.files.existing(args.id)
         self.verify(record, context)
         image_drill.start(args, record, self.files.file_of(record), self.deployment.settings.user, context)
 
-    def _compare(self, step: Step, context: ActContext) -> None:
-        args = arguments_of(step, ServerDrill)
+    def _compare(self, step: Step, context: ActionContext) -> None:
+        args = step_arguments(step, TempServerArgs)
         record = self.files.existing(args.id)
         image_drill.compare(args, record, self.files.file_of(record), context)
 
-    def _fetched(self, asked: SnapshotRecord, context: ActContext) -> SnapshotRecord:
+    def _fetched(self, asked: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
         """From the NameNode with the newest image; from the other one when that fails."""
         found, problems = offers(self.deployment)
         if not found:

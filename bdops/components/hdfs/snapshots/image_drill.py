@@ -19,14 +19,14 @@ from google.protobuf.message import DecodeError
 from bdops.components.hdfs.namenode import NameNode
 from bdops.components.hdfs.proto import fsimage_pb2 as pb
 from bdops.components.hdfs.snapshots import calls
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.units import format_size
 from bdops.errors import BdopsError, ConfigError, OperationFailed
 from bdops.hadoop.http import HttpServer
 from bdops.hadoop.rpc import Connection
 from bdops.hadoop.server_files import WEBAPPS, log4j, xml
 from bdops.snapshots import throwaway
-from bdops.snapshots.arguments import ServerDrill
+from bdops.snapshots.arguments import TempServerArgs
 from bdops.snapshots.record import SnapshotRecord
 from bdops.snapshots.throwaway import LOCALHOST
 
@@ -123,7 +123,7 @@ class Server:
         return HttpServer(LOCALHOST, self.http_port, user=self.user, timeout_s=CALL_S)
 
 
-def start(args: ServerDrill, record: SnapshotRecord, file: Path, user: str, context: ActContext) -> None:
+def start(args: TempServerArgs, record: SnapshotRecord, file: Path, user: str, context: ActionContext) -> None:
     """Start it, unless it runs, and wait until it has loaded the image.
 
     Raises OperationFailed with the end of its log, ConfigError without a Java, or with too little memory.
@@ -132,7 +132,7 @@ def start(args: ServerDrill, record: SnapshotRecord, file: Path, user: str, cont
     if not throwaway.processes(folder):
         throwaway.remove(folder)
         throwaway.launch(folder, _prepared(args, folder, record, file, user))
-    throwaway.await_serving(
+    throwaway.wait_until_serving(
         folder,
         lambda: serves(folder),
         context,
@@ -156,7 +156,7 @@ def serves(folder: Path) -> bool:
         namenode.close()
 
 
-def _prepared(args: ServerDrill, folder: Path, record: SnapshotRecord, file: Path, user: str) -> list[str]:
+def _prepared(args: TempServerArgs, folder: Path, record: SnapshotRecord, file: Path, user: str) -> list[str]:
     """The folder with all that it needs; its command line."""
     server = Server(rpc_port=throwaway.free_port(), http_port=throwaway.free_port(), user=user)
     heap_mb = SMALLEST_HEAP_MB + HEAP_PER_BYTE * (record.size_bytes or 0) // 2**20
@@ -245,7 +245,7 @@ def _load(folder: Path) -> Server | None:
 # -- the comparison ------------------------------------------------------------------------------------------------
 
 
-def compare(args: ServerDrill, record: SnapshotRecord, file: Path, context: ActContext) -> None:
+def compare(args: TempServerArgs, record: SnapshotRecord, file: Path, context: ActionContext) -> None:
     """What it has loaded against the image and its record. Raises OperationFailed (DRILL_DIFFERS)."""
     server = _load(Path(args.folder))
     if server is None:

@@ -30,11 +30,11 @@ from bdops.core.shell import command
 from bdops.core.units import plural
 from bdops.errors import OperationFailed, Refused, UsageError
 from bdops.hosts.ssh import SshPool
-from bdops.snapshots.arguments import Creation, OfSnapshot, ServerDrill
-from bdops.snapshots.planning import Occasion, Proposal
-from bdops.snapshots.record import SnapshotRecord, Vault
-from bdops.snapshots.resuming import saved_for
-from bdops.snapshots.targets import create_target, drill_target, find_good, find_record, mark_target, require_new
+from bdops.snapshots.arguments import CreateArgs, SnapshotArgs, TempServerArgs
+from bdops.snapshots.planning import Proposal, RequestInfo
+from bdops.snapshots.record import Repository, SnapshotRecord
+from bdops.snapshots.resuming import pre_restore_reason
+from bdops.snapshots.targets import create_target, find_good, find_record, mark_target, require_new, restore_test_target
 
 ALLOW, DISALLOW, RENAME = "snapshot-allow", "snapshot-disallow", "snapshot-rename"
 
@@ -47,13 +47,13 @@ class OfDirectory:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Renaming(OfSnapshot):
+class Renaming(SnapshotArgs):
     """What a step is told that renames a snapshot."""
 
     to: str
 
 
-def of_directory(vault: Vault) -> HdfsVault:
+def of_directory(vault: Repository) -> HdfsVault:
     """The snapshots of a directory. Raises UsageError for images: `image` fetches these, and NameNodes restore them."""
     if not isinstance(vault, HdfsVault):
         raise UsageError(
@@ -77,7 +77,7 @@ def checked_directory(directory: str) -> str:
     return directory.rstrip("/") or "/"
 
 
-def change_directory(vault: Vault, act: str) -> Proposal:
+def change_directory(vault: Repository, act: str) -> Proposal:
     """Allow snapshots of a directory, or no more. Raises Refused when it is not there."""
     found = of_directory(vault)
     entry = found.service.on_active(lambda n: calls.entry_of(n, found.destination))
@@ -90,7 +90,7 @@ def change_directory(vault: Vault, act: str) -> Proposal:
     return Proposal((Target(name=found.destination, acts=(act,), role="backup", note=note, args=args),))
 
 
-def renaming(vault: Vault, snapshot: str, to: str) -> Proposal:
+def renaming(vault: Repository, snapshot: str, to: str) -> Proposal:
     """Rename a snapshot. Raises Refused when there is one of the new name."""
     known = of_directory(vault).records()
     record = find_good(known, snapshot)
@@ -99,7 +99,7 @@ def renaming(vault: Vault, snapshot: str, to: str) -> Proposal:
     return Proposal((Target(name=record.id, acts=(RENAME,), role="backup", note=f"-> {to}", args=args),))
 
 
-def needing(vault: Vault, snapshot: str, by: str | None) -> Proposal:
+def needing(vault: Repository, snapshot: str, by: str | None) -> Proposal:
     """Note that something needs a snapshot, or (None) that nothing does any more."""
     record = find_record(of_directory(vault).records(), snapshot)
     mark = {"kind": "needed", **({"why": by} if by else {})}
@@ -113,7 +113,7 @@ def drill(
     *,
     files: int,
     size_bytes: int,
-    server: Callable[[SnapshotRecord], ServerDrill],
+    server: Callable[[SnapshotRecord], TempServerArgs],
 ) -> Proposal:
     """Restore a sample of files beside the data and compare; have an image loaded by a NameNode on this machine.
 
@@ -122,7 +122,7 @@ def drill(
     record = find_good(vault.records(), snapshot)
     if isinstance(vault, ImageVault):
         note = "a throw-away NameNode loads it, is asked, removed"
-        return Proposal((drill_target(record, server(record), note, at, "loaded by a NameNode"),))
+        return Proposal((restore_test_target(record, server(record), note, at, "loaded by a NameNode"),))
     stamp = f"{at:%Y%m%d%H%M%S}-{record.state['snapshot_id']}"
     folder = f"{vault.notes_path}/drills/{stamp}"
     seed = str(record.state["snapshot_id"])  # A repeated test reads the files that failed.
@@ -132,10 +132,10 @@ def drill(
     reads_all = record.state.get("files", files + 1) <= files and (record.size_bytes or 0) <= size_bytes
     limits = () if reads_all else (f"a sample of {files} files and {size_bytes} bytes",)
     note = f"{files} files restored beside, compared, removed"
-    return Proposal((drill_target(record, args, note, at, limits=limits),))
+    return Proposal((restore_test_target(record, args, note, at, limits=limits),))
 
 
-def changes_since(vault: Vault, older: str, newer: str | None, *, sized: bool) -> Iterator[Change]:
+def changes_since(vault: Repository, older: str, newer: str | None, *, sized: bool) -> Iterator[Change]:
     """What changed from one snapshot to a later one, or (None) until now. Raises UsageError for one that is older."""
     found = of_directory(vault)
     there = [r for r in found.records() if r.good]
@@ -254,7 +254,7 @@ def plan_restore(
     pool: SshPool,
     record: SnapshotRecord,
     wish: Wish,
-    asked: Occasion,
+    asked: RequestInfo,
     *,
     checksums: int | None,
 ) -> RestorePlan:
@@ -313,10 +313,10 @@ def plan_restore(
     return replace(plan, targets=targets)
 
 
-def _saving(record: SnapshotRecord, asked: Occasion) -> Creation:
-    reason = saved_for(record.id)
+def _saving(record: SnapshotRecord, asked: RequestInfo) -> CreateArgs:
+    reason = pre_restore_reason(record.id)
     name = asked.dated("before-restore")
-    return Creation(id=name, destination=record.destination, by=asked.by, reason=reason, hold=reason)
+    return CreateArgs(id=name, destination=record.destination, by=asked.by, reason=reason, hold=reason)
 
 
 Piece = tuple[str, Item, Entry]

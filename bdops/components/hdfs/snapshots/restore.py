@@ -16,7 +16,7 @@ from bdops.components.hdfs.snapshots.drill import Patience, Sample
 from bdops.components.hdfs.snapshots.metadata import copy_metadata, differences, read_metadata
 from bdops.components.hdfs.snapshots.policies import copy_ec_policy, copy_quotas, ec_policy_of
 from bdops.components.hdfs.web_files import Checksum, WebFiles
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.shell import command
 from bdops.core.units import format_size, plural
 from bdops.errors import Refused
@@ -153,7 +153,7 @@ def restore_metadata(service: Nameservice, source: str, target: str, patience: P
             copy_quotas(namenode, source + path, target + path)
 
 
-def prepare_erasure_coding(namenode: NameNode, sources: Sequence[str], stage: str, context: ActContext) -> None:
+def prepare_erasure_coding(namenode: NameNode, sources: Sequence[str], stage: str, context: ActionContext) -> None:
     """Create the directories of a copy that need another policy than their parent: a file's policy never changes.
 
     Single files get their policy from `stage`, if all `sources` are files with the same policy.

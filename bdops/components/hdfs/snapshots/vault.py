@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from itertools import islice
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.hdfs.namenode import NameNode, Nameservice
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
@@ -18,31 +18,31 @@ from bdops.components.hdfs.snapshots.deletion import why_oldest_alone
 from bdops.components.hdfs.snapshots.diff import removed_files
 from bdops.components.hdfs.snapshots.drill import UNHURRIED, Drill, FileDrill, Patience, Sample, look_at
 from bdops.components.hdfs.web_files import WebFiles
-from bdops.core.actor import DONE, Act, ActContext, Progress, pending
+from bdops.core.actor import DONE, Action, ActionContext, Progress, pending
 from bdops.core.plan import Step, Target
 from bdops.core.shell import command
 from bdops.core.units import plural
 from bdops.errors import BdopsError, OperationFailed
 from bdops.hadoop.rpc import RemoteError
-from bdops.snapshots.arguments import Creation, Dated, Deletion, Marking, OfSnapshot
-from bdops.snapshots.census import Census, Measure, is_refilled
-from bdops.snapshots.confirmation import deletable
+from bdops.snapshots.arguments import CreateArgs, DatedArgs, DeleteArgs, MarkArgs, SnapshotArgs
+from bdops.snapshots.census import Measurement, Measurements, is_refilled
+from bdops.snapshots.confirmation import confirm_deletion
 from bdops.snapshots.holds import hold_before_losses
 from bdops.snapshots.record import (
     CLEAN_UP,
     COMPARE,
     CREATE,
     DELETE,
-    DRILL,
     MARK,
+    RESTORE_TEST,
     Reliance,
     SnapshotRecord,
     left_out_since,
-    marked,
+    mark_progress,
     newest_good,
-    snapshot_act,
+    snapshot_action,
 )
-from bdops.snapshots.restore_tests import testing
+from bdops.snapshots.restore_tests import recording_failures
 from bdops.snapshots.targets import require_as_planned
 
 LIMIT_NEAR = 0.9
@@ -83,13 +83,13 @@ class HdfsVault:
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
         return left_out_since(records)
 
-    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Census]:
+    def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
         """Use the counts from a snapshot's creation, and count a snapshot that has none."""
         catalogue = self._catalogue(self.root())
         notes = self.service.on_active(catalogue.read)
         return {r.id: self._census(r, notes.get(r.state["snapshot_id"], {})) for r in records}
 
-    def _census(self, record: SnapshotRecord, notes: Notes) -> Census:
+    def _census(self, record: SnapshotRecord, notes: Notes) -> Measurements:
         files, size, children = record.state.get("files"), record.size_bytes, notes.get(CONTENTS, {}).get("directories")
         refilled = notes.get(REFILLED, {}).get("directories", ())
         if files is None:
@@ -98,14 +98,14 @@ class HdfsVault:
                 summary = self.service.on_active(lambda n: calls.summary_of(n, path))
                 files, size, children = summary.files, summary.size_bytes, self._directories(path)
             except BdopsError as e:
-                return Census(error=f"its files cannot be counted: {e.message}")
+                return Measurements(error=f"its files cannot be counted: {e.message}")
         parts = (
-            Measure(f"directory {name}", "files", count, part=True, refilled=name in refilled)
+            Measurement(f"directory {name}", "files", count, part=True, refilled=name in refilled)
             for name, count in (children or {}).items()
         )
-        whole = Measure(self.destination, "files", files, refilled="" in refilled)
-        measures = (whole, Measure(self.destination, "bytes", size), *parts)
-        return Census(measures, lists_all=None if children is None else "directory ")
+        whole = Measurement(self.destination, "files", files, refilled="" in refilled)
+        measures = (whole, Measurement(self.destination, "bytes", size), *parts)
+        return Measurements(measures, lists_all=None if children is None else "directory ")
 
     def _refilled(self, root: SnapshotRoot, name: str) -> list[str]:
         """Return the subdirectories that have lost most files of the previous snapshot; "" is the whole directory."""
@@ -152,7 +152,7 @@ class HdfsVault:
             raise OperationFailed(f"there is no snapshot {id} any more", where=root.path)
         self.service.on_active(lambda n: self._catalogue(root).mark(n, snapshot, mark))
 
-    def why_oldest_alone(self) -> str | None:
+    def deletion_order_constraint(self) -> str | None:
         return why_oldest_alone(self.web.versions())
 
     def has(self, record: SnapshotRecord, inside: str) -> bool:
@@ -176,15 +176,17 @@ class HdfsVault:
 
     # -- acts --------------------------------------------------------------------------------------------------
 
-    def act(self, step: Step, name: str) -> Act:
+    def act(self, step: Step, name: str) -> Action:
         """A snapshot is whole or not there: one that was made stays when its job is closed, a drill's copies do not."""
         acts = {
-            CREATE: snapshot_act(self._create, self._created),
-            DELETE: snapshot_act(self._delete, self._deleted),
-            MARK: snapshot_act(self._mark, lambda s: marked(self._record(s), arguments_of(s, Marking).mark)),
-            DRILL: testing(Act(lambda s, c: self._drill(s).restore(c)), self.mark, self._clean_up),
-            COMPARE: testing(Act(lambda s, c: self._drill(s).compare(c)), self.mark, self._clean_up),
-            CLEAN_UP: snapshot_act(
+            CREATE: snapshot_action(self._create, self._created),
+            DELETE: snapshot_action(self._delete, self._deleted),
+            MARK: snapshot_action(
+                self._mark, lambda s: mark_progress(self._record(s), step_arguments(s, MarkArgs).mark)
+            ),
+            RESTORE_TEST: recording_failures(Action(lambda s, c: self._drill(s).restore(c)), self.mark, self._clean_up),
+            COMPARE: recording_failures(Action(lambda s, c: self._drill(s).compare(c)), self.mark, self._clean_up),
+            CLEAN_UP: snapshot_action(
                 self._clean_up,
                 lambda s: self._drill(s).cleaned_up(),
                 lambda s: self._drill(s).clean_up(),
@@ -192,12 +194,12 @@ class HdfsVault:
         }
         return acts[name]
 
-    def require_planned(self, planned: Dated) -> None:
+    def require_planned(self, planned: DatedArgs) -> None:
         """Raises OperationFailed if that snapshot is gone, or another one has its name."""
         require_as_planned(next((r for r in self.records() if r.id == planned.id and r.good), None), planned)
 
     def _record(self, step: Step) -> SnapshotRecord | None:
-        id = arguments_of(step, OfSnapshot).id
+        id = step_arguments(step, SnapshotArgs).id
         return next((r for r in self.records() if r.id == id), None)
 
     def _created(self, step: Step) -> Progress:
@@ -208,14 +210,14 @@ class HdfsVault:
         return DONE if self._record(step) is None else pending("it to be gone")
 
     def _drill(self, step: Step) -> Drill:
-        return Drill(self.service, self.web, arguments_of(step, FileDrill))
+        return Drill(self.service, self.web, step_arguments(step, FileDrill))
 
-    def _clean_up(self, step: Step, context: ActContext) -> None:
+    def _clean_up(self, step: Step, context: ActionContext) -> None:
         self._drill(step).clean_up()
 
-    def _create(self, step: Step, context: ActContext) -> None:
+    def _create(self, step: Step, context: ActionContext) -> None:
         """One call, which is whole or has no effect; then what is in it is counted and noted."""
-        new = arguments_of(step, Creation)
+        new = step_arguments(step, CreateArgs)
         root, name = self.root(), new.id
         began = time.monotonic()
         snapshot = self._find(root, name)
@@ -265,7 +267,7 @@ class HdfsVault:
                     f"the snapshot {name} could not be made: {e.message}", where=root.path, code="SNAPSHOT_NOT_MADE"
                 ) from None
 
-    def _open_files(self, path: str, context: ActContext) -> int | None:
+    def _open_files(self, path: str, context: ActionContext) -> int | None:
         """How many files are being written: without dfs.namenode.snapshot.capture.openfiles their ends still grow in
         the snapshot (HDFS-11402)."""
         try:
@@ -281,10 +283,10 @@ class HdfsVault:
             )
         return count
 
-    def _delete(self, step: Step, context: ActContext) -> None:
+    def _delete(self, step: Step, context: ActionContext) -> None:
         """The snapshot first, then its notes: what is noted and gone is seen, the other way round it is not."""
-        planned = arguments_of(step, Deletion)
-        root, record = self.root(), deletable(self, planned, context)
+        planned = step_arguments(step, DeleteArgs)
+        root, record = self.root(), confirm_deletion(self, planned, context)
         if record is None:
             return
         if record.status == "complete":
@@ -297,8 +299,8 @@ class HdfsVault:
                     ) from None
         self.service.on_active(lambda n: self._catalogue(root).forget(n, record.state["snapshot_id"]))
 
-    def _mark(self, step: Step, context: ActContext) -> None:
-        wanted = arguments_of(step, Marking)
+    def _mark(self, step: Step, context: ActionContext) -> None:
+        wanted = step_arguments(step, MarkArgs)
         self.require_planned(wanted)
         self.mark(wanted.id, wanted.mark)
 

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.hdfs.snapshots.calls import NO_SUCH_FILE, Entry, delete_path, rename_path
 from bdops.components.hdfs.source import nameservice
 from bdops.components.hdfs.state import QuotaUse
@@ -26,11 +26,11 @@ from bdops.components.hdfs.usage.trash import (
     read_settings,
     remarks,
 )
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Deployment
 from bdops.core.plan import GATE, INDEPENDENT, PAUSES, Step, Target
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError, NotAuthorised, OperationFailed
 from bdops.hadoop.rpc import RemoteError
 
@@ -119,7 +119,7 @@ def change(args: Emptying, now: Heap | None) -> str | None:
 
 def changes(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[str]]:
     """By a step's id, the `change` of the `Current` that it deletes. Raises what the NameNode's calls raise."""
-    going = {step.id: args for step in steps if CURRENT in (args := arguments_of(step, Emptying)).delete}
+    going = {step.id: args for step in steps if CURRENT in (args := step_arguments(step, Emptying)).delete}
     return {id: list(filter(None, [change(args, count_current(deployment, args))])) for id, args in going.items()}
 
 
@@ -137,7 +137,7 @@ def count_current(deployment: Deployment, args: Emptying) -> Heap | None:
 
 def obstacles(deployment: Deployment, step: Step) -> tuple[Reason, ...]:
     """For a job that is resumed, or has run for long: what was deleted since must not go for good unseen."""
-    if not arguments_of(step, Emptying).is_late(datetime.now(UTC)):
+    if not step_arguments(step, Emptying).is_late(datetime.now(UTC)):
         return ()
     return tuple(
         Reason(rule="HDFS_TRASH_CHANGED", verdict=Permission.REFUSE, objects=(step.name,), harm=text, acceptable=True)
@@ -145,9 +145,9 @@ def obstacles(deployment: Deployment, step: Step) -> tuple[Reason, ...]:
     )
 
 
-def empty(deployment: Deployment, step: Step, context: ActContext) -> None:
+def empty(deployment: Deployment, step: Step, context: ActionContext) -> None:
     """The act. A directory that is another one by now stays. Raises what the NameNode's calls raise."""
-    args = arguments_of(step, Emptying)
+    args = step_arguments(step, Emptying)
     assert TRASH in args.path.split("/"), args.path
     denied: dict[str, BdopsError] = {}
     with nameservice(deployment, timeout_s=CALL_S) as client:
@@ -168,7 +168,7 @@ def empty(deployment: Deployment, step: Step, context: ActContext) -> None:
             with _unless_denied(current := f"{args.path}/{CURRENT}", denied):
                 gentle.call(lambda n: rename_path(n, current, f"{args.path}/{now:{NAME_FORMAT}}"))
     if first := next(iter(denied.values()), None):
-        why = f"could not delete or rename {listed(denied, 3)}: {first.message}"
+        why = f"could not delete or rename {format_list(denied, 3)}: {first.message}"
         raise OperationFailed(why, where=args.path, hint=first.hint, code="HDFS_TRASH_KEPT")
 
 
@@ -185,7 +185,7 @@ def _unless_denied(path: str, denied: dict[str, BdopsError]) -> Iterator[None]:
         denied[path] = e
 
 
-def delete_in_pieces(gentle: Gentle, path: str, entry: Entry, context: ActContext, piece: int = PIECE) -> int:
+def delete_in_pieces(gentle: Gentle, path: str, entry: Entry, context: ActionContext, piece: int = PIECE) -> int:
     """Delete a file or directory; of a large one what is in it first, until `piece` names are left.
 
     One that the NameNode cannot count within a call counts as large. Returns how many names it had, at least.

@@ -9,7 +9,7 @@ from typing import Any
 from bdops.components.hdfs.checks.quotas import no_room, shares
 from bdops.components.hdfs.state import QuotaUse
 from bdops.core.result import Column, Report, Table
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 _COLUMNS = (
     Column("path"),
@@ -32,13 +32,13 @@ def quota_list(counted: Mapping[str, QuotaUse | str], watched: Collection[str], 
     ]
     facts: dict[str, Any] = {}
     if without := [use.path for use in told if not shares(use)]:
-        facts["without a quota"] = listed(without, 4)
+        facts["without a quota"] = format_list(without, 4)
     if unwatched := [row["path"] for row in rows if row["path"] not in watched]:
-        facts["not checked"] = f"{listed(unwatched, 4)}: add them to `quota_dirs` of the inventory"
+        facts["not checked"] = f"{format_list(unwatched, 4)}: add them to `quota_dirs` of the inventory"
     if unknown := {path: why for path, why in counted.items() if isinstance(why, str)}:
-        facts["not known"] = f"{listed(unknown, 4)}: {next(iter(unknown.values()))}"
+        facts["not known"] = f"{format_list(unknown, 4)}: {next(iter(unknown.values()))}"
     if full := {use.path: reason for use in told if (reason := no_room(use))}:
-        facts["no room for a block"] = f"{listed(full, 4)}: {next(iter(full.values()))}"
+        facts["no room for a block"] = f"{format_list(full, 4)}: {next(iter(full.values()))}"
     shown = [r for r in rows if r["used_percent"] >= over_percent or r["path"] in full]
     shown.sort(key=lambda r: -r["used_percent"])
     near = f", {len(shown)} full or at {over_percent:g} % or more" if over_percent else ""

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 from bdops.components.hdfs.usage.gentle import Gentle, below
 from bdops.core.result import Column, Report, Table
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 from bdops.errors import NotAuthorised
 
 _COLUMNS = (
@@ -104,11 +104,11 @@ def small_files(folders: Sequence[Folder], *, small_bytes: int, top: int) -> Rep
     facts: dict[str, object] = {}
     if cut := sorted((f for f in folders if f.left), key=lambda f: -f.files - f.directories):
         facts["time was over"] = (
-            f"{plural(len(cut), 'folder')} may have more: {listed((f.path for f in cut), 3)}. "
+            f"{plural(len(cut), 'folder')} may have more: {format_list((f.path for f in cut), 3)}. "
             "Name one of them, or give it longer: --for 30m"
         )
     if forbidden := [path for f in folders for path in f.forbidden]:
-        facts["may not be read"] = listed(forbidden, 4)
+        facts["may not be read"] = format_list(forbidden, 4)
     small, files = sum(f.small for f in folders), sum(f.files for f in folders)
     return Report(
         status="warning" if facts else "ok",

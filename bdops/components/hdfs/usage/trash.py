@@ -20,7 +20,7 @@ from bdops.components.hdfs.usage.gentle import NO_TIME, Gentle
 from bdops.core.model import Deployment
 from bdops.core.moments import java_zone
 from bdops.core.result import Column, Report, Table
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.errors import BdopsError, NotAuthorised
 from bdops.hadoop import doors
 
@@ -186,11 +186,11 @@ def trash_list(found: Sequence[Trash], settings: TrashSettings, now: datetime) -
 def remarks(found: Sequence[Trash]) -> Iterator[tuple[str, str]]:
     """What the numbers do not say, each with a title. Pure."""
     if unknown := [trash for trash in found if trash.unknown]:
-        yield "not known", f"{listed((trash.path for trash in unknown), 3)}: {unknown[0].unknown}"
+        yield "not known", f"{format_list((trash.path for trash in unknown), 3)}: {unknown[0].unknown}"
     if strange := [path for trash in found for path in trash.strange]:
-        yield "not counted, never deleted", f"{listed(strange, 3)}: no checkpoint"
+        yield "not counted, never deleted", f"{format_list(strange, 3)}: no checkpoint"
     if held := [trash.path for trash in found if trash.in_snapshots and trash.heaps]:
-        yield "snapshots may keep the space", listed(held, 3)
+        yield "snapshots may keep the space", format_list(held, 3)
 
 
 def _row(trash: Trash, now: datetime) -> dict[str, Any]:

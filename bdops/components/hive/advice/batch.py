@@ -18,7 +18,7 @@ from bdops.components.hive.client.metastore import CallFailed
 from bdops.components.hive.client.server import StatementFailed
 from bdops.core.checks import with_step
 from bdops.core.model import Deployment
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import UsageError
 
 
@@ -102,5 +102,5 @@ def with_withheld(advices: Sequence[Advice]) -> Iterator[Advice]:
     for one in advices:
         new = sorted(one.statement.withheld - told)
         told.update(new)
-        note = f"Hive did not get the script's SET of {listed(new, len(new))}, so the real run may differ"
+        note = f"Hive did not get the script's SET of {format_list(new, len(new))}, so the real run may differ"
         yield replace(one, notes=(*one.notes, note)) if new else one

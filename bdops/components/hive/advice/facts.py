@@ -10,7 +10,7 @@ from bdops.components.hive.advice import partitions, rules
 from bdops.components.hive.advice.explained import INDEX_FILTER, Explained
 from bdops.components.hive.tables.notes import notes as notes_on
 from bdops.components.hive.tables.notes import of_foreign
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 
 def of_tables(seen: Explained) -> Iterator[str]:
@@ -44,10 +44,10 @@ def of_plan(seen: Explained) -> Iterator[str]:
         yield "bdops got no EXPLAIN VECTORIZATION, so it did not look for decimals that Hive gets wrong"
     large = {table.full_name for table in seen.scanned if rules.is_large(table) and table.format in rules.INDEXED}
     if large and plan.conditions and seen.unsafe_for_indexes:
-        names = listed(seen.unsafe_for_indexes, 3)
+        names = format_list(seen.unsafe_for_indexes, 3)
         yield f"the files' indexes are off. Leave them so: on this Hive they can lose rows for a condition on {names}"
     if plan.conditions and seen.uses_indexes and seen.badly_indexed:
         yield (
             f"are rows missing? Before Hive 4, the files' indexes can lose some for a condition on "
-            f"{listed(seen.badly_indexed, 3)}. Compare with a run after `SET {INDEX_FILTER}=false`"
+            f"{format_list(seen.badly_indexed, 3)}. Compare with a run after `SET {INDEX_FILTER}=false`"
         )

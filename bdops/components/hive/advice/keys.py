@@ -18,7 +18,7 @@ from bdops.components.hive.advice.explained import Explained
 from bdops.components.hive.advice.sql import Origin
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.problems import Problem
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 SKEWED_SHARE, FEWEST_VALUES = 0.3, 10
 FREQUENT_ROWS = 1000
@@ -86,7 +86,8 @@ def uncounted(seen: Explained) -> Iterator[str]:
     sent = {name for flow in flows if flow.target not in covered for name in flow.tables}
     if names := sorted({table.full_name for table in seen.scanned if rules.is_large(table)} & sent):
         yield (
-            f"bdops could not count the key of a join of {listed(names, 3)}, so a frequent value is not ruled out. "
+            f"bdops could not count the key of a join of {format_list(names, 3)}, so a frequent value is "
+            f"not ruled out. "
             "Count the rows of each value by hand"
         )
 

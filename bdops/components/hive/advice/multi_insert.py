@@ -24,7 +24,7 @@ from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.tables import statements
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.problems import Problem
-from bdops.core.units import format_size, listed
+from bdops.core.units import format_list, format_size
 from bdops.errors import UsageError
 
 PUSHDOWN, SHARED_GROUPS = "hive.optimize.ppd", "hive.multigroupby.singlereducer"
@@ -118,7 +118,7 @@ def _losses(hive: Hive, each: Sequence[Explained], table: Table) -> Iterator[str
     picked = {name for seen in picking for name in parts(seen)}
     if whole and picking and len(picked) < len(table.partitions):
         yield (
-            f"INSERT {listed(map(str, whole))} has no WHERE, and may get the rows of only {len(picked):,} of the "
+            f"INSERT {format_list(map(str, whole))} has no WHERE, and may get the rows of only {len(picked):,} of the "
             f"{len(table.partitions):,} partitions of {table.full_name}: Hive picks them by the other INSERTs. "
             f"Run it as a statement of its own, or all after `SET {PUSHDOWN}=false`"
         )

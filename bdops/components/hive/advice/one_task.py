@@ -10,7 +10,7 @@ from bdops.components.hive.advice import sql
 from bdops.components.hive.advice.explained import Explained, Flaw
 from bdops.components.hive.advice.rules import MANY_ROWS, ROW_BYTES, are_few, is_large, names_of
 from bdops.components.hive.tables.problems import Problem
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 _CUT = "That cuts ties, which rank() keeps. Any other window, as for a sum or ntile, then sees only those rows."
 _RANK = f"To number only the first rows, take ORDER BY with LIMIT. {_CUT} For a mere id, uuid() needs no order."
@@ -70,7 +70,7 @@ def _one_reducer(seen: Explained) -> Iterator[Problem]:
                 remedy = "ORDER BY and LIMIT pick the rows, so leave one out only if other rows will do."
             yield Problem(
                 rule="ONE_REDUCER",
-                table=names_of(seen.scanned) or listed(flow.tables),
+                table=names_of(seen.scanned) or format_list(flow.tables),
                 what=f"{flow.target} is one task, and gets about {rows:,} rows for {why}",
                 remedy=f"No setting gives it more tasks. {remedy}",
                 cost_bytes=flow.size_bytes,

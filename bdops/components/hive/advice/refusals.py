@@ -19,7 +19,7 @@ from sqlglot.optimizer.scope import find_all_in_scope
 from bdops.components.hive.advice import reading, sql
 from bdops.components.hive.checks.verdicts import hint_for
 from bdops.components.hive.keywords import FOREIGN_FUNCTIONS, RESERVED
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 _NO_NAMES = {
     *("null", "true", "false", "current_date", "current_timestamp", "select", "distinct", "and", "or", "not"),
@@ -262,4 +262,4 @@ def _of_qualifier(name: str, sources: Sequence[exp.Expr], clause: str) -> Iterat
     elif alias := next((one.alias for one in tables if one.name == name), None):
         yield f"{name} has the alias {alias}, and is known only by that"
     elif names:
-        yield f"That SELECT has no table and no struct called {name}. Its FROM has {listed(names, 5)}"
+        yield f"That SELECT has no table and no struct called {name}. Its FROM has {format_list(names, 5)}"

@@ -13,7 +13,7 @@ from bdops.components.hive.advice.growth import MORE, Growth, Pair, old_findings
 from bdops.components.hive.advice.prove import GAIN, Proof
 from bdops.components.hive.advice.versions import Change
 from bdops.core.result import Column, Report, Status, Table
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 _MEASURES = (
     ("rows", "rows", "{:,}".format),
@@ -49,15 +49,15 @@ def report(found: Advised) -> Report:
         facts["_unmeasured"] = list(found.unmeasured)
         facts["_changes"] = [{**asdict(one), "proof": _as_data(one.proof)} for one in found.changes]
     if differ := [one.new for one in found.changes if one.proof and one.proof.equal is False]:
-        said.append(f"other rows than before come from {listed(differ)}")
+        said.append(f"other rows than before come from {format_list(differ)}")
     if moved := [one.new for one in found.changes if one.writes_otherwise]:
-        said.append(f"the rows of {listed(moved)} are written to another place, or in another way")
+        said.append(f"the rows of {format_list(moved)} are written to another place, or in another way")
     if doubted:
-        said.insert(0, f"the rows of {listed(doubted, 3)} may be wrong: read the notes")
+        said.insert(0, f"the rows of {format_list(doubted, 3)} may be wrong: read the notes")
     if wrong:
-        said.insert(0, f"a setting of Hive changes the rows of {listed(wrong, 3)}: read the notes")
+        said.insert(0, f"a setting of Hive changes the rows of {format_list(wrong, 3)}: read the notes")
     if refused := [one.statement.name for one in advices if one.is_refused]:
-        said.insert(0, f"Hive will refuse {listed(refused, 3)}")
+        said.insert(0, f"Hive will refuse {format_list(refused, 3)}")
     if failed:
         said.append(f"{len(failed)} could not be looked at")
     rows = [{"query": name, "why": why} for name, why in failed.items()]
@@ -72,7 +72,7 @@ def _compared(found: Advised, whole: Growth) -> Iterator[str]:
     odd = (p for p in found.pairs if p.growth != whole and (p.has_grown(whole) or p.growth.times == 0))
     yield from (f"{pair.new.statement.name} {_reads(pair.growth)}" for pair in odd)
     if found.unmeasured:
-        yield f"not counted: what {listed(found.unmeasured)} may read"
+        yield f"not counted: what {format_list(found.unmeasured)} may read"
 
 
 def _reads(growth: Growth) -> str:
@@ -142,7 +142,7 @@ def lines(*advices: Advice) -> Iterator[tuple[str, bool]]:
         yield from _findings(one)
         yield from ((f"  note: {note}", False) for note in one.notes if note not in first)
         if again := [note for note in one.notes if note in first]:
-            names = listed(dict.fromkeys(first[note] for note in again))
+            names = format_list(dict.fromkeys(first[note] for note in again))
             starts = "; ".join(shorten(note, 50, placeholder=" ...") for note in again)
             yield f"  as noted for {names}: {starts}", False
         first = dict.fromkeys(one.notes, one.statement.name) | first

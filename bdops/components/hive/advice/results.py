@@ -29,7 +29,7 @@ from bdops.components.hive.tables.definition import rows_lost_in_blocks
 from bdops.components.hive.tables.facts import NULL_PARTITION, values_of
 from bdops.components.hive.tables.files import NO_HEADER
 from bdops.components.hive.tables.statements import null_keys
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 _RANGES = (exp.LT, exp.LTE, exp.GT, exp.GTE, exp.Between)
 _KEEP_NULL = (
@@ -191,7 +191,8 @@ def _dropped_conditions(seen: Explained, selects: Sequence[Select]) -> Iterator[
             names = dict.fromkeys(one.name for one in condition.find_all(exp.Column))
             yield optimizer.avoided(
                 seen,
-                f"the condition on {listed(names, 3)} uses values from before and after a LATERAL VIEW. Hive 4.0 can "
+                f"the condition on {format_list(names, 3)} uses values from before and after a LATERAL "
+                f"VIEW. Hive 4.0 can "
                 "drop such a condition without an error (HIVE-29084)",
             )
 
@@ -366,7 +367,8 @@ def _columns(seen: Explained, select: Select) -> Iterator[str]:
     pairs, names = list(zip(given, wanted, strict=True)), {name for name, _ in given}
     if moved := [f"{name} into {to}" for (name, _), to in pairs if name != to and name in wanted and to in names]:
         yield (
-            f"an INSERT goes by position, not by name: it writes {listed(moved, 3)}. If that is not meant, select in "
+            f"an INSERT goes by position, not by name: it writes {format_list(moved, 3)}. If that is not "
+            f"meant, select in "
             f"the order of {order}"
         )
     elif lost := [
@@ -374,7 +376,9 @@ def _columns(seen: Explained, select: Select) -> Iterator[str]:
     ]:
         way = ". End that ALTER with CASCADE, or the partitions that exist keep the old type" if target.keys else ""
         way = ". Do that in a new table: an ALTER can break one with this SerDe" if target.may_lose_types else way
-        yield f"in {target.full_name}, {listed(lost, 3)}. Hive gives no error: widen it, unless all values fit{way}"
+        yield (
+            f"in {target.full_name}, {format_list(lost, 3)}. Hive gives no error: widen it, unless all values fit{way}"
+        )
 
 
 def _loss(given: str, wanted: str) -> str | None:

@@ -17,7 +17,7 @@ from bdops.components.hive.advice.prove import NotRun, Proof
 from bdops.components.hive.advice.sql import Query, Statement
 from bdops.components.hive.client.metastore import CallFailed
 from bdops.components.hive.client.server import StatementFailed
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import UsageError
 
 
@@ -92,7 +92,7 @@ def _notes(old: Query, new: Query, proof: Proof) -> Iterator[str]:
     names = [[*map(_name, query.tree.selects)] for query in (old, new)]
     renamed = [f"{a} is now {b}" for a, b in zip(*names, strict=False) if a and b and a != b]
     if proof.equal and renamed and "*" not in chain(*names) and not old.head.lower().startswith("insert"):
-        yield f"Their columns have other names: {listed(renamed, 3)}"
+        yield f"Their columns have other names: {format_list(renamed, 3)}"
 
 
 def _reads(statement: Statement) -> bool:

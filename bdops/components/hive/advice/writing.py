@@ -11,7 +11,7 @@ from sqlglot import exp
 from bdops.components.hive.advice import reading, sql
 from bdops.components.hive.advice.explained import Explained
 from bdops.components.hive.tables.facts import Table
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 _CREATE = re.compile(r"create (?:(?:or replace|temporary|external|transactional) )*table ")
 MAKES_TEXT = re.compile(
@@ -105,7 +105,7 @@ def _of_head(seen: Explained) -> Iterator[str]:
     if head and (sql.words_of(query.statement.text)[0], sql.words_of(query.text)[0]) == ("insert", "with"):
         yield "its WITH must come before the INSERT"
     if target and target.has_files and target.name not in query.statement.changed:
-        keys = f"Its keys are {listed(target.keys, 5)}" if target.keys else "It has no partitions"
+        keys = f"Its keys are {format_list(target.keys, 5)}" if target.keys else "It has no partitions"
         for name in reading.partition_clause(query).keys() - target.keys.keys():
             yield f"{name} is no partition key of {target.full_name}. {keys}"
     if _CREATE.match(head):
@@ -182,6 +182,7 @@ def split_rows(query: sql.Query, scanned: Iterable[Table], target: Table | None)
     if names:
         where = f"{target.full_name} is text" if target else "is the new table text, as by Hive's default? Then beware"
         yield (
-            f"{where}: a line break in a string of {listed(names, 3)} can split its row, and a delimiter can shift its "
+            f"{where}: a line break in a string of {format_list(names, 3)} can split its row, and a "
+            f"delimiter can shift its "
             "columns, without an error. Take these out by regexp_replace, or write ORC or Parquet"
         )

@@ -11,14 +11,14 @@ from bdops.components.hive import standing, waits
 from bdops.components.hive.checks.compactor import NO_WORKER
 from bdops.components.hive.checks.database import GROWING
 from bdops.components.hive.checks.verdicts import hint_for, remarked, verdict
-from bdops.components.hive.log_lines import MESSAGES
+from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.parse import NOT_TRIED, UNCLEANED
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import Compaction, HiveState
 from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
-from bdops.core.log_messages import Trouble, meaning
+from bdops.core.log_messages import LogRule, describe_error
 from bdops.core.shell import command
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 HOUR_S, DAY_S = 3600, 24 * 3600
 TXN_AGE = Threshold("age", "s", 24 * HOUR_S, 72 * HOUR_S)
@@ -110,7 +110,7 @@ def judge_transactions(state: HiveState, limits: Limits) -> Verdict:
     good = f"{found.open} open, the oldest for {format_duration(oldest_s)}" if ages else "no transaction is open"
     remarks = [f"{found.aborted:,} {ABORTED}"] if found.aborted >= MANY_ABORTED else []
     if found.open >= MANY_OPEN:
-        users = listed(sorted({f"{t.user} on {t.host}" for t in found.oldest}), 2)
+        users = format_list(sorted({f"{t.user} on {t.host}" for t in found.oldest}), 2)
         remarks.append(f"{found.open:,} transactions are open, the oldest of {users}. {TOO_MANY_OPEN}")
     remarks += [
         f"transaction {t.id} of {t.user} on {t.host} has been open for {format_duration(age)}, and holds the cleaner. "
@@ -154,7 +154,7 @@ def judge_queue(state: HiveState, limits: Limits) -> Verdict:
     behind = ""
     if holders := _holding_workers(state, limits):
         longest = format_duration(waits.age_s(state, holders[0].started_at))
-        behind = f", behind {listed((c.name for c in holders), 3)} (at work for up to {longest})"
+        behind = f", behind {format_list((c.name for c in holders), 3)} (at work for up to {longest})"
     findings = [
         Finding(c.name, limit.severity(s), f"it has waited {format_duration(s)} for a worker{behind}") for c, s in ages
     ]
@@ -194,17 +194,17 @@ def _has_no_cleaner(state: HiveState) -> bool:
 
 
 def what_holds_the_cleaner(state: HiveState, one: Compaction) -> str | None:
-    if one.error and (known := meaning(one.error, MESSAGES)):
+    if one.error and (known := describe_error(one.error, LOG_RULES)):
         return known.hint
     if _has_no_cleaner(state):
         return f"No metastore runs the cleaner: set `{standing.CLEANER}` on one (HIVE_COMPACTOR)"
     if standing.compacts_without_transactions(state):
         held = [waits.lock_named(lock) for lock in state.locks or () if lock.table == one.table]
-        step = f"Let their work end: {listed(held, 2)}" if held else f"Has `SHOW LOCKS` none? {ITS_CLEANER}"
+        step = f"Let their work end: {format_list(held, 2)}" if held else f"Has `SHOW LOCKS` none? {ITS_CLEANER}"
         return f"In this Hive the cleaner waits for older locks on the table. {step}"
     if any(m.conf.get(standing.BY_WRITE_IDS, "").lower() == "true" for m in standing.servers(state, METASTORE)):
         held = [waits.lock_named(lock) for lock in state.locks or () if lock.table == one.table and lock.transaction]
-        step = f"Let the older of these end: {listed(held, 2)}" if held else f"Has it none? {ITS_CLEANER}"
+        step = f"Let the older of these end: {format_list(held, 2)}" if held else f"Has it none? {ITS_CLEANER}"
         return f"This cleaner waits only for transactions that MIN_HISTORY_WRITE_ID lists for the table. {step}"
     since, every = one.uncleaned_since or one.queued_at, state.transactions.oldest if state.transactions else ()
     # Hive goes by the compaction's end, which is told only as an id (ReadyToCleanHandler).
@@ -279,11 +279,11 @@ def failure_of(one: Compaction) -> str:
     return with_step(said, " ".join(step.splitlines()))
 
 
-def _lasting_refusal(one: Compaction) -> Trouble | None:
+def _lasting_refusal(one: Compaction) -> LogRule | None:
     """Why Hive will refuse it the next time too."""
     if one.state != "refused" or not one.error:
         return None
-    return next((known for known in MESSAGES.troubles()["never_compacted"] if known.lines_in(one.error)), None)
+    return next((known for known in LOG_RULES.troubles()["never_compacted"] if known.lines_in(one.error)), None)
 
 
 def judge_failed(state: HiveState, limits: Limits) -> Verdict:

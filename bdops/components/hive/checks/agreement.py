@@ -11,7 +11,7 @@ from bdops.components.hive.checks.verdicts import verdict
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState
 from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 ALIKE = {
     standing.TXN_MANAGER: "they do not see each other's locks, and only DbTxnManager can use transactional tables",
@@ -40,7 +40,7 @@ def _differing(state: HiveState) -> Iterator[Finding]:
         told = [(one.short, one.conf[key]) for one in state.servers or () if key in one.conf]
         kinds = {_plain(value): f"{value} on {name}" for name, value in told}
         if len(kinds) > 1:
-            yield Finding(key, Severity.WARNING, f"it is {listed(kinds.values(), 3)}: {effect}")
+            yield Finding(key, Severity.WARNING, f"it is {format_list(kinds.values(), 3)}: {effect}")
 
 
 def judge_agreement(state: HiveState, limits: Limits) -> Verdict | None:
@@ -55,7 +55,7 @@ def judge_agreement(state: HiveState, limits: Limits) -> Verdict | None:
     ]
     good = "no difference is seen" if is_compared else "nothing is compared"
     if silent := [one.short for one in state.servers or () if not one.conf]:
-        good += f"; {listed(silent, 3)} told no settings"
+        good += f"; {format_list(silent, 3)} told no settings"
     if why := state.unread.get("apart"):
         good += f"; the metastores' contents are not compared ({why})"
     if not is_compared:

@@ -10,7 +10,7 @@ from bdops.components.hive.checks.verdicts import remarked, verdict
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import HiveState, Server
 from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 NO_WORKER = (
     "No server that serves has a worker. Set `hive.compactor.worker.threads` above 0 in the servers that "
@@ -57,23 +57,23 @@ def judge_compactor(state: HiveState, limits: Limits) -> Verdict | None:
         return None
     on = [m for m in every if standing.initiates(m)]
     if not on and (silent := [m.short for m in every if standing.INITIATOR not in m.conf]):
-        return Verdict(f"no initiator is known; {listed(silent)} did not tell", severity=Severity.UNKNOWN)
+        return Verdict(f"no initiator is known; {format_list(silent)} did not tell", severity=Severity.UNKNOWN)
     findings = []
     if not on:
         findings.append(Finding("initiator", Severity.CRITICAL, "it runs in no metastore: no compaction is begun"))
     elif on[1:] and any(m.conf.get(standing.ELECTION) != "lock" for m in on):
-        detail = f"it runs in {plural(len(on), 'metastore')}, {listed(m.short for m in on)}, and one is enough"
+        detail = f"it runs in {plural(len(on), 'metastore')}, {format_list(m.short for m in on)}, and one is enough"
         findings.append(Finding("initiator", Severity.WARNING, detail))
     if on and all(m.conf.get(standing.CLEANER, "").lower() == "false" for m in every):
         findings.append(
             Finding("cleaner", Severity.WARNING, "it runs in no metastore: compacted files are never deleted")
         )
     elif on and (off := [m.short for m in every if _would_lead_badly(m)]):
-        detail = f"the initiator or the cleaner is off in {listed(off)}: it stops if that is elected as the leader"
+        detail = f"the initiator or the cleaner is off in {format_list(off)}: it stops if that is elected as the leader"
         findings.append(Finding("election", Severity.WARNING, detail))
     if standing.compaction_workers(state) == 0:
         findings.append(Finding("workers", Severity.CRITICAL, "no server that serves has one: nothing is compacted"))
-    found = verdict(findings, remarked(f"the initiator runs in {listed(m.short for m in on)}", _none_begun(state)))
+    found = verdict(findings, remarked(f"the initiator runs in {format_list(m.short for m in on)}", _none_begun(state)))
     is_passed_over = not on and any(m.conf.get(standing.INITIATOR, "").lower() == "true" for m in every)
     if on and len(findings) == 1:
         return replace(found, hint=BY_CHORE[findings[0].object])

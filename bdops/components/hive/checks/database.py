@@ -13,7 +13,7 @@ from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import HiveState
 from bdops.components.hive.state_database import DatabaseLoad, TableWaits
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 LOCK_WAIT = Threshold("lock_wait", "s", 10, 60)
 CONNECTIONS = Threshold("connections", "%", 95, None)
@@ -106,7 +106,7 @@ def judge_database(state: HiveState, limits: Limits) -> Verdict | None:
 def _of_schemas(schemas: Mapping[str, bool]) -> Iterator[str]:
     if others := [name for name, is_read in schemas.items() if not is_read]:
         read = next((f"only those in {name}" for name, is_read in schemas.items() if is_read), "none")
-        yield f"a metastore's tables are in {listed(others, 3)}, and bdops reads {read}: see `database.schema`"
+        yield f"a metastore's tables are in {format_list(others, 3)}, and bdops reads {read}: see `database.schema`"
 
 
 def _answers(state: HiveState, limits: Limits) -> Verdict | None:

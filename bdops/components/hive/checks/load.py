@@ -12,7 +12,7 @@ from bdops.components.hive.checks.metastores import PAUSED_S, WARM_S
 from bdops.components.hive.checks.verdicts import NO_METRICS, about, remarked, untold, verdict
 from bdops.components.hive.state import HiveState, Metrics, Server
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 THREADS = Threshold("threads", "%", 80, 90)
 HEAP = Threshold("heap", "%", 85, 95)
@@ -109,7 +109,9 @@ def _one_sided(state: HiveState) -> Iterator[str]:
     }
     most = max(counts.values(), default=0)
     if most >= MANY_SESSIONS and 10 * min(counts.values()) < most:
-        spread = listed((f"{name} {count}" for name, count in sorted(counts.items(), key=lambda pair: -pair[1])), 4)
+        spread = format_list(
+            (f"{name} {count}" for name, count in sorted(counts.items(), key=lambda pair: -pair[1])), 4
+        )
         yield f"connections are uneven ({spread}): clients name one host, or their pools stayed there after a restart"
 
 

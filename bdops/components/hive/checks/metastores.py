@@ -16,7 +16,7 @@ from bdops.components.hive.state import Heap, HiveState, Process, Server
 from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession
 from bdops.core.checks import Finding, Metric, Threshold
 from bdops.core.shell import command
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 WARM_S = 300
 """A server that has just started collects more than it will."""
@@ -88,7 +88,7 @@ def _running(state: HiveState) -> list[tuple[Server, Process]]:
 
 def _not_read(what: str, untold: list[tuple[Server, Process]]) -> Iterator[str]:
     if untold:
-        yield f"not read: the {what} of {listed((m.short for m, _ in untold), 3)} ({untold[0][1].error})"
+        yield f"not read: the {what} of {format_list((m.short for m, _ in untold), 3)} ({untold[0][1].error})"
 
 
 def _client(state: HiveState, address: str) -> str:
@@ -114,7 +114,7 @@ def connections(state: HiveState, limit: Threshold) -> Part:
             continue
         most, is_told = _most_threads(state, metastore)
         clients = sorted(process.clients.items(), key=lambda pair: -pair[1])
-        whose = listed((f"{count} from {_client(state, address)}" for address, count in clients[:3]), 3)
+        whose = format_list((f"{count} from {_client(state, address)}" for address, count in clients[:3]), 3)
         detail = f"{used} connections take its {most} threads" + ("" if is_told else " (a guess: it does not tell)")
         detail += f"; {whose}" if whose else ""
         detail += f"; {process.half_closed} were closed by their clients" if process.half_closed else ""

@@ -12,7 +12,7 @@ from bdops.components.hive.checks.verdicts import about, advised, remarked, verd
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState, Server
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, listed
+from bdops.core.units import format_duration, format_list
 
 CANARY = Threshold("canary", "ms", standing.SLOW_METASTORE_MS, 10_000)
 YOUNG_S, DAY_S = 900, 24 * 3600
@@ -135,7 +135,7 @@ def _remarks(every: list[Server]) -> Iterator[str]:
             took = format_duration((one.canary_ms or 0) / 1000)
             yield f"{one.short} takes {took} to list a database (`jstack PID` shows what it waits for)"
     if len(versions := sorted({one.version for one in every if one.version})) > 1:
-        yield f"their versions differ: {listed(versions)}"
+        yield f"their versions differ: {format_list(versions)}"
 
 
 def _strange(state: HiveState, server: Server) -> list[str]:
@@ -155,7 +155,7 @@ def _with_old_address(state: HiveState, found: Verdict | None) -> Verdict | None
     if not strange or first.failure == "ours" or found.findings[0].blames[1:]:
         return found
     moved = (
-        f"It asks the metastore {listed(strange)}, which the inventory lacks. Was that moved or removed? "
+        f"It asks the metastore {format_list(strange)}, which the inventory lacks. Was that moved or removed? "
         f"Then correct `{standing.URIS}` on this server, and restart it."
     )
     return replace(found, hint=f"{moved}\n- {found.hint}" if found.hint else moved)
@@ -169,7 +169,9 @@ def _misfits(state: HiveState) -> Iterator[str]:
         addresses = standing.metastore_addresses(server)
         strange = _strange(state, server)
         if strange and strange != addresses:
-            yield f"{server.short} also asks the metastore {listed(strange)}, which the inventory lacks: is it gone?"
+            yield (
+                f"{server.short} also asks the metastore {format_list(strange)}, which the inventory lacks: is it gone?"
+            )
         if metastores and standing.URIS in server.conf and not addresses:
             yield f"{server.short} has no `{standing.URIS}`: it goes to the database itself, with its own settings"
         if oldest and (server.major or 0) > oldest:
@@ -235,7 +237,7 @@ def judge_servers(state: HiveState, limits: Limits) -> Verdict | None:
         if statement:
             finding, held_up = replace(finding, detail=f"{finding.detail}; {statement}"), held_up + 1
         elif slow:
-            waits = f"it may only wait for a slow metastore ({listed((m.short for m in slow), 2)})"
+            waits = f"it may only wait for a slow metastore ({format_list((m.short for m in slow), 2)})"
             finding, waiting = replace(finding, detail=f"{finding.detail}; {waits}"), waiting + 1
         findings.append(finding)
     found = _by_failure(_how_many(findings, every, _misfits(state)), every, SERVER_HINTS)
@@ -244,7 +246,9 @@ def judge_servers(state: HiveState, limits: Limits) -> Verdict | None:
     elif found and cannot_start:
         found = replace(found, hint=f"{ITS_METASTORE}\n- {found.hint}")
     elif found and any(s.failure == "refused" for s in every) and (young := _young_metastores(state)):
-        order = f"Was it started before its metastore? Then it may have given up. Started recently: {listed(young)}."
+        order = (
+            f"Was it started before its metastore? Then it may have given up. Started recently: {format_list(young)}."
+        )
         found = replace(found, hint=f"{found.hint}\n- {order}")
     if found and findings and len(findings) in (held_up, waiting):
         return replace(found, hint=STOP_IT if held_up else ONLY_WAITS)
@@ -258,7 +262,7 @@ def judge_slow(state: HiveState, limits: Limits) -> Verdict | None:
     if not timed:
         return None
     slowest, fastest = max(ms for _, ms in timed), min(ms for _, ms in timed)
-    late = listed(f"{m.short} takes {ms:.0f} ms" for m, ms in timed if ms >= SLUGGISH_MS)
+    late = format_list(f"{m.short} takes {ms:.0f} ms" for m, ms in timed if ms >= SLUGGISH_MS)
     sluggish = [f"{late} for a call, and a statement makes hundreds. {IF_SLUGGISH}"] if late else []
     found = verdict(
         (
@@ -287,7 +291,9 @@ def judge_registered(state: HiveState, limits: Limits) -> Verdict | None:
     absent = [s for s in every if not s.failure and not standing.is_registered(state, s)]
     detail = f"it serves, and has no znode in {found.path}: new clients do not find it"
     if strangers and absent:
-        detail = f"no znode in {found.path} has its name. Is it one of {listed(strangers, 3)}? Then set `server_name`"
+        detail = (
+            f"no znode in {found.path} has its name. Is it one of {format_list(strangers, 3)}? Then set `server_name`"
+        )
         if {one.rpartition(":")[0] for one in strangers} & {host for s in absent for host in standing.hosts_of(s)}:
             detail += ". Where only the port differs, name the server's own in the inventory, and not a proxy's"
     if not found.exists:
@@ -307,7 +313,7 @@ def judge_registered(state: HiveState, limits: Limits) -> Verdict | None:
         if one.startswith(NOT_A_HOST)
     ]
     detail += "".join(f". But {one}" for one in local[:1])
-    others = f"; not in the inventory: {listed(strangers, 3)}" if strangers else ""
+    others = f"; not in the inventory: {format_list(strangers, 3)}" if strangers else ""
     foreign = [
         f"clients are also sent to {one}, which the inventory lacks. Do connections fail now and then? Try that one"
         for one in strangers

@@ -8,7 +8,7 @@ from bdops.components.hive import next_start
 from bdops.components.hive.checks.verdicts import about, verdict
 from bdops.components.hive.state import HiveState
 from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 
 def _findings(state: HiveState) -> Iterator[Finding]:
@@ -20,7 +20,9 @@ def _findings(state: HiveState) -> Iterator[Finding]:
 
 def judge_next_start(state: HiveState, limits: Limits) -> Verdict | None:
     running = {one.name: one for one in state.servers or () if next_start.may_serve(one)}
-    unseen = listed(dict.fromkeys(what for one in running.values() for what in next_start.not_checked(state, one)), 3)
+    unseen = format_list(
+        dict.fromkeys(what for one in running.values() for what in next_start.not_checked(state, one)), 3
+    )
     found = verdict(_findings(state), "no fault is seen" + (f"; not checked: {unseen}" if unseen else ""))
     is_read = state.schema_versions is not None or any(
         one.path and one.name in running for one in state.site_files or ()

@@ -9,10 +9,10 @@ from dataclasses import replace
 
 from bdops.components.hive import metadata, stages, standing, waits
 from bdops.components.hive.checks.verdicts import NO_METRICS, about, hint_for, remarked, untold, verdict
-from bdops.components.hive.log_lines import MESSAGES
+from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state import HiveState, Query, Server
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.core.log_messages import meaning
+from bdops.core.log_messages import describe_error
 from bdops.core.units import format_duration, plural
 
 COMPILING = Threshold("waiting", "s", 60, 300)
@@ -233,7 +233,7 @@ def _with_what(errors: Sequence[str]) -> str:
 
 def with_advice(error: str) -> str:
     """For the summary of a check that is ok, which has no hint."""
-    known = meaning(error, MESSAGES)
+    known = describe_error(error, LOG_RULES)
     return f"{error} ({known.means}. {known.advice})" if known else error
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from bdops.components.hive.log_lines import MESSAGES, NO_SESSION
+from bdops.components.hive.log_lines import LOG_RULES, NO_SESSION
 from bdops.components.hive.state import Server
 from bdops.core.checks import NOT_TOLD, WORTH_A_LOOK, Finding, Metric, Severity, Verdict
-from bdops.core.log_messages import NOT_THE_CAUSE, READ, meaning, told_by
+from bdops.core.log_messages import NOT_THE_CAUSE, READ, describe_error, match_error
 
 NO_METRICS = ": is `hive.server2.metrics.enabled` on?"
 
@@ -34,7 +34,7 @@ def verdict(findings: Iterable[Finding], good: str, metrics: Iterable[Metric] = 
 
 def advised(found: Verdict | None) -> Verdict | None:
     """With the advice for the error in its summary, where that is a known one and says more than the state does."""
-    known = told_by(found.summary, MESSAGES) if found and found.findings else None
+    known = match_error(found.summary, LOG_RULES) if found and found.findings else None
     if not found or not known or (found.hint and known.key == NO_SESSION):
         return found
     return replace(found, hint=known.hint)
@@ -42,7 +42,7 @@ def advised(found: Verdict | None) -> Verdict | None:
 
 def hint_for(error: str) -> str | None:
     """For the error of a statement or a compaction. None where nothing can be read from it."""
-    known = meaning(error, MESSAGES)
+    known = describe_error(error, LOG_RULES)
     if known is None:
         return None
     return f"{known.hint}.\n{NOT_THE_CAUSE}" if known.key == READ else known.hint

@@ -9,7 +9,7 @@ from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import HiveState
 from bdops.components.hive.state_database import SAMPLE, IdCounter
 from bdops.core.checks import Finding, Severity
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 POOL = 5
 """So many sessions are more than those of bdops and a dump."""
@@ -51,7 +51,7 @@ def faults(state: HiveState, where: str) -> Iterator[tuple[Finding, str]]:
         detail = f"it is read-only, and {sessions} sessions there seem to be of metastores: their writes fail"
         yield Finding(where, Severity.WARNING, detail), READ_ONLY
     if state.database and state.database.denied:
-        detail = f"no JDBC session there has the right {listed(state.database.denied, 3)}: writes will fail"
+        detail = f"no JDBC session there has the right {format_list(state.database.denied, 3)}: writes will fail"
         yield Finding(where, Severity.WARNING, detail), DENIED
     for one in state.counters or ():
         if not one.rows and one.name.startswith("NEXT_WRITE_ID"):

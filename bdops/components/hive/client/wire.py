@@ -20,10 +20,10 @@ from bdops.core.extras import install_hint
 from bdops.core.model import Instance, Kerberos
 from bdops.core.units import format_size
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
-from bdops.hosts.kerberos import BY_THE_SERVER, KerberosLogin, host_name, host_names
+from bdops.hosts.kerberos import SERVER_REJECTED_HINT, KerberosLogin, host_name, host_names
 from bdops.hosts.secrets import reveal
 from bdops.net.failover import Failover
-from bdops.net.failures import HttpFailed, NoConnection, TimedOut, TlsFailed, no_answer, no_connection, start_of
+from bdops.net.failures import HttpFailed, NoConnection, TimedOut, TlsFailed, body_excerpt, no_answer, no_connection
 from bdops.net.http import CHALLENGE, Http, Negotiate
 from bdops.net.sasl import AUTHENTICATION, INTEGRITY, PRIVACY, Gssapi, Mechanism
 from bdops.net.tls import tls_context
@@ -230,7 +230,7 @@ class _Socket(Wire):
         if "Unsupported mechanism" in said:
             return mismatch.other_than_expected(self._instance, "plain" if self._seal else "kerberos")
         if self._seal:
-            hint = f"are `kerberos_service` and `server_name` those of its principal? Else {BY_THE_SERVER}"
+            hint = f"are `kerberos_service` and `server_name` those of its principal? Else {SERVER_REJECTED_HINT}"
             return NotAuthorised(f"it does not take our Kerberos ticket: {said}", where=self.where, hint=hint)
         user = self._instance.settings.user
         return NotAuthorised(f"the login of {user} failed: {said}", where=self.where, hint=OUR_LOGIN)
@@ -299,7 +299,7 @@ class _Posts(Wire):
         except HttpFailed as e:
             raise self._explained(e) from None
         if answer.status == 401:
-            raise self._refusal(answer.headers.get(CHALLENGE, ""), start_of(answer.body))
+            raise self._refusal(answer.headers.get(CHALLENGE, ""), body_excerpt(answer.body))
         if not self._understood and (
             answer.status in (404, 405) or (answer.status < 400 and answer.body[:2] != mismatch.THRIFT)
         ):

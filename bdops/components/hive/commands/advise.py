@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from bdops.cli.application import App
-from bdops.cli.options import parse_time, value_of
-from bdops.cli.session import session_of
+from bdops.cli.options import parse_option, parse_time
+from bdops.cli.session import get_session
 from bdops.core.units import parse_size
 from bdops.errors import ConfigError, ExitCode, UsageError
 
@@ -75,12 +75,12 @@ def advise(
     """
     from bdops.components.hive.advice.asked import Asked, Script
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     if (sql is not None) + (file is not None) + running != 1:
         raise UsageError("give one of these: a statement, --file or --running", hint="bdops hive advise --help")
     if prove and session.dry_run:
         raise UsageError("--prove runs the query, and --dry-run forbids that", hint="leave one of them out")
-    most_bytes = value_of("--read-at-most", read_at_most, parse_size)
+    most_bytes = parse_option("--read-at-most", read_at_most, parse_size)
     script = _script(file) if sql is None else Script(sql)
     asked = Asked(script, _script(against), database, most_bytes if prove else None, cancel_after, _variables(hivevar))
     _show(session, _advised(session, asked), detailed_exitcode=detailed_exitcode)
@@ -121,18 +121,18 @@ def _show(session: Session, found: Advised, *, detailed_exitcode: bool) -> None:
 
     from bdops.components.hive.advice import reports
     from bdops.core.redaction import Verbatim
-    from bdops.core.shown import escaped, shown
-    from bdops.render.page import Page
+    from bdops.core.shown import escaped, sanitize
+    from bdops.render.page import TextWriter
 
     report = reports.report(found)
     if session.output == "table":
         session.doing(None)
-        page = Page(sys.stdout)
+        page = TextWriter(sys.stdout)
         for line, is_sql in (*reports.lines(*found.advices), *reports.change_lines(found.changes)):
             if is_sql:
                 print(Verbatim(escaped(line, lines=True)))  # The user runs this text, so no literal may be hidden.
             else:
-                page.line(shown(line, lines=True))
+                page.line(sanitize(line, lines=True))
         if found.old is None and any(one.tips or one.is_doubted for one in found.advices):
             page.line(reports.NOT_PROVED)
         report = replace(report, tables=report.tables[-1:] if found.failed else ())

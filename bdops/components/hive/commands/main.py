@@ -9,8 +9,8 @@ import typer
 
 from bdops.cli.component import component_app
 from bdops.cli.options import SelectorArgument, StateOption
-from bdops.cli.rolling import AcceptRisk, accepted_risks, carry_out
-from bdops.cli.session import Session, session_of
+from bdops.cli.rolling import AcceptRisk, accepted_risks, plan_and_run
+from bdops.cli.session import Session, get_session
 from bdops.components.hive.commands import advise, snapshots, tables
 
 if TYPE_CHECKING:
@@ -44,7 +44,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.hive import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     readings = SERVERS | {"discovery", "transactions", "compactions"}
     session.show(lists.status(session.state("hive", selector, state, readings)))
 
@@ -57,7 +57,7 @@ def sessions(ctx: typer.Context, selector: SelectorArgument = None, state: State
     """
     from bdops.components.hive import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.sessions(_named_servers(session, selector, state)))
 
 
@@ -74,7 +74,7 @@ def queries(
     """
     from bdops.components.hive import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     locks = () if ended else ("locks", "zookeeper_locks")
     session.show(lists.queries(_named_servers(session, selector, state, *locks), ended=ended))
 
@@ -92,11 +92,11 @@ def kill(
     """
     from bdops.components.hive.kills import kill_targets
 
-    carry_out(
-        session_of(ctx),
+    plan_and_run(
+        get_session(ctx),
         "hive",
         cluster,
-        lambda actor, state, names: kill_targets(state, query),
+        lambda driver, state, names: kill_targets(state, query),
         command="hive kill",
         # A restart that holds the cluster may be waiting for this very query.
         options={"beside": True, "accepted": accepted_risks(["hive"], accept_risk)},
@@ -120,7 +120,9 @@ def compact(
     """
     from bdops.components.hive.chores import compacting
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     options = {"accepted": accepted_risks(["hive"], accept_risk)}
     targets = compacting(session.deployment("hive", cluster), table, partition or (), minor=minor)
-    carry_out(session, "hive", cluster, lambda actor, state, names: targets, command="hive compact", options=options)
+    plan_and_run(
+        session, "hive", cluster, lambda driver, state, names: targets, command="hive compact", options=options
+    )

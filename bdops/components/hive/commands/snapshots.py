@@ -9,7 +9,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.cli.snapshots import AllByDefault, Destination, Name, NewestByDefault, Snapshots, snapshots_app
 
 
@@ -26,11 +26,11 @@ def register(app: App) -> None:
         Example: bdops hive snapshot create --destination /backup/hive
         """
         from bdops.components.hive.snapshots import planning
-        from bdops.snapshots.folder import checked_name
+        from bdops.snapshots.folder import validate_name
 
-        snapshots = Snapshots(session_of(ctx), "hive", selector, destination)
+        snapshots = Snapshots(get_session(ctx), "hive", selector, destination)
         asked = snapshots.occasion()
-        id = checked_name(name or asked.dated(snapshots.deployment.cluster))
+        id = validate_name(name or asked.dated(snapshots.deployment.cluster))
         snapshots.change("create", lambda vault: planning.creating(vault, id, asked))
 
     @verbs.command()
@@ -44,12 +44,12 @@ def register(app: App) -> None:
 
         Example: bdops hive snapshot drill
         """
-        from bdops.cli.throwaway import server_for
+        from bdops.cli.throwaway import temp_server_factory
         from bdops.components.hive.snapshots import planning
         from bdops.lab.lab import Lab
 
-        snapshots = Snapshots(session_of(ctx), "hive", selector, destination)
-        server, now = partial(server_for, "hive"), datetime.now(UTC)
+        snapshots = Snapshots(get_session(ctx), "hive", selector, destination)
+        server, now = partial(temp_server_factory, "hive"), datetime.now(UTC)
         snapshots.change("drill", lambda vault: planning.drill(vault, snapshot, now, server, Lab.unprivileged(())))
 
     @verbs.command(reads=True)
@@ -65,4 +65,4 @@ def register(app: App) -> None:
         """
         from bdops.components.hive.snapshots.planning import verified
 
-        Snapshots(session_of(ctx), "hive", selector, destination).show(lambda vault: verified(vault, snapshot))
+        Snapshots(get_session(ctx), "hive", selector, destination).show(lambda vault: verified(vault, snapshot))

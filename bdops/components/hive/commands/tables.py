@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from bdops.cli.application import App
-from bdops.cli.rolling import AcceptRisk, Between, Within, accepted_risks, carry_out, window_s
-from bdops.cli.session import session_of
+from bdops.cli.rolling import AcceptRisk, Between, Within, accepted_risks, plan_and_run, window_seconds
+from bdops.cli.session import get_session
 from bdops.errors import ExitCode, UsageError
 
 if TYPE_CHECKING:
@@ -74,7 +74,7 @@ def tables(
     """
     from bdops.components.hive.tables import overview
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     if not fix and (within is not None or between or accept_risk or exclude):
         raise UsageError(
             "--exclude, --within, --between and --accept-risk are for --fix", hint="bdops hive tables --fix"
@@ -108,14 +108,14 @@ def tables(
 
 def _tell_notes(session: Session, lines: Sequence[str], *, are_the_answer: bool) -> None:
     """A report that is sent to a file must have them. JSON and YAML have them as `notes`."""
-    from bdops.core.shown import shown
-    from bdops.render.page import Page
+    from bdops.core.shown import sanitize
+    from bdops.render.page import TextWriter
 
     session.doing(None)
-    page = Page(sys.stdout)
+    page = TextWriter(sys.stdout)
     for line in lines:
         if are_the_answer and session.output == "table":
-            page.line(shown(line, lines=True))
+            page.line(sanitize(line, lines=True))
         else:
             session.say(line)
 
@@ -124,7 +124,7 @@ def _limits(session: Session, within_s: float | None, between: str | None) -> Li
     """Made before the tables are read, as that can take minutes of the window."""
     from bdops.jobs.executor import Limits
 
-    return Limits(within_s=window_s(session, within_s, between))
+    return Limits(within_s=window_seconds(session, within_s, between))
 
 
 def _fix(
@@ -143,7 +143,7 @@ def _fix(
     session.show_first(overview.problems_report(found, top))
     for note in plan.notes:
         session.say(note)
-    carry_out(
+    plan_and_run(
         session,
         "hive",
         None,

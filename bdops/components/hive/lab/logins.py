@@ -102,7 +102,7 @@ def prepare(lab: Lab, role: str, host: str, own: Path) -> None:
         _write_stores(lab, host, own)
     if (lab.secure or lab.kerberos) and role != METASTORE and not (own / f"{PROVIDER.stem}.class").exists():
         source = shutil.copy(PROVIDER, own)
-        jars = java.class_path([lab.jars_of("hive")])
+        jars = java.class_path([lab.jar_directory("hive")])
         options = ["-J-XX:TieredStopAtLevel=1", "-proc:none", "--release", str(LEGACY)]
         lab.run_java([require("javac"), *options, "-cp", jars, str(source)])
 

@@ -30,7 +30,7 @@ from bdops.lab import security
 from bdops.lab.hosts import user
 from bdops.lab.java import LEGACY, require
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Program, Say
+from bdops.lab.recipe import Program, ProgressCallback
 
 HOSTS = {METASTORE: ("node1", "node2"), SERVER: ("node3", "node4")}
 POSTGRES, POSTGRES_HOST = "postgres", "node1"
@@ -166,7 +166,7 @@ def _hosts_file(lab: Lab, own: str) -> str:
     return "".join(f"{address} {' '.join(dict.fromkeys(called))}\n" for address, called in names.items())
 
 
-def prepare(lab: Lab, say: Say) -> None:
+def prepare(lab: Lab, say: ProgressCallback) -> None:
     require_extra()
     warehouse(lab).mkdir(exist_ok=True)
     for role, hosts in HOSTS.items():
@@ -193,7 +193,7 @@ def prepare(lab: Lab, say: Say) -> None:
 
 
 def programs(lab: Lab) -> Sequence[Program]:
-    jars = java.class_path([lab.jars_of("hive")])
+    jars = java.class_path([lab.jar_directory("hive")])
 
     def server(role: str, host: str) -> Program:
         own = conf_dir(lab, role, host)
@@ -273,7 +273,7 @@ def await_serving(lab: Lab, role: str, hosts: Sequence[str]) -> None:
         lab.wait(f"{role} on {host} to serve", partial(serves, instance(lab, role, host)), START_S, of=[(role, host)])
 
 
-def start(lab: Lab, say: Say) -> None:
+def start(lab: Lab, say: ProgressCallback) -> None:
     start_database(lab)
     # The first metastore of a new database writes its catalog and roles: two at once would collide.
     for host in HOSTS[METASTORE]:
@@ -296,7 +296,7 @@ def signal_database(lab: Lab, number: signal.Signals) -> None:
                     os.kill(own, number)
 
 
-def stop(lab: Lab, say: Say) -> None:
+def stop(lab: Lab, say: ProgressCallback) -> None:
     """Kill the Java servers: all that they know is in the database, and each would take long to say goodbye."""
     signal_database(lab, signal.SIGCONT)
     for role in (SERVER, METASTORE):
@@ -324,7 +324,7 @@ def inventory(lab: Lab) -> Mapping[str, Any]:
             "password": {"file": str(security.password_file(lab, USER))},
         },
         "user": user(),  # who runs HiveServer2 may kill any query
-        **({"class_path": [str(lab.jars_of("hive"))]} if release_of(lab) != RELEASES[0] else {}),
+        **({"class_path": [str(lab.jar_directory("hive"))]} if release_of(lab) != RELEASES[0] else {}),
         "idle_session_s": 5,
         "prove_in_local_mode": True,
         "compact_in_local_mode": True,

@@ -15,7 +15,7 @@ from bdops.components.hive.lab import servers
 from bdops.components.hive.lab.releases import release_of
 from bdops.components.hive.settings import SERVER
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Say
+from bdops.lab.recipe import ProgressCallback
 
 DATABASE, CROWD = "shop", "crowd"
 ROWS, DAYS, USERS = 300_000, 30, 100_000
@@ -31,7 +31,7 @@ _WITH_EVENTS = ("orders", "users", "tiny")
 Run = Callable[[str], object]
 
 
-def load(lab: Lab, factor: float, say: Say) -> None:
+def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
     """Make the tables that are not there yet. Their sizes are fixed: the faults need them."""
     with Server(servers.instance(lab, SERVER, servers.HOSTS[SERVER][0]), timeout_s=300) as server:
         server.execute(f"CREATE DATABASE IF NOT EXISTS {DATABASE}")

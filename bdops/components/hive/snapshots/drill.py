@@ -15,13 +15,13 @@ from bdops.components.hive.client.metastore import CallFailed, Metastore
 from bdops.components.hive.settings import METASTORE, Database, Settings
 from bdops.components.hive.snapshots.dump import SCHEMA, Contents
 from bdops.components.hive.snapshots.kinds import Kind
-from bdops.core.actor import ActContext
-from bdops.core.log_text import shortened
+from bdops.core.actor import ActionContext
+from bdops.core.log_text import shorten_line
 from bdops.core.model import Host, Instance
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable
 from bdops.snapshots import throwaway
-from bdops.snapshots.arguments import ServerDrill
+from bdops.snapshots.arguments import TempServerArgs
 from bdops.snapshots.throwaway import LOCALHOST
 
 START_S = 300.0
@@ -44,7 +44,7 @@ NO_CHORES = {
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class HiveDrill(ServerDrill):
+class HiveDrill(TempServerArgs):
     """`run_as` comes before the database's programs, which refuse to run as root."""
 
     run_as: tuple[str, ...] = ()
@@ -70,14 +70,14 @@ def javac_for(java_program: str, schema_version: str) -> Path | None:
     return javac
 
 
-def prove(args: HiveDrill, kind: Kind, file: Path, expected: Contents, context: ActContext) -> None:
+def prove(args: HiveDrill, kind: Kind, file: Path, expected: Contents, context: ActionContext) -> None:
     """Restore, start a metastore, compare. What an earlier try has left goes first. Raises OperationFailed."""
     folder = Path(args.folder)
     if not re.fullmatch(SCHEMA, expected.schema):
         raise OperationFailed("its record has no valid name of a schema", where=args.id, hint="take a new snapshot")
     if expected.lacks:
         hint = "drill an older snapshot. If all lack it, check the live database with `schematool -validate`"
-        raise OperationFailed(f"the dump lacks {listed(expected.lacks)}", where=args.id, hint=hint)
+        raise OperationFailed(f"the dump lacks {format_list(expected.lacks)}", where=args.id, hint=hint)
     throwaway.remove(folder)
     folder.mkdir(parents=True, mode=0o700)
     try:
@@ -87,7 +87,8 @@ def prove(args: HiveDrill, kind: Kind, file: Path, expected: Contents, context: 
         database = restored.database
         if restored.left_out:
             context.say(
-                f"not restored, as the drill lacks their rights, roles or extensions: {listed(restored.left_out, 5)}"
+                f"not restored, as the drill lacks their rights, roles or extensions: "
+                f"{format_list(restored.left_out, 5)}"
             )
         counts = ", ".join(f'(SELECT count(*) FROM {expected.schema}."{name}") AS "{name}"' for name in expected.rows)
         (found,) = kind.rows(database, f"SELECT {counts}", timeout_s=RESTORE_S)
@@ -107,7 +108,7 @@ def prove(args: HiveDrill, kind: Kind, file: Path, expected: Contents, context: 
     except Unreachable as e:
         # The log goes with the folder.
         hint = "run the drill again, and look at this machine's memory and disk"
-        raise throwaway.no_start(folder, f"a throw-away server stopped answering: {e.message}", hint) from None
+        raise throwaway.start_failure(folder, f"a throw-away server stopped answering: {e.message}", hint) from None
     finally:
         throwaway.remove(folder)
     wrong = [
@@ -140,17 +141,17 @@ def _unusable(metastore: Metastore, names: Mapping[str, Sequence[str]], *, has_t
         except CallFailed as e:  # One odd table is no reason to distrust the snapshot.
             errors.append(e.message)
     if not is_read:
-        return f"it gives none of the tables that were asked for: {shortened(errors[0]) if errors else 'no error'}"
+        return f"it gives none of the tables that were asked for: {shorten_line(errors[0]) if errors else 'no error'}"
     try:
         if has_transactions:
             metastore.newest_transaction()
     except CallFailed as e:
-        return f"it cannot serve its transactional tables: {shortened(e.message)}"
+        return f"it cannot serve its transactional tables: {shorten_line(e.message)}"
     return None
 
 
 def start_database(
-    kind: Kind, folder: Path, context: ActContext, *, run_as: Sequence[str], bin_dir: str | None
+    kind: Kind, folder: Path, context: ActionContext, *, run_as: Sequence[str], bin_dir: str | None
 ) -> Database:
     """An empty one, which `throwaway.remove` of the folder ends. Raises OperationFailed and ConfigError."""
     password = folder / "password"
@@ -168,7 +169,7 @@ def start_database(
             return False
 
     what = f"the throw-away {kind.TITLE}"
-    throwaway.await_serving(folder, answers, context, what=what, timeout_s=START_S, hint=hint)
+    throwaway.wait_until_serving(folder, answers, context, what=what, timeout_s=START_S, hint=hint)
     return setup.database
 
 
@@ -176,11 +177,11 @@ def _prepare(folder: Path, argv: Sequence[str], hint: str, run_as: Sequence[str]
     with (folder / throwaway.LOG).open("ab") as log:
         made = subprocess.run([*run_as, *argv], cwd=folder, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
     if made.returncode:
-        raise throwaway.no_start(folder, f"{Path(argv[0]).name} failed", hint)
+        raise throwaway.start_failure(folder, f"{Path(argv[0]).name} failed", hint)
 
 
 def start_metastore(
-    args: HiveDrill, kind: Kind, database: Database, expected: Contents, context: ActContext
+    args: HiveDrill, kind: Kind, database: Database, expected: Contents, context: ActionContext
 ) -> Instance:
     """One that does no chores, beside the database of `args.folder`. Raises OperationFailed and ConfigError."""
     folder, port = Path(args.folder), throwaway.free_port()
@@ -227,7 +228,7 @@ def start_metastore(
 
     def answers() -> bool:
         if child.poll() is not None:
-            raise throwaway.no_start(folder, "the throw-away metastore ended", hint)
+            raise throwaway.start_failure(folder, "the throw-away metastore ended", hint)
         try:
             # A port that takes a connection may still close it at the first call.
             with Metastore(instance, timeout_s=ASK_S) as metastore:
@@ -236,7 +237,9 @@ def start_metastore(
         except Unreachable:
             return False
 
-    throwaway.await_serving(folder, answers, context, what="the throw-away metastore", timeout_s=START_S, hint=hint)
+    throwaway.wait_until_serving(
+        folder, answers, context, what="the throw-away metastore", timeout_s=START_S, hint=hint
+    )
     with socket.socket() as probe:
         probe.settimeout(2)
         if probe.connect_ex((ANOTHER_ADDRESS, port)) == 0:

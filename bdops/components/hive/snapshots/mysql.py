@@ -28,7 +28,7 @@ from bdops.components.hive.snapshots.dump import (
 )
 from bdops.core.model import SecretRef
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import ConfigError, NotAuthorised, OperationFailed
 from bdops.snapshots import throwaway
 from bdops.snapshots.throwaway import LOCALHOST
@@ -73,7 +73,7 @@ def dumped(database: Database, waiting: Callable[[str], None]) -> Iterator[bytes
         )
     if written := sorted(row.partition("\t")[0] for row in _checksums_outside_transaction(database) - checksums):
         raise OperationFailed(
-            f"tables that are not InnoDB were written during the dump, so it is inconsistent: {listed(written)}",
+            f"tables that are not InnoDB were written during the dump, so it is inconsistent: {format_list(written)}",
             where=database.where,
             hint="Convert them with `ALTER TABLE NAME ENGINE=InnoDB`, or stop the metastores during the snapshot",
             code="HIVE_DATABASE_FAILED",

@@ -12,16 +12,16 @@ from bdops.components.hive.snapshots.drill import HiveDrill, javac_for
 from bdops.components.hive.snapshots.kinds import KINDS, kind_of
 from bdops.components.hive.snapshots.vault import SHOWN, HiveVault
 from bdops.core.result import Report
-from bdops.snapshots.arguments import ServerDrill
-from bdops.snapshots.planning import Occasion, Proposal, create
+from bdops.snapshots.arguments import TempServerArgs
+from bdops.snapshots.planning import Proposal, RequestInfo, create
 from bdops.snapshots.record import COMPARE, SnapshotRecord
-from bdops.snapshots.reports import verified_files
-from bdops.snapshots.targets import drill_target, find_good
+from bdops.snapshots.reports import verification_report
+from bdops.snapshots.targets import find_good, restore_test_target
 
 NO_FILES = "it has the tables' definitions, and none of their files: take the snapshot of HDFS after this one"
 
 
-def creating(vault: HiveVault, id: str, asked: Occasion) -> Proposal:
+def creating(vault: HiveVault, id: str, asked: RequestInfo) -> Proposal:
     """Dump the database. Raises ConfigError when the inventory names none."""
     return replace(create(vault, id, asked, f"database {vault.database().name} to"), notes=(NO_FILES,))
 
@@ -30,7 +30,7 @@ def drill(
     vault: HiveVault,
     snapshot: str | None,
     at: datetime,
-    server_from: Callable[[str | None], Callable[[SnapshotRecord], ServerDrill]],
+    server_from: Callable[[str | None], Callable[[SnapshotRecord], TempServerArgs]],
     run_as: Sequence[str],
 ) -> Proposal:
     """Restore a snapshot beside, start a metastore on it, compare. Raises ConfigError for what this machine lacks.
@@ -47,11 +47,11 @@ def drill(
     args = HiveDrill(**asdict(server), run_as=tuple(run_as), bin_dir=bin_dir)
     KINDS[kind].require(bin_dir, args.jar_folders)
     javac_for(args.java, str(record.state.get("schema_version")))
-    target = drill_target(record, args, "a throw-away database and metastore from it, compared, removed", at)
+    target = restore_test_target(record, args, "a throw-away database and metastore from it, compared, removed", at)
     # The drill compares by itself, so that its two servers never outlive one act.
     return Proposal((replace(target, acts=tuple(act for act in target.acts if act != COMPARE)),))
 
 
 def verified(vault: HiveVault, snapshot: str | None) -> Report:
     """Hold a snapshot, or (None) all, against the checksum."""
-    return verified_files(vault.files, snapshot, vault.verify, SHOWN)
+    return verification_report(vault.files, snapshot, vault.verify, SHOWN)

@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.hive.checks.database import NOT_IN_USE
 from bdops.components.hive.client import database as postgres
 from bdops.components.hive.client import mysql
@@ -17,15 +17,15 @@ from bdops.components.hive.settings import Database
 from bdops.components.hive.snapshots import drill
 from bdops.components.hive.snapshots.dump import Contents
 from bdops.components.hive.snapshots.kinds import KIND, KINDS, kind_of
-from bdops.core.actor import Act, ActContext
+from bdops.core.actor import Action, ActionContext
 from bdops.core.plan import Step
-from bdops.core.units import format_size, listed
+from bdops.core.units import format_list, format_size
 from bdops.errors import BdopsError, ConfigError, OperationFailed
-from bdops.snapshots.arguments import Creation
-from bdops.snapshots.census import Census, Measure
-from bdops.snapshots.file_vault import FileVault
+from bdops.snapshots.arguments import CreateArgs
+from bdops.snapshots.census import Measurement, Measurements
+from bdops.snapshots.file_vault import FileRepository
 from bdops.snapshots.folder import FILE, SHA256
-from bdops.snapshots.record import CREATE, DRILL, IN_PART, SnapshotRecord
+from bdops.snapshots.record import CREATE, IN_PART, RESTORE_TEST, SnapshotRecord
 
 ASK_S = 10.0
 WHAT = "the metastore's database"
@@ -38,7 +38,7 @@ SHOWN = ("database", "schema_version", "notification_id")
 
 
 @dataclass(frozen=True, slots=True)
-class HiveVault(FileVault):
+class HiveVault(FileRepository):
     """The snapshots of a deployment in a folder on this machine (or mounted on it)."""
 
     def database(self) -> Database:
@@ -58,26 +58,29 @@ class HiveVault(FileVault):
             self.files.verify(record)
         return {key: record.state.get(key) for key in SHOWN}
 
-    def census_of(self, record: SnapshotRecord) -> Census:
+    def census_of(self, record: SnapshotRecord) -> Measurements:
         """A dump whose databases are not listed shows a dropped database only by their number."""
         rows, databases = record.state.get("rows", {}), record.state.get(DATABASES)
         measures = (
-            Measure("the metastore", "databases", rows.get("DBS"), exact=True, part=True),
-            Measure("the metastore", "tables", rows.get("TBLS")),
-            Measure("the metastore", "partitions", rows.get("PARTITIONS")),
-            *(Measure(f"database {name}", "tables", n, id, part=True) for name, (id, n) in (databases or {}).items()),
+            Measurement("the metastore", "databases", rows.get("DBS"), exact=True, part=True),
+            Measurement("the metastore", "tables", rows.get("TBLS")),
+            Measurement("the metastore", "partitions", rows.get("PARTITIONS")),
+            *(
+                Measurement(f"database {name}", "tables", n, id, part=True)
+                for name, (id, n) in (databases or {}).items()
+            ),
         )
-        return Census(measures, lists_all=None if databases is None else "database ")
+        return Measurements(measures, lists_all=None if databases is None else "database ")
 
-    def act(self, step: Step, name: str) -> Act:
-        acts = {CREATE: self.creation(self._create), DRILL: self.testing(Act(self._drill))}
-        return acts.get(name) or FileVault.act(self, step, name)
+    def act(self, step: Step, name: str) -> Action:
+        acts = {CREATE: self.creation(self._create), RESTORE_TEST: self.testing(Action(self._drill))}
+        return acts.get(name) or FileRepository.act(self, step, name)
 
-    def _create(self, step: Step, context: ActContext) -> None:
+    def _create(self, step: Step, context: ActionContext) -> None:
         with suppress(BdopsError):  # the dump tells what is wrong
             if read_database_load(self.database(), ASK_S).in_use is False:
                 context.say(f"nobody is connected to {self.database().name}. Does a metastore run? {NOT_IN_USE}")
-        record = self.files.create(arguments_of(step, Creation), lambda asked: self._dumped(asked, context))
+        record = self.files.create(step_arguments(step, CreateArgs), lambda asked: self._dumped(asked, context))
         rows = record.state["rows"]
         context.say(
             f"{record.id}: {rows['DBS']:,} databases, {rows.get('TBLS', 0):,} tables, "
@@ -86,7 +89,7 @@ class HiveVault(FileVault):
         for caution in _cautions(_contents(record), kind_of(record)):
             context.say(caution)
 
-    def _dumped(self, asked: SnapshotRecord, context: ActContext) -> SnapshotRecord:
+    def _dumped(self, asked: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
         began, database = time.monotonic(), self.database()
         kind = KINDS[database.kind]
         name = f"{asked.id}{kind.SUFFIX}"
@@ -105,7 +108,7 @@ class HiveVault(FileVault):
             asked,
             status="partial" if found.lacks else "complete",
             partial_allowed=bool(found.lacks),
-            error=f"it lacks {listed(found.lacks)}" if found.lacks else None,
+            error=f"it lacks {format_list(found.lacks)}" if found.lacks else None,
             what=(WHAT,),
             size_bytes=size,
             duration_s=round(time.monotonic() - began, 3),
@@ -115,7 +118,7 @@ class HiveVault(FileVault):
             | ({IN_PART: [WHAT]} if found.lacks else {}),
         )
 
-    def _databases(self, context: ActContext) -> dict[str, Any]:
+    def _databases(self, context: ActionContext) -> dict[str, Any]:
         """Return the part of a record with the ID and table count of each Hive database, read just after the dump."""
         database = self.database()
         try:
@@ -125,8 +128,8 @@ class HiveVault(FileVault):
             return {}
         return {DATABASES: {str(row["name"]): [str(row["id"]), int(row["tables"])] for row in found}}
 
-    def _drill(self, step: Step, context: ActContext) -> None:
-        args = arguments_of(step, drill.HiveDrill)
+    def _drill(self, step: Step, context: ActionContext) -> None:
+        args = step_arguments(step, drill.HiveDrill)
         record = self.files.existing(args.id)
         self.verify(record)
         drill.prove(args, KINDS[kind_of(record)], self.files.file_of(record), _contents(record), context)
@@ -138,15 +141,19 @@ def _contents(record: SnapshotRecord) -> Contents:
 
 def _cautions(found: Contents, kind: str) -> Iterator[str]:
     if found.lacks:
-        yield f"the dump lacks {listed(found.lacks)}. Is the database damaged? A prune keeps the whole snapshots too"
+        yield (
+            f"the dump lacks {format_list(found.lacks)}. Is the database damaged? A prune keeps the whole snapshots too"
+        )
     if found.outside_transaction:
         yield (
-            f"these tables are not InnoDB, so a write to them fails a snapshot: {listed(found.outside_transaction)}. "
+            f"these tables are not InnoDB, so a write to them fails a snapshot: "
+            f"{format_list(found.outside_transaction)}. "
             "Convert them with `ALTER TABLE NAME ENGINE=InnoDB`"
         )
     if found.other_schemas:
         yield (
-            f"the dump has a metastore's tables in {listed(found.other_schemas)} too. bdops counts and drills those in "
+            f"the dump has a metastore's tables in {format_list(found.other_schemas)} too. bdops counts "
+            f"and drills those in "
             f"{found.schema}. If that is wrong, set `database.schema` in the inventory"
         )
     if kind == "postgresql" and found.schema != "public":

@@ -15,7 +15,7 @@ from bdops.components.hive.tables import statements
 from bdops.components.hive.tables.facts import Part, Table
 from bdops.components.hive.tables.listing import Entry, Folder
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 NO_DELETES = "Run no UPDATE, DELETE or MERGE: reads can fail after those, or show deleted rows"
 _NUMBER = re.compile(r"(\d{6})_\d|bucket_(\d+)")
@@ -47,7 +47,7 @@ def surplus_files(table: Table, folder: Folder, below: Iterable[Entry]) -> Itera
     if not beyond or not applies(table, table.parts[-1] if table.parts else Part()):
         return
     said = (
-        f"{table.full_name} has {plural(table.buckets, 'bucket')}, and files of more: {listed(beyond, 3)}. "
+        f"{table.full_name} has {plural(table.buckets, 'bucket')}, and files of more: {format_list(beyond, 3)}. "
         f"Was the number altered, or are they from another table? {_REMEDY}"
     )
     if table.is_full_acid:

@@ -12,7 +12,7 @@ from bdops.components.hive.tables.buckets import NO_DELETES
 from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Storage, Table, values_of
 from bdops.components.hive.tables.paths import address_of, is_same
 from bdops.components.hive.tables.problems import GOOD_FILE_BYTES, MIB, MISCOUNTS
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 _HIVE = "org.apache.hadoop.hive"
 PLAIN_SERDE = f"{_HIVE}.serde2.lazy.LazySimpleSerDe"
@@ -104,7 +104,8 @@ def _text(table: Table) -> Iterator[str]:
     typed = [name for name, kind in table.columns.items() if _is_number(kind)]
     if typed and table.serde.endswith("OpenCSVSerde"):
         yield (
-            f"OpenCSVSerde reads {listed(typed, 3)} of {table.full_name} as text, whatever is declared: 99 is then "
+            f"OpenCSVSerde reads {format_list(typed, 3)} of {table.full_name} as text, whatever is "
+            f"declared: 99 is then "
             "more than 100 for max and ORDER BY. Cast in a view, or write a copy as ORC with casts"
         )
     for key, value in table.odd_skips.items():
@@ -196,17 +197,18 @@ def _values(table: Table) -> Iterator[str]:
         )
     if keys := statements.misread_nulls(table):
         yield (
-            f"a SELECT from {table.full_name} gives the NULL of the key {listed(keys)} as true, or as a text that "
+            f"a SELECT from {table.full_name} gives the NULL of the key {format_list(keys)} as true, or as a text that "
             "begins with `_`. A copy would keep that value. INPUT__FILE__NAME tells these rows"
         )
     if keys := statements.misread_booleans(table):
         yield (
-            f"Hive 2 reads false as true in the key {listed(keys)} of {table.full_name}. A copy would keep that. "
+            f"Hive 2 reads false as true in the key {format_list(keys)} of {table.full_name}. A copy would keep that. "
             "Give the copy a STRING key, and take its value from INPUT__FILE__NAME"
         )
     if keys := statements.scaled_keys(table):
         yield (
-            f"tasks can misread the decimal key {listed(keys)} of {table.full_name}, as 0.19 for 19, while a plain "
+            f"tasks can misread the decimal key {format_list(keys)} of {table.full_name}, as 0.19 for 19, "
+            f"while a plain "
             f"SELECT looks right. Those of Hive 3.1.3 can fail on it instead. "
             f"Before a query, a copy, an UPDATE or a DELETE, run: {statements.ROW_BY_ROW}"
         )
@@ -243,7 +245,7 @@ def _odd_values(kind: str, values: list[str]) -> str | None:
     if all(map(_DAY.fullmatch, values)) and len(forms) > 1:
         if len({re.sub("0+", "0", form) for form in forms}) == 1:
             return f"has dates that lack zeros and so sort wrongly, such as {min(values, key=len)}"
-        return f"has dates in several forms, such as {listed(forms.values(), 3)}"
+        return f"has dates in several forms, such as {format_list(forms.values(), 3)}"
     return None
 
 

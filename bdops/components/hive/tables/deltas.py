@@ -11,7 +11,7 @@ from pathlib import PurePosixPath
 from bdops.components.hive.tables import statements
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.listing import Entry, Folder
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 HOW_BACK = (
     "Stop its writers first. Copy the files, and do not move them: beside a newer base, Hive deletes them unread. "
@@ -26,7 +26,7 @@ def notes(table: Table, last: Folder) -> Iterator[str]:
     """`last` is the folder of its last partition, or its own."""
     if twins := _twins(last):
         yield (
-            f"{table.full_name} has two folders for the same writes in {last.location}: {listed(twins, 2)}. A "
+            f"{table.full_name} has two folders for the same writes in {last.location}: {format_list(twins, 2)}. A "
             "compaction ran twice. If both runs were committed, queries get these rows twice. Before any other "
             f"compaction, copy the folder. {_doubled_rows(table)}"
         )
@@ -34,7 +34,7 @@ def notes(table: Table, last: Folder) -> Iterator[str]:
         yield f"{table.full_name} must not be compacted: {why}"
     elif strays := stray_files(table, last):
         yield (
-            f"{table.full_name} is transactional, and has files outside any base or delta: {listed(strays, 3)}. "
+            f"{table.full_name} is transactional, and has files outside any base or delta: {format_list(strays, 3)}. "
             "Hive may not read them, and even an automatic compaction can delete them. Copy them elsewhere "
             "now. Did another program put them there? Then move them out to an external table, and let it write there. "
             "INSERT the rows that are then missing, and run ANALYZE. If the files stay, their rows can come twice"
@@ -103,7 +103,8 @@ def unknown_writes(table: Table, folder: Folder, last_write_id: int) -> str | No
             "stay. So run the jobs that wrote them again, or fill a new table from the source"
         )
     return (
-        f"{table.full_name} has {listed(names, 3)} in {folder.location}, but its last write id in the metastore is "
+        f"{table.full_name} has {format_list(names, 3)} in {folder.location}, but its last write id in the "
+        f"metastore is "
         f"{last_write_id}. Were they copied there, or was the metastore restored? No query reads them, and the next "
         f"writes can delete them. Stop its writers, and copy the folder now. {way}"
     )
@@ -167,7 +168,8 @@ def lost_originals(table: Table, folder: Folder) -> str | None:
     if not table.before_3 or not more or any(one.name.startswith("base_") for one in folder.entries):
         return None
     return (
-        f"it has several files for a bucket from before its transactions ({listed(more, 3)}), and Hive 2 keeps the "
+        f"it has several files for a bucket from before its transactions ({format_list(more, 3)}), and "
+        f"Hive 2 keeps the "
         "rows of only one. Set 'NO_AUTO_COMPACTION'='true' in its TBLPROPERTIES now. Then copy its rows to a new table"
     )
 

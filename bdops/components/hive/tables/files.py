@@ -10,7 +10,7 @@ from bdops.components.hive.tables import buckets, problems, statements
 from bdops.components.hive.tables.definition import PLAIN_SERDE
 from bdops.components.hive.tables.facts import Part, Table
 from bdops.components.hive.tables.listing import Folder
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 NO_HEADER = (
     "An INSERT adds no such lines, so rows of each file are skipped in their place. Unless its SELECT makes them, "
@@ -46,7 +46,8 @@ def _hidden_folders(table: Table, folder: Folder) -> Iterator[str]:
     more = counted[1] - sum(one.size_bytes for one in folder.entries if not one.is_folder) if counted else 0
     if more >= _TELLING_BYTES and not all(one.is_unfinished for one in hidden):
         yield (
-            f"{table.full_name} has {format_size(more)} that no query reads, in {listed(one.name for one in hidden)} "
+            f"{table.full_name} has {format_size(more)} that no query reads, in "
+            f"{format_list(one.name for one in hidden)} "
             f"of {folder.location}. Are rows missing? Some writers keep files there until they commit, as Flink at a "
             "checkpoint: look at that job. Others keep their metadata there, so delete nothing"
         )
@@ -78,7 +79,8 @@ def _left_over(table: Table, folder: Folder) -> Iterator[str]:
     old = [name for name in names if (days[names[0]] - days[name]).days > 1]
     if old and old == names[-len(old) :]:
         yield (
-            f"{table.full_name} has {listed(old, 3)} of {days[old[0]]}, and {names[0]} of {days[names[0]]}. Has a new "
+            f"{table.full_name} has {format_list(old, 3)} of {days[old[0]]}, and {names[0]} of "
+            f"{days[names[0]]}. Has a new "
             "run left files of an earlier one? Look for rows that are there twice, before you move a file away"
         )
 
@@ -87,7 +89,7 @@ def _subfolders(table: Table, folder: Folder) -> Iterator[str]:
     if below := [one.name for one in folder.entries if one.is_folder and not one.is_hidden]:
         union = any(name.startswith("HIVE_UNION_SUBDIR") for name in below)
         yield (
-            f"{table.full_name} has subfolders in {folder.location}: {listed(below, 3)}. "
+            f"{table.full_name} has subfolders in {folder.location}: {format_list(below, 3)}. "
             f"{'A UNION ALL on Tez writes them. ' if union else ''}Hive on Tez reads them. Other readers may miss "
             "their rows or fail: Trino needs `hive.recursive-directories`, and MapReduce "
             "`mapreduce.input.fileinputformat.input.dir.recursive`. A copy of the table has none"
@@ -98,14 +100,15 @@ def _files(table: Table, folder: Folder) -> Iterator[str]:
     files = [one for one in folder.entries if not one.is_folder and not one.is_hidden]
     if written := [one.name for one in files if one.name.endswith(_OPEN)]:
         yield (
-            f"{table.full_name} has files that seem to be still written: {listed(written, 3)}. Hive reads them, and "
+            f"{table.full_name} has files that seem to be still written: {format_list(written, 3)}. Hive "
+            f"reads them, and "
             "a query can fail when one is renamed. Let the writer begin such names with a dot "
             "(Flume: `hdfs.inUsePrefix`)"
         )
     if short := [one for one in files if one.size_bytes in _TOO_SHORT.get(table.format, ())]:
         yield (
             f"{table.full_name} has {plural(len(short), 'file')} too short for {table.format}: "
-            f"{listed((f'{one.name} ({one.size_bytes} bytes)' for one in short), 3)}. Readers can fail on them. "
+            f"{format_list((f'{one.name} ({one.size_bytes} bytes)' for one in short), 3)}. Readers can fail on them. "
             "A writer that is killed leaves such. Move them away if it has ended, and see whether rows are missing"
         )
     inserted = [one.name for one in files if re.match(r"\d{6}_\d", one.name)]
@@ -129,29 +132,33 @@ def are_splittable(folder: Folder) -> bool:
 def _loaded(table: Table, folder: Folder) -> Iterator[str]:
     files = [one for one in folder.entries if not one.is_folder and one.size_bytes]
     if hidden := [one.name for one in files if one.is_hidden and one.ending in _BY_ENDING and not one.is_unfinished]:
-        yield f"{table.full_name} has files that no query reads, as they begin with `_` or a dot: {listed(hidden, 3)}"
+        yield (
+            f"{table.full_name} has files that no query reads, as they begin with `_` or a dot: "
+            f"{format_list(hidden, 3)}"
+        )
     files = [one for one in files if not one.is_hidden]
     if odd := [one.name for one in files if _BY_ENDING.get(one.ending, table.format) != table.format]:
         yield (
-            f"{table.full_name} is stored as {table.format}, and has files named {listed(odd, 3)}. If they are of "
+            f"{table.full_name} is stored as {table.format}, and has files named {format_list(odd, 3)}. If they are of "
             "another format, reading fails or gives nonsense: a put converts nothing. Move them to a table of their "
             "own format, and INSERT from that"
         )
     if packed := [one.name for one in files if one.name.endswith((".zip", ".tar", ".tar.gz", ".tgz", ".xlsx", ".xls"))]:
-        yield f"{table.full_name} has {listed(packed, 3)}. Hive opens no archive or workbook: load the plain files"
+        yield f"{table.full_name} has {format_list(packed, 3)}. Hive opens no archive or workbook: load the plain files"
     by_default = (
         table.format == "text" and table.serde == PLAIN_SERDE and not table.delimiter and len(table.columns) > 1
     )
     if by_default and (named := [one.name for one in files if one.ending in (".csv", ".tsv")]):
         yield (
-            f"{table.full_name} has {listed(named, 3)}, and no `field.delim`, so Hive splits at ^A. If its columns are "
+            f"{table.full_name} has {format_list(named, 3)}, and no `field.delim`, so Hive splits at ^A. "
+            f"If its columns are "
             "NULL, give it the files' delimiter by SET SERDEPROPERTIES, and each partition too. That breaks files "
             "with another delimiter: load those through a separate table"
         )
     if table.bucket_columns and (loose := [one.name for one in files if not _BUCKET.match(one.name)]):
         yield (
             f"{table.full_name} has {table.buckets} buckets, and files that are not named as Hive names those: "
-            f"{listed(loose, 3)}. Joins by buckets and TABLESAMPLE can then fail or miss rows. Fill it by INSERT"
+            f"{format_list(loose, 3)}. Joins by buckets and TABLESAMPLE can then fail or miss rows. Fill it by INSERT"
         )
     yield from buckets.surplus_files(table, folder, files)
     present = sum(not one.is_folder and not one.is_hidden for one in folder.entries)

@@ -11,7 +11,7 @@ from bdops.components.hive.tables.definition import declare_anew
 from bdops.components.hive.tables.facts import BITS, NULL_PARTITION, Part, Table, values_of
 from bdops.components.hive.tables.listing import Entry, Folder
 from bdops.components.hive.tables.paths import if_one_hdfs, is_within, on_any_hdfs, path_of
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 _UNESCAPED = r"""[^"#'*:=?\\{\[\]^]+"""
 _ADD = "ADD PARTITION, each with its LOCATION"
@@ -38,7 +38,7 @@ def _unfinished(table: Table, folder: Folder) -> Iterator[str]:
         firsts = {name: on_any_hdfs(at).removeprefix(start).partition("/")[0] for name, at in table.moved.items()}
         if inside := [name for name, first in firsts.items() if first in names]:
             yield (
-                f"{table.full_name} reads {listed(inside, 3)} in the folder of an unfinished write, such as "
+                f"{table.full_name} reads {format_list(inside, 3)} in the folder of an unfinished write, such as "
                 f"{table.moved[inside[0]]}. Do not delete it. The next job may do so: copy these rows elsewhere now"
             )
             return
@@ -69,19 +69,20 @@ def _partitions(table: Table, top: Folder, last: Folder | None) -> Iterator[str]
     if is_gone and (same := [name for name in odd if name in known and name not in there]):
         way = f"rename each to begin with `{key}=`" if table.is_full_acid else "SET LOCATION of each partition"
         yield (
-            f"{table.full_name} has folders that are named as partitions whose own are missing: {listed(same, 3)}. "
+            f"{table.full_name} has folders that are named as partitions whose own are missing: "
+            f"{format_list(same, 3)}. "
             f"Are their rows there? Then {way}, and drop none"
         )
     # Where all partitions have folders of other names, somebody has meant it.
     elif odd and (there or not known):
         yield (
-            f"{table.full_name} has folders whose names do not begin with `{key}=`: {listed(odd, 3)}. Hive reads "
+            f"{table.full_name} has folders whose names do not begin with `{key}=`: {format_list(odd, 3)}. Hive reads "
             "such a folder only as the LOCATION of a partition, and MSCK may fail on it"
         )
     if misnamed := [one.name for one in top.strays if one.is_folder and not _has_its_key(table, one)]:
         yield (
             f"{table.full_name} has folders that are not named as {'/'.join(f'{one}=...' for one in table.keys)}: "
-            f"{listed(misnamed, 3)}. Hive reads such a folder only as the LOCATION of a partition"
+            f"{format_list(misnamed, 3)}. Hive reads such a folder only as the LOCATION of a partition"
         )
     if loose := [one.name for one in (*seen, *top.strays) if not one.is_folder and one.size_bytes]:
         # A compaction deletes what is moved into a transactional partition.
@@ -90,7 +91,7 @@ def _partitions(table: Table, top: Folder, last: Folder | None) -> Iterator[str]
         )
         yield (
             f"{table.full_name} has {plural(len(loose), 'file')} beside its partitions, which no query reads: "
-            f"{listed(loose, 3)}. If a file has missing rows in the table's format, move it {where}"
+            f"{format_list(loose, 3)}. If a file has missing rows in the table's format, move it {where}"
         )
 
 
@@ -107,7 +108,7 @@ def _passed_over(table: Table, top: Folder) -> Iterator[str]:
         if all(on_any_hdfs(at[name]) == on_any_hdfs(table.usual_folder(name)) for name in names):
             way = f"Only the address differs, so first see whether these are two folders at all. {way}"
         yield (
-            f"{table.full_name} reads {listed(names, 3)} elsewhere, as in {at[names[0]]}, "
+            f"{table.full_name} reads {format_list(names, 3)} elsewhere, as in {at[names[0]]}, "
             f"and not in the table's own folder of that name. {way}"
         )
 
@@ -182,7 +183,8 @@ def _gone(table: Table, top: Folder, absent: Sequence[str]) -> Iterator[str]:
     if unseen := [name for name in absent if name in moved]:
         yield (
             f"{table.full_name} has partitions with a LOCATION of their own that bdops did not look at: "
-            f"{listed(unseen, 3)}. Are rows missing? Then check that these are there, such as {table.moved[unseen[0]]}"
+            f"{format_list(unseen, 3)}. Are rows missing? Then check that these are there, such as "
+            f"{table.moved[unseen[0]]}"
         )
     if not (gone := [name for name in absent if name not in moved]):
         return
@@ -190,7 +192,7 @@ def _gone(table: Table, top: Folder, absent: Sequence[str]) -> Iterator[str]:
     if not statements.can_drop(table, *(Part(name=name) for name in gone)):
         drop = ". A DROP may hit another partition, as m=1 for m=01"
     yield (
-        f"{table.full_name} has partitions without a folder in {top.location}: {listed(gone, 3)}. Their files "
+        f"{table.full_name} has partitions without a folder in {top.location}: {format_list(gone, 3)}. Their files "
         f"were deleted, or lie elsewhere. See the location in {statements.describe(table, Part(name=gone[0]))}. "
         f"If nothing is there, reads can fail: bring the files back{drop}"
         + f". {deltas.HOW_BACK}"
@@ -230,7 +232,7 @@ def _has_its_key(table: Table, entry: Entry) -> bool:
 def _unknown(table: Table, top: Folder, new: Sequence[str]) -> str:
     said = (
         f"{table.full_name} has {plural(len(new), 'folder')} without a partition, which no query reads: "
-        f"{listed(new, 3)}."
+        f"{format_list(new, 3)}."
     )
     if table.transactional:
         return (
@@ -248,18 +250,18 @@ def _unknown(table: Table, top: Folder, new: Sequence[str]) -> str:
         instead = ". MSCK can refuse a name with `%`, and then adds none: add those first, by ADD PARTITION"
     if not fails and (odd := [name for name in new if _is_refused(table, name)]):
         instead = (
-            f". But MSCK fails on {listed(odd, 3)}, and then adds none. Move such folders out of the table first, "
+            f". But MSCK fails on {format_list(odd, 3)}, and then adds none. Move such folders out of the table first, "
             f"or add the others by {_ADD}"
         )
     others = (one for one in top.entries if not (one.is_hidden or _has_its_key(table, one)))
     if in_the_way := [one.name for one in (*others, *top.strays)]:
         instead += (
-            f". MSCK fails on {listed(in_the_way, 3)}. "
+            f". MSCK fails on {format_list(in_the_way, 3)}. "
             "It passes over such files and folders after `SET hive.msck.path.validation=skip`"
         )
     if twins := _one_number_twice(table, new):
         instead = (
-            f". But {listed(twins, 3)} are one partition to Hive, so MSCK fails or misses one. "
+            f". But {format_list(twins, 3)} are one partition to Hive, so MSCK fails or misses one. "
             f"To read them all, {declare_anew(table, ' with STRING keys')}"
         )
     return (

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.paths import address_of, if_one_hdfs, is_within, on_any_hdfs
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,8 +46,9 @@ def shared_folders(homes: Iterable[Home]) -> Iterator[str]:
             deleting = dict.fromkeys(one.table for one in (host, *some) if one.deletes)
             more = ". So can that of one partition, and more partitions may be shared"
             yield (
-                f"the folder of {host.name} also has the files of {listed((one.name for one in some), 3)}{condition}. "
-                f"A DROP, a TRUNCATE or an INSERT OVERWRITE of {listed(deleting, 3)} can delete them"
+                f"the folder of {host.name} also has the files of "
+                f"{format_list((one.name for one in some), 3)}{condition}. "
+                f"A DROP, a TRUNCATE or an INSERT OVERWRITE of {format_list(deleting, 3)} can delete them"
                 f"{more * any(one.name != one.table for one in (host, *some) if one.deletes)}"
             )
 

@@ -14,7 +14,7 @@ from typing import Any
 
 from bdops.components.hive.tables.definition import PLAIN_SERDE
 from bdops.components.hive.tables.facts import Part, Table
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 _PADDING = 4
 """The bytes that a number or a time may have in a file beyond what Hive prints, as in 1.50000."""
@@ -95,14 +95,15 @@ def _cut_values(spare: Sequence[int], types: Mapping[str, str]) -> Iterator[str]
         ("date", len(" 23:59"), "A DATE drops the time of day"),
     ):
         if lost >= least and (names := [name for name, kind in types.items() if re.fullmatch(pattern, kind)]):
-            yield f"some lines are longer than their values. {how}: is that so in {listed(names, 3)}? {_LOOK}"
+            yield f"some lines are longer than their values. {how}: is that so in {format_list(names, 3)}? {_LOOK}"
 
 
 def _unread_values(longer: Sequence[_Line], types: Mapping[str, str]) -> Iterator[str]:
     nulls = Counter(name for line in longer for name in line.nulls if not types[name].startswith(_TEXTS))
     if names := [name for name, times in nulls.items() if times >= _FEWEST]:
         yield (
-            f"{listed(names, 3)} read as NULL where the file seems to have a value. Hive gives NULL for what does not "
+            f"{format_list(names, 3)} read as NULL where the file seems to have a value. Hive gives NULL "
+            f"for what does not "
             "fit the type, in a copy too. A delimiter inside an earlier value can also shift the fields. "
             "To see these values, read the folder as an external table of STRING columns"
             f"{_SHORT * all([*types][-1] in line.nulls[1:] for line in longer if names[0] in line.nulls)}"

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from itertools import compress
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.hive import chores
 from bdops.components.hive.client.metastore import Metastore, any_metastore
 from bdops.components.hive.client.server import StatementFailed, any_server
@@ -20,11 +20,11 @@ from bdops.components.hive.tables.facts import COMPRESSION
 from bdops.components.hive.tables.problems import MISCOUNTS, OLD_COUNTS, Problem, analyzable, has_many_files
 from bdops.components.hive.tables.read import ANSWER_S
 from bdops.components.hive.tables.statements import analyze as analyze_statement
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.model import Deployment
 from bdops.core.plan import INDEPENDENT, PAUSES, Step, Target
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError
 
 ANALYZE = "analyze"
@@ -66,7 +66,7 @@ class Mending:
 def planned(deployment: Deployment, problems: Sequence[Problem], top: int, exclude: Sequence[str] = ()) -> Mending:
     """Mend the first `top` of the problems that are FIXABLE. Raises as `targets`, and Unreachable."""
     out = {one.table for one in problems if any(fnmatchcase(one.table, name.lower()) for name in exclude)}
-    said = [f"--exclude leaves out {listed(sorted(out)) if out else 'no table with a problem'}"] if exclude else []
+    said = [f"--exclude leaves out {format_list(sorted(out)) if out else 'no table with a problem'}"] if exclude else []
     problems = [one for one in problems if one.table not in out]
     fixable = [one for one in problems if one.rule in FIXABLE and one.parts and not one.by_hand]
     chosen, passed_over = _chosen(deployment, fixable, top)
@@ -95,7 +95,7 @@ def _chosen(deployment: Deployment, problems: Sequence[Problem], top: int) -> tu
             chosen.append(replace(one, parts=parts, statements=statements))
         if len({(one.table, one.what) for one in chosen}) == top:  # A problem may have steps of two kinds.
             break
-    return chosen, [f"--fix leaves out {listed(names)}. {why}." for why, names in passed_over.items()]
+    return chosen, [f"--fix leaves out {format_list(names)}. {why}." for why, names in passed_over.items()]
 
 
 def _miscounted(deployment: Deployment, table: str, partitions: Sequence[str]) -> list[str]:
@@ -150,14 +150,14 @@ def left_alone(problems: Sequence[Problem], top: int) -> list[str]:
     small = [one for one in problems if one.rule == "SMALL_FILES" and one.statements]
     lines = []
     if small:
-        lines += [f"--fix does not merge the small files of {listed(one.table for one in small)}.", *NOT_MERGED]
+        lines += [f"--fix does not merge the small files of {format_list(one.table for one in small)}.", *NOT_MERGED]
         lines += (f"  {statement};" for one in small[:top] for statement in one.statements)
     if len(small) > top:
         lines.append(f"These are the statements for {top} of {len(small)} tables (--top).")
     if stuck := [one.table for one in problems if one.rule == "NOT_COMPACTED" and not one.parts]:
-        lines.append(f"--fix leaves out {listed(stuck)}, which Hive cannot compact. --problems says why.")
+        lines.append(f"--fix leaves out {format_list(stuck)}, which Hive cannot compact. --problems says why.")
     if risky := dict.fromkeys(one.table for one in problems if one.by_hand):
-        lines.append(f"--fix does not analyze {listed(risky)}. {OLD_COUNTS}. Then run ANALYZE yourself.")
+        lines.append(f"--fix does not analyze {format_list(risky)}. {OLD_COUNTS}. Then run ANALYZE yourself.")
     if left := sum(one.rule not in FIXABLE for one in problems) - len(small):
         lines.append(f"--fix only compacts and analyzes: it leaves {plural(left, 'problem')} to the tables' owners")
     return lines
@@ -191,18 +191,18 @@ def targets(metastore: Metastore, problems: Iterable[Problem]) -> list[Target]:
 def outdated(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[str]]:
     """`Actor.outdated`. One step of each table tells its change. An ANALYZE looks for itself, when its turn comes."""
     found: dict[str, list[str]] = {
-        s.id: [] for s in steps if ANALYZE in s.acts and arguments_of(s, Analyzing).fingerprint
+        s.id: [] for s in steps if ANALYZE in s.acts and step_arguments(s, Analyzing).fingerprint
     }
-    compactions = ((s.id, arguments_of(s, chores.Compact)) for s in steps if chores.COMPACT in s.acts)
+    compactions = ((s.id, step_arguments(s, chores.Compact)) for s in steps if chores.COMPACT in s.acts)
     for (table, planned), id in {(args.table, args.fingerprint): id for id, args in compactions}.items():
         if changed := identity.change(deployment, table, planned):
             found[id] = [changed]
     return found
 
 
-def analyze(deployment: Deployment, step: Step, context: ActContext) -> None:
+def analyze(deployment: Deployment, step: Step, context: ActionContext) -> None:
     """A pause, or the end of the window, cancels the statement. Raises OperationFailed and Unreachable."""
-    args = arguments_of(step, Analyzing)
+    args = step_arguments(step, Analyzing)
     if changed := identity.change(deployment, args.table, args.fingerprint):
         # Many tables are made anew each night. They must not hold up the others.
         context.say(f"{changed}, so it is not analyzed")

@@ -11,7 +11,7 @@ from bdops.components.hive.tables import compaction, definition, deltas, iceberg
 from bdops.components.hive.tables.facts import Part, Table
 from bdops.components.hive.tables.paths import is_hdfs
 from bdops.core.shell import command
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 TINY_FROM_PARTITIONS, TINY_FROM_READ = 1000, 100
 """So many partitions a table must have, and so many must be read, before their small size is worth a word."""
@@ -81,7 +81,8 @@ def of_uncounted_columns(found: Sequence[problems.Problem]) -> Iterator[str]:
     """One note for all `no_column_statistics`, as a warehouse may have hundreds."""
     if found:
         yield (
-            f"Hive lacks current statistics of the columns of {listed((one.table for one in found), 3)}, so it guesses "
+            f"Hive lacks current statistics of the columns of "
+            f"{format_list((one.table for one in found), 3)}, so it guesses "
             "their joins. Other programs often write none. Nor does Hive's INSERT, if a column is a struct, an array "
             "or a map. For those that are joined, run this after each load: "
             + command("bdops hive tables", found[0].table, "--problems", "--column-statistics", "--fix")
@@ -92,7 +93,7 @@ def of_lost_comments(names: Sequence[str]) -> Iterator[str]:
     """One note for all tables with `lost_comments`: they share their cause."""
     if names:
         yield (
-            f"comments of {listed(names, 3)} are mostly question marks. Were those letters? Then they are lost. "
+            f"comments of {format_list(names, 3)} are mostly question marks. Were those letters? Then they are lost. "
             "Is the metastore's database MySQL? Hive makes its columns in latin1. Take a snapshot, and change the "
             "character set of COLUMNS_V2.COMMENT, TABLE_PARAMS.PARAM_VALUE and PARTITION_KEYS.PKEY_COMMENT to utf8mb4, "
             "with their types as they are. Else look at the client's charset. Then write these comments again"
@@ -100,7 +101,7 @@ def of_lost_comments(names: Sequence[str]) -> Iterator[str]:
 
 
 def _gone(table: Table, first: Part, *others: Part) -> str:
-    too = f" The same holds for {listed((part.name for part in others), 3)}." if others else ""
+    too = f" The same holds for {format_list((part.name for part in others), 3)}." if others else ""
     return (
         f"the folder of {f'{table.full_name} {first.name}'.strip()} is gone, or HiveServer2 cannot read it. Its "
         f"sizes are from the metastore alone, and queries may fail or find no rows.{too} Try `hdfs dfs -ls` on the "
@@ -120,7 +121,7 @@ def _locations(table: Table) -> Iterator[str]:
             "ALTER TABLE ... PARTITION ... SET LOCATION. That moves no file: move their own files there"
         )
         yield (
-            f"{listed(table.sharing, 3)} of {table.full_name} share files with another partition. A query over "
+            f"{format_list(table.sharing, 3)} of {table.full_name} share files with another partition. A query over "
             "them gets those rows several times, or under the wrong key. "
             "A DROP, TRUNCATE or overwrite of one can delete the files of all. "
             f"If that is not meant, {way}"
@@ -129,7 +130,8 @@ def _locations(table: Table) -> Iterator[str]:
         ask = f"does `SET {compaction.DIRECT_INSERT}` show true? Only then " * table.before_4
         name, location = next(iter(table.moved.items()))
         yield (
-            f"{ask}UPDATE, DELETE, MERGE and an INSERT with dynamic partitions can be lost in {listed(table.moved, 3)} "
+            f"{ask}UPDATE, DELETE, MERGE and an INSERT with dynamic partitions can be lost in "
+            f"{format_list(table.moved, 3)} "
             f"of {table.full_name}, without an error. Hive reads {name} in {location}, and writes these to "
             f"{table.usual_folder(name)}. If both addresses mean one folder, nothing is lost. Else run them after "
             f"`SET {compaction.DIRECT_INSERT}=false`, or write the rows to a new table. Then repeat the statements "
@@ -179,7 +181,8 @@ def _not_to_compact(table: Table) -> Iterator[str]:
 def _unnamed(table: Table) -> Iterator[str]:
     if names := [part.name for part in problems.unnamed(table)]:
         yield (
-            f"Hive does not know the number of rows in {listed(names, 3)} of {table.full_name}, and --fix cannot mend "
+            f"Hive does not know the number of rows in {format_list(names, 3)} of {table.full_name}, and "
+            f"--fix cannot mend "
             "that: ANALYZE casts the value in a PARTITION clause to the key's type, and then does not find them"
         )
 
@@ -224,16 +227,16 @@ def _old_columns(table: Table) -> Iterator[str]:
             f"the partition {name} of {table.full_name} has other columns than its table, "
             "as after an ALTER without CASCADE. "
         )
-        said += f"The same holds for {listed(others, 3)}. " if others else ""
+        said += f"The same holds for {format_list(others, 3)}. " if others else ""
         if list(own.items()) != list(table.columns.items())[: len(own)]:
             for column in [one for one in own if table.columns.get(one, own[one]) != own[one]][:1]:
                 said += f"{column} is {own[column]} there, and {table.columns[column]} in the table. "
             if compaction.cut_columns(table, Part(name=name)):
                 said += "The table's columns may not hold all its values: copy its files before you write it anew. "
             if gone := [one for one in own if one not in table.columns]:
-                said += f"Only the partition has {listed(gone, 3)}. "
+                said += f"Only the partition has {format_list(gone, 3)}. "
             if added := [one for one in table.columns if one not in own]:
-                said += f"Only the table has {listed(added, 3)}. "
+                said += f"Only the table has {format_list(added, 3)}. "
             yield (
                 f"{said}Others may differ too. If reading it fails, or gives NULLs or another column's values, "
                 "compare DESCRIBE of both with its files. Do so before any copy, which would keep the wrong values"
@@ -247,7 +250,7 @@ def _old_columns(table: Table) -> Iterator[str]:
             elif not statements.can_name(table, Part(name=name)):
                 add = f"{instead}. No ALTER can name this partition"
             yield (
-                f"{said}Hive may read {listed(new, 3)} there as NULL, also in rows that are written later. If its "
+                f"{said}Hive may read {format_list(new, 3)} there as NULL, also in rows that are written later. If its "
                 f"files have them, {add}"
             )
 
@@ -304,7 +307,8 @@ def _layout(table: Table) -> Iterator[str]:
         yield f"{name} has no files in {table.location}. Should it have some? Then check that path and its file system"
     if zoned := statements.zoned_columns(table):
         yield (
-            f"{name} has times with a zone, in {listed(zoned, 3)}. Hive 4.0.1 writes these as ORC and then cannot read "
+            f"{name} has times with a zone, in {format_list(zoned, 3)}. Hive 4.0.1 writes these as ORC and "
+            f"then cannot read "
             "the table, so bdops offers no copy. In your own, cast them to a string"
         )
     if "_hoodie_commit_time" in table.columns:

@@ -33,7 +33,7 @@ from bdops.components.hive.tables.sample import Sampled
 from bdops.core import result
 from bdops.core.model import Deployment
 from bdops.core.result import Column, Report
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 from bdops.errors import UsageError
 
 
@@ -193,15 +193,18 @@ def _row(table: Table) -> dict[str, Any]:
 def _report(found: Overview, table: result.Table, first: str = "") -> Report:
     partitions = sum(row["partitions"] or 0 for row in found.rows)
     said = [f"{first}{plural(len(found.rows), 'table')} with {plural(partitions, 'partition')}"]
-    said += (f"files of {listed(some)} were not checked: {read.cut_off(at)}" for at, some in found.cut_off.items())
+    said += (f"files of {format_list(some)} were not checked: {read.cut_off(at)}" for at, some in found.cut_off.items())
     if found.foreign:
-        said.append(f"not looked at, as bdops does not know their format or storage handler: {listed(found.foreign)}")
+        said.append(
+            f"not looked at, as bdops does not know their format or storage handler: {format_list(found.foreign)}"
+        )
     if found.only_counted:
         said.append(
-            f"statistics and folders were not checked, as Spark or Iceberg keeps them: {listed(found.only_counted)}"
+            f"statistics and folders were not checked, as Spark or Iceberg keeps them: "
+            f"{format_list(found.only_counted)}"
         )
     if found.doubted:
-        said.append(f"size not known: {listed(found.doubted)}")
+        said.append(f"size not known: {format_list(found.doubted)}")
     if found.partly_compared:
         said.append(
             f"in {plural(len(found.partly_compared), 'table')} not all partitions were compared with the "
@@ -209,12 +212,13 @@ def _report(found: Overview, table: result.Table, first: str = "") -> Report:
         )
     if found.partly_searched:
         said.append(
-            f"not all partitions of {listed(found.partly_searched)} were searched for copied deltas (the limits are "
+            f"not all partitions of {format_list(found.partly_searched)} were searched for copied deltas "
+            f"(the limits are "
             f"{read.MOST_MEASURED:,} partitions, {read.MOST_LISTED:,} files, {read.MOST_ABSENT} LOCATIONs of their own)"
         )
     if found.unlisted:
         said.append(
-            f"a folder of {listed(found.unlisted)} was not listed: it is missing, huge or oddly named, or Hive "
+            f"a folder of {format_list(found.unlisted)} was not listed: it is missing, huge or oddly named, or Hive "
             "may not read it, or refuses `dfs`. `hdfs dfs -du -h` shows what is in it, such as a left .hive-staging. "
             "Does its location name an old NameNode? See DESCRIBE FORMATTED"
         )
@@ -224,9 +228,9 @@ def _report(found: Overview, table: result.Table, first: str = "") -> Report:
         said.append("a sample has only the first rows: if a query fails, give its error to `bdops hive log`")
     if found.not_sampled:
         name, why = next(iter(found.not_sampled.items()))
-        said.append(f"rows of {listed(found.not_sampled)} were not read ({name}: {why})")
+        said.append(f"rows of {format_list(found.not_sampled)} were not read ({name}: {why})")
     if found.unread:
-        said.append(f"could not read {listed(found.unread)}: {next(iter(found.unread.values()))}")
+        said.append(f"could not read {format_list(found.unread)}: {next(iter(found.unread.values()))}")
     return Report(
         status="unknown" if found.unread or found.cut_off else "ok",
         summary="; ".join(said),

@@ -13,7 +13,7 @@ from bdops.components.hive.tables import compaction, statements
 from bdops.components.hive.tables.facts import COMPRESSION, COPY, NULL_PARTITION, Part, Table
 from bdops.components.hive.tables.paths import is_snapshot
 from bdops.core.shell import command
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 MIB = 1 << 20
 FILE_COST_BYTES = 4 * MIB
@@ -142,13 +142,15 @@ def with_reason(remedy: str, table: Table, keys: Sequence[str] | None = None) ->
     if why := statements.why_no_copy(table, table.keys if keys is None else keys):
         return f"{remedy} bdops prints no copy: {why}."
     if cased := statements.cased_columns(table):
-        remedy += f" The fields of {listed(cased, 3)} can get small letters in the copy, and so in what clients read."
+        remedy += (
+            f" The fields of {format_list(cased, 3)} can get small letters in the copy, and so in what clients read."
+        )
     if len(table.parts) < len(table.partitions):
         look = command("bdops hive tables", table.full_name, "--problems")
         return f"{remedy} The copy also reads partitions that bdops did not look at. Run `{look}` first."
     if table.partly_compared and table.table_options and table.format not in COMPRESSION:
         return (
-            f"{remedy} Does a partition have its own value for {listed(table.table_options, 3)}? Then a copy can "
+            f"{remedy} Does a partition have its own value for {format_list(table.table_options, 3)}? Then a copy can "
             "change its rows. bdops looked at only some partitions."
         )
     return remedy

@@ -17,7 +17,7 @@ from bdops.components.hive.tables.facts import (
 )
 from bdops.components.hive.tables.listing import Entry, Folder
 from bdops.components.hive.tables.paths import is_hdfs
-from bdops.core.log_text import shortened
+from bdops.core.log_text import shorten_line
 from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, Unreachable
 
@@ -253,7 +253,7 @@ def sampled(server: Server, table: Table) -> sample.Sampled:
             answer = server.execute(statements.first_rows(table, part, sample.ROWS), conf=_NO_JOB, deadline_s=SAMPLE_S)
         except StatementFailed as e:
             if e.code == "HIVE_STATEMENT_LATE" or any(words in e.message for words in _NOT_ALLOWED):
-                return sample.Sampled(notes, shortened(e.message.partition("\n")[0]))
+                return sample.Sampled(notes, shorten_line(e.message.partition("\n")[0]))
             return sample.Sampled([*notes, sample.failure(table, part, e.message)], failed=True)
         notes += sample.notes(table, part, answer.columns, answer.rows)
         if not sample.is_misread(table, part, answer.columns, answer.rows):

@@ -14,8 +14,8 @@ from bdops.components.hive.checks.verdicts import hint_for
 from bdops.components.hive.tables import statements
 from bdops.components.hive.tables.definition import PLAIN_SERDE, declare_anew
 from bdops.components.hive.tables.facts import COMPRESSION, NULL_PARTITION, Part, Storage, Table
-from bdops.core.log_text import shortened
-from bdops.core.units import listed, plural
+from bdops.core.log_text import shorten_line
+from bdops.core.units import format_list, plural
 
 ROWS = 100
 MOST_FILES = 5000
@@ -78,7 +78,7 @@ def failure(table: Table, part: Part, error: str) -> str:
     """The note for a SELECT that failed. What Hive's message quotes is left out: it may be a value."""
     error = _QUOTED.sub("...", error)
     of_json = _ODD_JSON if "json" in table.serde.lower() and "SerDeException" in error and "Json" not in error else None
-    said = (f"Hive cannot read {_name(table, part)}: {shortened(error).rstrip('.')}", of_json or hint_for(error))
+    said = (f"Hive cannot read {_name(table, part)}: {shorten_line(error).rstrip('.')}", of_json or hint_for(error))
     return ". ".join(filter(None, said)).replace("\n", " ")
 
 
@@ -125,7 +125,7 @@ def _misreadings(table: Table, part: Part, columns: Columns) -> list[str]:
         if storage.serde.endswith("RegexSerDe"):
             how = _WHY_NULL["regex"]
         how += ". If the files have NULL too, look at their writer: a cast that fails gives NULL and no error"
-        found.append(f"{listed(empty, 5)} read only as NULL. Do the files have values there? Then {how}")
+        found.append(f"{format_list(empty, 5)} read only as NULL. Do the files have values there? Then {how}")
     return found
 
 
@@ -151,13 +151,14 @@ def _name(table: Table, part: Part) -> str:
 def _of_strings(columns: Columns) -> Iterator[str]:
     if spelled := [name for name, values in columns.items() if any(one in _FOR_NULL for one in values)]:
         yield (
-            f"values of {listed(spelled, 3)} are a word for NULL, which IS NULL does not find. Mend their writer. "
+            f"values of {format_list(spelled, 3)} are a word for NULL, which IS NULL does not find. Mend their writer. "
             "In plain text, Hive takes just one such word: the SerDe's `serialization.null.format`. After a change of "
             r"that, strings with the old one, as Hive's own \N, are no longer NULL"
         )
     if broken := [name for name, values in columns.items() if any(isinstance(v, str) and "\n" in v for v in values)]:
         yield (
-            f"values of {listed(broken, 3)} have line breaks. That is sound here, and splits rows that are written as "
+            f"values of {format_list(broken, 3)} have line breaks. That is sound here, and splits rows "
+            f"that are written as "
             "text: into a table, or as a result unless `hive.query.result.fileformat` is SequenceFile"
         )
 
@@ -179,7 +180,8 @@ def _of_booleans(columns: Columns, table: Table, storage: Storage) -> Iterator[s
     flags = [name for name in empty if table.columns.get(name) == "boolean"]
     if flags and storage.serde == PLAIN_SERDE and not any(_of_text(columns, table, storage)):
         yield (
-            f"most values of {listed(flags, 3)} are NULL. Do the files have t, 1 or yes there? By default a boolean "
+            f"most values of {format_list(flags, 3)} are NULL. Do the files have t, 1 or yes there? By "
+            f"default a boolean "
             "takes only true and false. After `SET hive.lazysimple.extended_boolean_literal=true` it takes t, f, 1 and "
             "0. Read other words through a second external table with a STRING column: an ALTER can turn f into true"
         )
@@ -211,7 +213,7 @@ def _of_renamed(columns: Columns, storage: Storage) -> Iterator[str]:
 
 def _of_blanks(columns: Columns) -> Iterator[str]:
     if blank := [name for name, values in columns.items() if None not in values and values.count("") >= ROWS // 10]:
-        yield f"{listed(blank, 3)} often read as '' and never as NULL. If that means no value, IS NULL misses it"
+        yield f"{format_list(blank, 3)} often read as '' and never as NULL. If that means no value, IS NULL misses it"
 
 
 def _of_padding(columns: Columns, types: Mapping[str, str]) -> Iterator[str]:
@@ -225,7 +227,7 @@ def _of_padding(columns: Columns, types: Mapping[str, str]) -> Iterator[str]:
         name for name in columns if re.match("string|varchar", types.get(name, "")) and is_padded(columns[name])
     ]:
         yield (
-            f"values of {listed(names, 3)} are padded with blanks, so `=` and joins miss a value without them. "
+            f"values of {format_list(names, 3)} are padded with blanks, so `=` and joins miss a value without them. "
             "Put rtrim() on both sides"
         )
 
@@ -251,18 +253,21 @@ def _of_writers(columns: Columns, storage: Storage) -> Iterator[str]:
 
     if names := having(_JAVA_OBJECT):
         yield (
-            f"values of {listed(names, 3)} are names of Java objects. Their writer did not convert bytes or a large "
+            f"values of {format_list(names, 3)} are names of Java objects. Their writer did not convert "
+            f"bytes or a large "
             "object to text. Mend it, and load the rows again: the values are not in these files"
         )
     if storage.format in COMPRESSION and (names := having(".*\ufffd.*")):
         yield (
-            f"most values of {listed(names, 3)} have broken characters. Are they binary, or in another charset? hex() "
+            f"most values of {format_list(names, 3)} have broken characters. Are they binary, or in "
+            f"another charset? hex() "
             "shows it. If that has EFBFBD, their writer has lost the letters: give it the right charset "
             "(`-Dfile.encoding`), and load the rows again"
         )
     if storage.format in COMPRESSION and len(names := having('".*"')) > 1:
         yield (
-            f"values of {listed(names, 3)} are in quotes. Does their writer read quoted CSV as plain text? Then it "
+            f"values of {format_list(names, 3)} are in quotes. Does their writer read quoted CSV as plain "
+            f"text? Then it "
             "also splits values at the delimiter, and makes quoted numbers NULL. Mend it, and load the rows again"
         )
 
@@ -271,7 +276,8 @@ def _with_delimiter(columns: Columns) -> Iterator[str]:
     """Only for rows that look sound: a binary file has that byte too, and so has a line that was not split."""
     if split := [name for name, values in columns.items() if any(isinstance(v, str) and "\1" in v for v in values)]:
         yield (
-            rf"values of {listed(split, 3)} have the byte \001, Hive's default delimiter. Where they are written as "
+            rf"values of {format_list(split, 3)} have the byte \001, Hive's default delimiter. Where they "
+            rf"are written as "
             "text with it, the later columns move. Write ORC, or take the byte out by regexp_replace"
         )
 
@@ -310,7 +316,8 @@ def _of_text(columns: Columns, table: Table, storage: Storage) -> Iterator[str]:
         )
     elif is_csv and (quoted := [name for name, values in texts.items() if any(v.startswith('"') for v in values)]):
         yield (
-            f"values of {listed(quoted, 3)} begin with a quote. This SerDe keeps quotes, and splits at a delimiter "
+            f"values of {format_list(quoted, 3)} begin with a quote. This SerDe keeps quotes, and splits "
+            f"at a delimiter "
             f"between them. For quoted CSV, {declare_anew(table, ' with OpenCSVSerde')}. "
             "The new table reads all as strings"
             f"{', and needs the delimiter as `separatorChar`' * (storage.delimiter != ',')}. "
@@ -321,7 +328,8 @@ def _of_text(columns: Columns, table: Table, storage: Storage) -> Iterator[str]:
     bare = [name for name, values in texts.items() if "N" in values and max(map(len, values)) > 1]
     if bare and storage.is_quoted_csv:
         yield (
-            rf"values of {listed(bare, 3)} are a bare N. This SerDe has no NULL, and reads \N so. If that is what the "
+            rf"values of {format_list(bare, 3)} are a bare N. This SerDe has no NULL, and reads \N so. If "
+            rf"that is what the "
             "files have, write nullif(column, 'N') in a view"
         )
     if _has_halves(columns):

@@ -10,12 +10,12 @@ import typer
 from bdops.cli import rolling
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
-from bdops.cli.session import Session, session_of
+from bdops.cli.session import Session, get_session
 
 if TYPE_CHECKING:
     from bdops.core.model import Cluster, Deployment, Host, Instance
     from bdops.core.result import Report
-    from bdops.hosts.evidence import Evidence
+    from bdops.hosts.evidence import Diagnostics
     from bdops.hosts.fanout import HostResult
     from bdops.hosts.ssh import SshPool
 
@@ -91,26 +91,30 @@ def look(
     from concurrent.futures import ThreadPoolExecutor
 
     from bdops.cli import on_hosts
-    from bdops.hosts.evidence import gather
-    from bdops.hosts.fanout import Recipient
+    from bdops.hosts.evidence import collect_diagnostics
+    from bdops.hosts.fanout import FanOutTarget
     from bdops.inventory.selectors import select
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     by_host: dict[str, list[Instance]] = {}
     for instance in select(session.inventory(), selector, cluster=session.cluster):
         by_host.setdefault(f"{instance.cluster}/{instance.host.name}", []).append(instance)
-    targets = [Recipient(name, mine[0].host) for name, mine in by_host.items()]
+    targets = [FanOutTarget(name, mine[0].host) for name, mine in by_host.items()]
 
-    def work(pool: SshPool, target: Recipient) -> list[Evidence]:
+    def work(pool: SshPool, target: FanOutTarget) -> list[Diagnostics]:
         with ThreadPoolExecutor(4) as threads:
-            return list(threads.map(lambda i: gather(pool, i, lines=lines, stacks=not no_stacks), by_host[target.name]))
+            return list(
+                threads.map(
+                    lambda i: collect_diagnostics(pool, i, lines=lines, stacks=not no_stacks), by_host[target.name]
+                )
+            )
 
     results = on_hosts.run_on_hosts(session, [targets], work, parallel=16)
     on_hosts.tell_errors(results)
     session.show(_evidence_report(results))
 
 
-def _evidence_report(results: Sequence[HostResult[list[Evidence]]]) -> Report:
+def _evidence_report(results: Sequence[HostResult[list[Diagnostics]]]) -> Report:
     """A row for each instance, secrets hidden."""
     from bdops.core.redaction import redact_config
     from bdops.core.result import Column, Report, Table
@@ -136,28 +140,28 @@ def _maintain(
 ) -> None:
     from dataclasses import replace
 
-    from bdops.cli.changes import plan_for, run_planned
-    from bdops.cli.paused import went_on
-    from bdops.cli.site import opened_site
+    from bdops.cli.changes import build_plan, run_planned
+    from bdops.cli.paused import resume_if_paused
+    from bdops.cli.site import open_site
     from bdops.components.host.bystanders import bystanders
     from bdops.components.host.risks import require_no_secret
     from bdops.jobs.executor import Limits
     from bdops.jobs.maintenance import maintenance
     from bdops.registry import READ_ONLY
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     cluster, host = _one_host(session, name)
     deployments = [d for d in _on_host(cluster, host) if d.component not in READ_ONLY]
     components = [d.component for d in deployments] + (["host"] if argv else [])
     # A playbook has one rule for all of its hosts, and not all systems are on each.
     accepted = rolling.accepted_risks([*(d.component for d in cluster.deployments), "host"], risks)
     require_no_secret(argv, accepted)
-    with opened_site(session, cluster.name, components) as site:
+    with open_site(session, cluster.name, components) as site:
         there = [i.name for d in deployments for i in d.instances if i.host.name == host.name]
-        if not argv and went_on(session, site, command, there, Limits(accepted=accepted)):
+        if not argv and resume_if_paused(session, site, command, there, Limits(accepted=accepted)):
             return
-        parts = maintenance(site.actors, deployments, host.name, argv)
-        planned = plan_for(session, site, command, parts, {"accepted": accepted, "mode": "serial"})
+        parts = maintenance(site.drivers, deployments, host.name, argv)
+        planned = build_plan(session, site, command, parts, {"accepted": accepted, "mode": "serial"})
         if argv:
             everybody = [i for c in session.inventory().clusters for d in c.deployments for i in d.instances]
             told = (*bystanders(site.pool, host, there, everybody, accepted), *planned.plan.consequences)
@@ -168,20 +172,20 @@ def _maintain(
 
 
 def _engines(ctx: typer.Context, name: str, risks: Collection[str] | None, *, away: bool) -> None:
-    from bdops.cli.changes import plan_for, run_planned
-    from bdops.cli.site import opened_site
+    from bdops.cli.changes import build_plan, run_planned
+    from bdops.cli.site import open_site
     from bdops.jobs.executor import Limits
     from bdops.jobs.maintenance import starts, stops
     from bdops.registry import settings
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     cluster, host = _one_host(session, name)
     deployments = [d for d in _on_host(cluster, host) if settings(d.component).engine]
     accepted = rolling.accepted_risks([d.component for d in cluster.deployments], risks)
-    with opened_site(session, cluster.name, [d.component for d in deployments]) as site:
-        parts = (stops if away else starts)(site.actors, deployments, host.name)
+    with open_site(session, cluster.name, [d.component for d in deployments]) as site:
+        parts = (stops if away else starts)(site.drivers, deployments, host.name)
         command = f"host {'drain' if away else 'undrain'} {name}"
-        planned = plan_for(session, site, command, parts, {"accepted": accepted, "mode": "serial"})
+        planned = build_plan(session, site, command, parts, {"accepted": accepted, "mode": "serial"})
         run_planned(session, planned, site, Limits())
 
 
@@ -189,7 +193,7 @@ def _on_host(cluster: Cluster, host: Host) -> list[Deployment]:
     from bdops.jobs.maintenance import on_host
     from bdops.registry import component
 
-    return on_host(cluster, host.name, lambda name: component(name).stands_on)
+    return on_host(cluster, host.name, lambda name: component(name).depends_on)
 
 
 def _one_host(session: Session, name: str) -> tuple[Cluster, Host]:

@@ -22,7 +22,7 @@ from bdops.components.kafka.min_isr import effective_min_isr
 from bdops.components.kafka.state import KAFKAS_OWN, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, KafkaState
 from bdops.components.kafka.tool_commands import alter_topic, set_replication
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 SAFE_REPLICAS = 3
 UNCLEAN = "unclean.leader.election.enable"
@@ -139,7 +139,7 @@ def _judge_uneven_factor(state: KafkaState, limits: Limits) -> Verdict:
         # What most have; but nobody is advised to give up copies when there are three or fewer.
         wanted = max(max(counts, key=lambda n: (counts[n], n)), min(max(counts), SAFE_REPLICAS))
         other = [f"{name_of(topic, p)} has {len(p.replicas)}" for p in topic.partitions if len(p.replicas) != wanted]
-        detail = f"not all partitions have {plural(wanted, 'replica')}: {listed(other, 3)}"
+        detail = f"not all partitions have {plural(wanted, 'replica')}: {format_list(other, 3)}"
         findings.append(Finding(topic.name, Severity.WARNING, detail))
         hint = hint or _hint_of_uneven(topic.name, wanted, min(counts))
     total = len(state.topics or ())

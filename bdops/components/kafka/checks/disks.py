@@ -24,7 +24,7 @@ from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, LogDir, split_p
 from bdops.components.kafka.tool_commands import alter_topic
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.shell import command
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 
 K = TypeVar("K")
 
@@ -134,14 +134,16 @@ def _hint_of_full(state: KafkaState, full: LogDir, limit: Threshold) -> str | No
     others = [d for d in state.log_dirs or () if d.broker == full.broker and d is not full and not d.error]
     if leaving := sorted(full.replicas.keys() & {name for d in others for name in d.moving_in}):
         return (
-            f"{listed(leaving, 3)} is on its way to another directory of that broker, and Kafka deletes nothing of it "
+            f"{format_list(leaving, 3)} is on its way to another directory of that broker, and Kafka "
+            f"deletes nothing of it "
             "before it is there. KAFKA_REASSIGNMENT_STUCK says whether the copy stands still. A restart of that "
             "broker, after `bdops kafka can-stop`, lets the copy go on"
         )
     grown = overgrown(state, full)
     if _MUCH_OF_IT * sum(grown.values()) > size_bytes(full):
         return (
-            f"{listed(sorted(grown), 3)} {'is' if len(grown) == 1 else 'are'} far larger here than on other brokers: "
+            f"{format_list(sorted(grown), 3)} {'is' if len(grown) == 1 else 'are'} far larger here than on "
+            f"other brokers: "
             "this one does not clean it up, and a move only puts that off.\nSee KAFKA_RETENTION and KAFKA_COMPACTION. "
             "A restart of that broker, after `bdops kafka can-stop`, begins the cleaning anew"
         )

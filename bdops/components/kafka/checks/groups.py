@@ -22,7 +22,7 @@ from bdops.components.kafka.tool_commands import reset_offsets
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.indexes import per_state
 from bdops.core.shell import command
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 
 def rules_of(limits: Limits) -> Rules:
@@ -121,7 +121,7 @@ def _judge(condition: Condition, severity: Severity) -> Callable[[KafkaState, Li
 def _left(lags: Iterable[GroupLag]) -> str:
     """Topics that groups have left behind: no alarm, as most did so on purpose."""
     found = [f"{topic} ({g.group.name})" for g in lags for topic in g.left]
-    return f"; not consumed any more: {listed(found, 3)}" if found else ""
+    return f"; not consumed any more: {format_list(found, 3)}" if found else ""
 
 
 _COMMITS = frozenset({Condition.LAGGING, Condition.REWOUND})

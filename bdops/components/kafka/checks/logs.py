@@ -20,7 +20,7 @@ from bdops.components.kafka.checks.common import (
 from bdops.components.kafka.state import KAFKAS_OWN, OFFSETS_TOPIC, KafkaState, LargeLog, LogDir, split_partition
 from bdops.components.kafka.tool_commands import alter_topic
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 _METADATA_LOG = "__cluster_metadata-0"
 """Of KRaft: it is nobody's topic."""
@@ -297,7 +297,8 @@ def _judge_left(state: KafkaState, limits: Limits) -> Verdict | None:
             gone |= {topic for name in logs if (topic := split_partition(name)[0]) not in topics}
             largest = sorted(logs, key=lambda name: -logs[name])
             detail = (
-                f"{format_size(size)} in {plural(len(logs), 'log')} that it is to have no copy of: {listed(largest, 3)}"
+                f"{format_size(size)} in {plural(len(logs), 'log')} that it is to have no copy of: "
+                f"{format_list(largest, 3)}"
             )
             findings.append(Finding(f"broker {short(broker, names)}", severity, detail, named((broker,), names)))
     summary = (
@@ -350,7 +351,8 @@ def _hint_of_deleted(state: KafkaState, topics: set[str]) -> str | None:
     if not topics or not down:
         return None
     return (
-        f"was {listed(sorted(topics), 3)} deleted? With ZooKeeper that ends only when all brokers with a copy are up. "
+        f"was {format_list(sorted(topics), 3)} deleted? With ZooKeeper that ends only when all brokers "
+        f"with a copy are up. "
         f"Start {by_name(down, instance_names(state))}. Delete no znodes, nor logs: they may be the only copies"
     )
 

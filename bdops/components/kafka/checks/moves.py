@@ -19,7 +19,7 @@ from bdops.components.kafka.checks.common import (
 from bdops.components.kafka.checks.disks import used_percent
 from bdops.components.kafka.state import KafkaState, within_broker
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 ALTER_DIRS_RATE = "replica.alter.log.dirs.io.max.bytes.per.second"
 BROKER_THROTTLES = ("leader.replication.throttled.rate", "follower.replication.throttled.rate", ALTER_DIRS_RATE)
@@ -217,7 +217,8 @@ def _hint_of_stuck(state: KafkaState, stuck: Collection[str]) -> str | None:
     )
     if rates:
         return (
-            f"a throttle is set ({listed(rates, 2)}). Below the rate at which records are written a move never ends. "
+            f"a throttle is set ({format_list(rates, 2)}). Below the rate at which records are written a "
+            f"move never ends. "
             "Run `kafka-reassign-partitions.sh --execute` again with the same file and a higher --throttle (from Kafka "
             "2.6 on with --additional); for a job of bdops: `bdops jobs throttle`"
         )
@@ -246,7 +247,7 @@ def _hint_of_stuck_between_dirs(state: KafkaState, stuck: Collection[str]) -> st
         return None
     brokers = by_name(sorted({d.broker for d in into}), instance_names(state))
     if full := sorted({d.path for d in into if (used_percent(d) or 0) > _FULL_PERCENT}):
-        return f"{listed(full, 3)} of {brokers} is full: give it room"
+        return f"{format_list(full, 3)} of {brokers} is full: give it room"
     return (
         f"look for ReplicaAlterLogDirsThread in the log of {brokers}, and whether {ALTER_DIRS_RATE} is set too low. "
         "A restart, after `bdops kafka can-stop`, lets these copies go on. Nothing is lost: the old ones are in use"
@@ -263,7 +264,8 @@ def _judge_reassignments(state: KafkaState, limits: Limits) -> Verdict:
     in_flight = f"{plural(total, 'reassignment')} in flight" if total else "no reassignment in flight"
     lost = sorted(without_way_back(state) & {f.object for f in stuck})
     hint = (
-        f"start the broker that is named, and do not cancel the move of {listed(lost, 3)}: no old replica is in sync, "
+        f"start the broker that is named, and do not cancel the move of {format_list(lost, 3)}: no old "
+        f"replica is in sync, "
         "only new ones have the data"
     )
     gone = "the move of a deleted topic ends when another controller takes over: restart the active one"

@@ -13,7 +13,7 @@ from bdops.components.kafka.checks.common import (
 from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, Partition
 from bdops.core.indexes import per_state
 from bdops.core.shell import command
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 LOOKED_AT = 20
 """So many partitions of a broker that is gone tell whether another one has its data."""
@@ -67,12 +67,12 @@ def hint_of_new(state: KafkaState, gone: set[int], names: dict[int, str]) -> str
     if not new:
         return None
     hint = (
-        f"gone: broker {listed(map(str, sorted(gone)))}; new: {shorts(sorted(new), names)}. Is it the same server "
+        f"gone: broker {format_list(map(str, sorted(gone)))}; new: {shorts(sorted(new), names)}. Is it the same server "
         "under a new number? Find its old `log.dirs` (`meta.properties` there has the number), and start it with them "
         "and its old `broker.id` or `node.id`"
     )
     if used := sorted(new & {b for _, p in state.partitions() for b in p.replicas}):
-        hint += f". What broker {listed(map(str, used))} has got since is offline then: copy it first"
+        hint += f". What broker {format_list(map(str, used))} has got since is offline then: copy it first"
     return hint
 
 

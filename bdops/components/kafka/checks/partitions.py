@@ -30,7 +30,7 @@ from bdops.components.kafka.tool_commands import alter_topic
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.core.indexes import per_state
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 
 def _count(state: KafkaState) -> int:
@@ -220,7 +220,7 @@ def hint_of_failed_disks(state: KafkaState) -> str | None:
     count = len({name for partitions in found.values() for name in partitions})
     return (
         f"keep the data of the failed disk on broker {shorts(sorted(found), names)}: it has the only good copy of "
-        f"{listed(next(iter(found.values())), 2) if len(found) == 1 else plural(count, 'partition')}. Repair that "
+        f"{format_list(next(iter(found.values())), 2) if len(found) == 1 else plural(count, 'partition')}. Repair that "
         "disk, or copy what can be read to a new one; then restart the broker. An empty disk loses those records"
         f"{last_resort(state, found)}"
     )

@@ -11,12 +11,12 @@ from bdops.components.kafka.checks.last_copies import hint_of_last_copies
 from bdops.components.kafka.checks.numbers import at_addresses, hint_of_numbers
 from bdops.components.kafka.checks.partitions import hint_of_needed
 from bdops.components.kafka.checks.versions import split_by_kraft
-from bdops.components.kafka.log_lines import MESSAGES
+from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.state import ExpectedServer, KafkaState
 from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
-from bdops.core.log_check import hint_by_logs, log_check
+from bdops.core.log_check import hint_from_logs, log_check
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import Unreachable
 
 
@@ -37,7 +37,7 @@ def _judge_unreachable(state: KafkaState, limits: Limits) -> Verdict:
     )
     good = len(servers) - len(findings)
     silent = {s.name for s in servers if s.error}
-    by_logs = hint_by_logs(state.logs, MESSAGES, silent)
+    by_logs = hint_from_logs(state.logs, LOG_RULES, silent)
     last_copies = hint_of_last_copies(state, [b for b, name in instance_names(state).items() if name in silent])
     return Verdict(
         f"{good} of {plural(len(servers), 'server')} answer",
@@ -109,7 +109,7 @@ def _judge_missing(state: KafkaState, limits: Limits) -> Verdict:
 def _decommissioned_note(state: KafkaState) -> str:
     if not state.decommissioned:
         return ""
-    return f"; decommissioned and still in the inventory: {listed(state.decommissioned, 3)}"
+    return f"; decommissioned and still in the inventory: {format_list(state.decommissioned, 3)}"
 
 
 _HINT_OF_START = (
@@ -199,7 +199,7 @@ CHECKS: tuple[Check[KafkaState], ...] = (
     Check(
         "KAFKA_SERVER_UNREACHABLE", _judge_unreachable, needs=("servers",), uses=("logs", "quorum", "brokers", "topics")
     ),
-    log_check("KAFKA_SERVER_LOG", MESSAGES),
+    log_check("KAFKA_SERVER_LOG", LOG_RULES),
     Check("KAFKA_BROKER_MISSING", _judge_missing, needs=("brokers", "expected"), uses=("quorum", "servers", "topics")),
     Check("KAFKA_BROKER_FENCED", _judge_fenced, needs=("brokers",), uses=("quorum", "topics")),
     Check("KAFKA_BROKER_UNKNOWN", _judge_unknown, needs=("brokers", "expected")),

@@ -11,7 +11,7 @@ from bdops.components.kafka.state import KafkaState, Server
 from bdops.components.kafka.versions import PROTOCOL, order, protocol_of, release_of_level
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.shell import command, quote
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 _DAY_S = 86400
 _LATE_SHARE = 0.25
@@ -89,7 +89,7 @@ def _judge_upgrade(state: KafkaState, limits: Limits) -> Verdict | None:
             Finding(name, Severity.CRITICAL, "follows controllers that do not know the brokers with ZooKeeper", (name,))
             for name in apart
         )
-        hint = _HINT_OF_SPLIT.format(them=listed((name.rsplit("/", 1)[-1] for name in apart), 3))
+        hint = _HINT_OF_SPLIT.format(them=format_list((name.rsplit("/", 1)[-1] for name in apart), 3))
         return Verdict("two clusters: one with ZooKeeper, and one with KRaft", findings, hint=hint)
     if behind and len(behind) < len(servers):
         findings = tuple(
@@ -120,7 +120,8 @@ def _held_up(state: KafkaState) -> str | None:
     if not out:
         return None
     return (
-        f"restart no other server yet. First these must be back: {listed(map(short, out), 4)} ({view.why(out[0])}). "
+        f"restart no other server yet. First these must be back: {format_list(map(short, out), 4)} "
+        f"({view.why(out[0])}). "
         f"If that lasts, `{command('bdops logs', out[0])}` says why: the next server may fail in the same way"
     )
 
@@ -131,7 +132,7 @@ def _hint_of_gone(state: KafkaState) -> str | None:
     if not gone:
         return None
     return (
-        f"is broker {listed(map(str, gone), 4)} gone for good? Then "
+        f"is broker {format_list(map(str, gone), 4)} gone for good? Then "
         f"`{command('bdops kafka decommission', gone[0])}` first. While "
         "it is registered with the old version, Kafka refuses the new level"
     )

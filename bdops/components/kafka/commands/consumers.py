@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from bdops.cli.options import SelectorArgument, parse_time
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.core.shell import command
 from bdops.errors import UsageError
 
@@ -31,7 +31,7 @@ def register(app: App) -> None:
         """
         from bdops.components.kafka.consumers.members import members as found
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         session.show(found(session.deployment("kafka", None), group, session.timeout_s))
 
     @app.command(reads=True)
@@ -54,7 +54,7 @@ def register(app: App) -> None:
         from bdops.components.kafka import lists
         from bdops.components.kafka.consumers import watch
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         session.selections("kafka", None)  # an inventory without Kafka, or a wrong -c, has its own error
         try:
             session.selections("kafka", selector)

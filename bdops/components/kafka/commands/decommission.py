@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.components.kafka.commands.options import CARRIED_OUT, takes
 from bdops.components.kafka.commands.rebalance import plan
 
@@ -44,4 +44,4 @@ def register(app: App) -> None:
 
             return (decommission_target(cluster, broker, rank=len(first) + 1, why_no_service=why),)
 
-        plan(session_of(ctx), replace(asked, drain=(broker,)), last)
+        plan(get_session(ctx), replace(asked, drain=(broker,)), last)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from bdops.cli.rolling import accepted_risks, carry_out
+from bdops.cli.rolling import accepted_risks, plan_and_run
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
@@ -39,14 +39,14 @@ def carry_out_at_a_loss(
     deployment = session.deployment("kafka", None)
     options = {"accepted": accepted_risks(["kafka"], risks)}
 
-    def targets(actor: Any, state: Any, names: Collection[str]) -> Sequence[Target]:
-        return plan(deployment, actor.cluster(state))
+    def targets(driver: Any, state: Any, names: Collection[str]) -> Sequence[Target]:
+        return plan(deployment, driver.cluster(state))
 
     def ask() -> None:
         kind, name = ("topic", *topics) if len(topics) == 1 else ("cluster", deployment.cluster)
         confirm_by_name(session, f"{loss}\nThis cannot be undone.", kind, name)
 
-    carry_out(
+    plan_and_run(
         session,
         "kafka",
         None,

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from bdops.cli.rolling import AcceptRisk
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.components.kafka.commands.losing import Partitions, carry_out_at_a_loss, topics_of
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 if TYPE_CHECKING:
     from bdops.cli.application import App
@@ -35,10 +35,10 @@ def register(leaders: App) -> None:
         from bdops.components.kafka.lost.elect import plan_stale
 
         carry_out_at_a_loss(
-            session_of(ctx),
+            get_session(ctx),
             lambda deployment, cluster: plan_stale(deployment, cluster, partitions, broker),
             topics=topics_of(partitions),
-            loss=f"The newest records of {listed(partitions)} will be lost, as the plan says.",
+            loss=f"The newest records of {format_list(partitions)} will be lost, as the plan says.",
             risks=accept_risk,
         )
 
@@ -51,9 +51,9 @@ def register(leaders: App) -> None:
         from bdops.components.kafka.lost.elect import plan_empty
 
         carry_out_at_a_loss(
-            session_of(ctx),
+            get_session(ctx),
             lambda deployment, cluster: plan_empty(deployment, cluster, partitions),
             topics=topics_of(partitions),
-            loss=f"All records of {listed(partitions)} will be lost.",
+            loss=f"All records of {format_list(partitions)} will be lost.",
             risks=accept_risk,
         )

@@ -10,7 +10,7 @@ import typer
 from bdops.cli.application import App
 from bdops.cli.component import component_app
 from bdops.cli.options import SelectorArgument, StateOption
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.components.kafka.commands import (
     consumers,
     decommission,
@@ -25,7 +25,7 @@ from bdops.components.kafka.commands.topics import TopicOption, UnderReplicated
 
 if TYPE_CHECKING:
     from bdops.components.kafka.standing import KafkaView
-    from bdops.core.actor import Actor
+    from bdops.core.actor import Driver
     from bdops.core.plan import Target
 
 app = component_app("kafka")
@@ -69,7 +69,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.kafka import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.status(session.state("kafka", selector, state, lists.STATUS_READINGS)))
 
 
@@ -104,7 +104,7 @@ def partitions(
         "off_preferred": off_preferred,
         "reassigning": reassigning,
     }
-    session = session_of(ctx)
+    session = get_session(ctx)
     found = session.state("kafka", selector, state, lists.PARTITION_READINGS)
     session.show(lists.partitions(found, wanted=[name for name, on in asked.items() if on], topic=topic))
 
@@ -124,7 +124,7 @@ def groups(
     """
     from bdops.components.kafka import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     found = session.state("kafka", selector, state, lists.GROUP_READINGS)
     session.show(lists.groups(found, lagging=lagging, group=group, each_partition=each_partition))
 
@@ -144,7 +144,7 @@ def log_dirs(
     """
     from bdops.components.kafka import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.log_dirs(session.state("kafka", selector, state, lists.LOG_DIR_READINGS), offline=offline))
 
 
@@ -182,12 +182,12 @@ def _change(
     targets: Callable[[KafkaView, Collection[str]], tuple[Target, ...]],
 ) -> None:
     """Carry out what `targets` makes of the cluster as it is now."""
-    from bdops.cli.rolling import carry_out
+    from bdops.cli.rolling import plan_and_run
 
-    def of_state(actor: Actor[Any], state: Any, names: Collection[str]) -> tuple[Target, ...]:
+    def of_state(driver: Driver[Any], state: Any, names: Collection[str]) -> tuple[Target, ...]:
         from bdops.components.kafka.actor import KafkaActor
 
-        assert isinstance(actor, KafkaActor)
-        return targets(actor.cluster(state), names)
+        assert isinstance(driver, KafkaActor)
+        return targets(driver.cluster(state), names)
 
-    carry_out(session_of(ctx), "kafka", selector, of_state, command=command)
+    plan_and_run(get_session(ctx), "kafka", selector, of_state, command=command)

@@ -21,8 +21,8 @@ def carry_out_moves(
     session: Session, found: PlanFigures, asked: Asked, accepted: tuple[str, ...] = (), last: Last | None = None
 ) -> None:
     """Ask, then move what was planned, as a job. Raises what a job raises."""
-    from bdops.cli.rolling import carry_out
-    from bdops.cli.site import opened_site
+    from bdops.cli.rolling import plan_and_run
+    from bdops.cli.site import open_site
     from bdops.components.kafka.reassign.planned import drained_by, moves_of
     from bdops.components.kafka.reassign.targets import MoveLimits, move_targets
 
@@ -30,25 +30,27 @@ def carry_out_moves(
     limits = MoveLimits(
         throttle=asked.throttle, slots=asked.slots, one_at_a_time=asked.one_at_a_time, watermark=asked.watermark
     )
-    with opened_site(session, session.selection("kafka", None).deployment.cluster, ["kafka"]) as site:
+    with open_site(session, session.selection("kafka", None).deployment.cluster, ["kafka"]) as site:
 
-        def targets(actor: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
-            cluster = actor.cluster(state)
+        def targets(driver: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
+            cluster = driver.cluster(state)
             first = move_targets(state.cluster, moves, limits, [n for n, b in cluster.numbers.items() if b in drained])
             return (*first, *last(cluster, first, site)) if last else first
 
-        carry_out(session, "kafka", None, targets, command=session.command, options={"accepted": accepted}, site=site)
+        plan_and_run(
+            session, "kafka", None, targets, command=session.command, options={"accepted": accepted}, site=site
+        )
 
 
 def carry_out_disks(session: Session, found: DisksPlan, asked: Asked) -> None:
     """Ask, then move replicas between the log directories of their brokers, as a job. Raises what a job raises."""
-    from bdops.cli.rolling import carry_out
+    from bdops.cli.rolling import plan_and_run
     from bdops.components.kafka.reassign.dirs import dir_targets
     from bdops.components.kafka.reassign.planned import dir_moves_of
 
     moves = dir_moves_of(found)
 
-    def targets(actor: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
+    def targets(driver: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
         return dir_targets(state.cluster, moves, throttle=asked.throttle, slots=asked.slots)
 
-    carry_out(session, "kafka", None, targets, command=session.command)
+    plan_and_run(session, "kafka", None, targets, command=session.command)

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks, carry_out
-from bdops.cli.session import session_of
+from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks, plan_and_run
+from bdops.cli.session import get_session
 
 if TYPE_CHECKING:
     from bdops.cli.application import App
@@ -50,14 +50,14 @@ def register(app: App) -> None:
         from bdops.components.kafka.offsets.ask import plan_reset
         from bdops.components.kafka.offsets.plan import Place
 
-        session, place = session_of(ctx), Place.parse(to, datetime.now(UTC))
+        session, place = get_session(ctx), Place.parse(to, datetime.now(UTC))
         deployment = session.deployment("kafka", None)
 
-        def targets(actor: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
+        def targets(driver: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
             return plan_reset(deployment, group, place, topic or ())
 
         options = {"accepted": accepted_risks(["kafka"], accept_risk)}
-        carry_out(
+        plan_and_run(
             session,
             "kafka",
             None,
@@ -88,14 +88,14 @@ def register(app: App) -> None:
         """
         from bdops.components.kafka.offsets.delete import plan_deletion
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         deployment = session.deployment("kafka", None)
 
-        def targets(actor: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
+        def targets(driver: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
             return plan_deletion(deployment, group, topic or ())
 
         options = {"accepted": accepted_risks(["kafka"], accept_risk)}
-        carry_out(
+        plan_and_run(
             session,
             "kafka",
             None,

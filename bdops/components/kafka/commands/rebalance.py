@@ -14,7 +14,7 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.rolling import accepted_risks
-from bdops.cli.session import Session, session_of
+from bdops.cli.session import Session, get_session
 from bdops.components.kafka.commands.moves import Last, carry_out_disks, carry_out_moves
 from bdops.components.kafka.commands.options import DISKS, EVEN, LEADERS, MOVES, takes
 
@@ -39,7 +39,7 @@ def register(app: App, leaders_app: App) -> None:
 
         Example: bdops kafka rebalance --balance bytes --tolerance 5% --max-move 500GB --plan-out plan.json --dry-run
         """
-        plan(session_of(ctx), asked)
+        plan(get_session(ctx), asked)
 
     @app.command()
     @takes(MOVES | EVEN | {"to"})
@@ -48,7 +48,7 @@ def register(app: App, leaders_app: App) -> None:
 
         Example: bdops kafka drain 7 --state now.json --plan-out plan.json
         """
-        plan(session_of(ctx), replace(asked, drain=broker))
+        plan(get_session(ctx), replace(asked, drain=broker))
 
     @app.command()
     @takes(MOVES | EVEN)
@@ -59,7 +59,7 @@ def register(app: App, leaders_app: App) -> None:
 
         Example: bdops kafka add 21-25 --state now.json --racks racks.yaml
         """
-        plan(session_of(ctx), replace(asked, add=broker))
+        plan(get_session(ctx), replace(asked, add=broker))
 
     @app.command("set-replication")
     @takes(MOVES | {"to"})
@@ -75,7 +75,7 @@ def register(app: App, leaders_app: App) -> None:
 
         Example: bdops kafka set-replication 3 --topic 'orders*' --state now.json
         """
-        plan(session_of(ctx), replace(asked, factor=factor, topic=topic))
+        plan(get_session(ctx), replace(asked, factor=factor, topic=topic))
 
     @leaders_app.command("balance")
     @takes(LEADERS)
@@ -84,7 +84,7 @@ def register(app: App, leaders_app: App) -> None:
 
         Example: bdops kafka leaders balance --tolerance 10% --state now.json
         """
-        plan(session_of(ctx), replace(asked, balance=("leaders",), leaders_only=True))
+        plan(get_session(ctx), replace(asked, balance=("leaders",), leaders_only=True))
 
     @app.command()
     @takes(DISKS)
@@ -96,16 +96,16 @@ def register(app: App, leaders_app: App) -> None:
 
         Example: bdops kafka disks --tolerance 5% --state now.json
         """
-        from bdops.cli.review import offer
+        from bdops.cli.review import present_plan
         from bdops.components.kafka.planner.disks import propose_disks
         from bdops.components.kafka.planner.report import disks_report
         from bdops.components.kafka.planner.request import request_of
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         asked = replace(asked, balance=("bytes",))
         loaded = layout(session, asked)
         found = propose_disks(loaded.layout, request_of(loaded, asked), loaded.cordoned_dirs)
-        offer(
+        present_plan(
             session,
             disks_report(found, rate_bytes_per_s=asked.rate, warnings=loaded.warnings),
             partial(carry_out_disks, session, found, asked) if found.moves and not asked.state else None,
@@ -126,7 +126,7 @@ def register(app: App, leaders_app: App) -> None:
         from bdops.components.kafka.planner.explain import explain as explained
         from bdops.components.kafka.planner.plan_file import read_plan
 
-        session_of(ctx).show(explained(read_plan(file), partition))
+        get_session(ctx).show(explained(read_plan(file), partition))
 
 
 def layout(session: Session, asked: Asked) -> Loaded:
@@ -142,7 +142,7 @@ def plan(session: Session, asked: Asked, last: Last | None = None) -> None:
 
     `last` makes targets that come after the moves, and are carried out where nothing has to move as well.
     """
-    from bdops.cli.review import offer
+    from bdops.cli.review import present_plan
     from bdops.components.kafka.planner.plan_file import write_files
     from bdops.components.kafka.planner.report import even_enough_report, plan_report
     from bdops.components.kafka.planner.request import imbalance_of, planned
@@ -166,7 +166,7 @@ def plan(session: Session, asked: Asked, last: Last | None = None) -> None:
         for words in paused_jobs(found.layout.cluster):
             session.say(f"paused job {words}")
     to_do = len(found.change.rows) > 0 or last is not None
-    offer(
+    present_plan(
         session,
         plan_report(
             found,

@@ -10,7 +10,7 @@ import typer
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
 from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.cli.snapshots import (
     AllByDefault,
     Destination,
@@ -51,14 +51,14 @@ def register(app: App) -> None:
         No secret is in it. Example: bdops kafka snapshot create --destination /backup/kafka
         """
         from bdops.components.kafka.snapshots import planning
-        from bdops.snapshots.folder import checked_name
+        from bdops.snapshots.folder import validate_name
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         snapshots = Snapshots(session, "kafka", selector, destination)
         deployment, asked = snapshots.deployment, snapshots.occasion()
         if not destination and not deployment.settings.snapshot_dir:
             session.say("note: it goes to a folder of this machine alone; `snapshot_dir` may name a shared one")
-        id = checked_name(name or asked.dated(deployment.cluster))
+        id = validate_name(name or asked.dated(deployment.cluster))
         snapshots.change(
             "create",
             lambda vault: planning.create(
@@ -88,10 +88,10 @@ def register(app: App) -> None:
         """
         from bdops.components.kafka.snapshots.difference import DRIFT_PARTS, report
         from bdops.components.kafka.snapshots.planning import pair
-        from bdops.snapshots.planning import parts_of
+        from bdops.snapshots.planning import select_parts
 
-        parts = parts_of(part, (*DRIFT_PARTS, "groups"), DRIFT_PARTS)
-        session = session_of(ctx)
+        parts = select_parts(part, (*DRIFT_PARTS, "groups"), DRIFT_PARTS)
+        session = get_session(ctx)
         with Snapshots(session, "kafka", None, destination).opened() as vault:
             old, new = pair(vault, before, after)
         show_difference(session, report(old, new, parts, topic), detailed_exitcode=detailed_exitcode)
@@ -134,7 +134,7 @@ def register(app: App) -> None:
         from bdops.components.kafka.snapshots import planning
 
         wish = planning.wish_of(part, topic, offsets, delete or ())
-        snapshots = Snapshots(session_of(ctx), "kafka", selector, destination)
+        snapshots = Snapshots(get_session(ctx), "kafka", selector, destination)
         snapshots.change(
             "restore",
             lambda vault: planning.restore(vault, snapshot, wish, snapshots.occasion()),
@@ -154,11 +154,11 @@ def register(app: App) -> None:
 
         Example: bdops kafka snapshot drill
         """
-        from bdops.cli.throwaway import server_for
+        from bdops.cli.throwaway import temp_server_factory
         from bdops.components.kafka.snapshots import planning
 
-        snapshots = Snapshots(session_of(ctx), "kafka", selector, destination)
-        server, now = server_for("kafka", snapshots.deployment.settings.kafka_home), datetime.now(UTC)
+        snapshots = Snapshots(get_session(ctx), "kafka", selector, destination)
+        server, now = temp_server_factory("kafka", snapshots.deployment.settings.kafka_home), datetime.now(UTC)
         snapshots.change("drill", lambda vault: planning.drill(vault, snapshot, topic, now, server))
 
     @verbs.command(reads=True)
@@ -174,4 +174,4 @@ def register(app: App) -> None:
         """
         from bdops.components.kafka.snapshots.planning import verified
 
-        Snapshots(session_of(ctx), "kafka", selector, destination).show(lambda vault: verified(vault, snapshot))
+        Snapshots(get_session(ctx), "kafka", selector, destination).show(lambda vault: verified(vault, snapshot))

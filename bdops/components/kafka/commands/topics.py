@@ -11,9 +11,9 @@ import typer
 from bdops.cli.application import App, OwnCommandGroup
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.rolling import AcceptRisk, DetailedExitcode
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.components.kafka.commands.losing import carry_out_at_a_loss
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import ConfigError, ConfigErrors, ExitCode, UsageError
 
 if TYPE_CHECKING:
@@ -48,7 +48,7 @@ def topics(
     """
     from bdops.components.kafka import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     found = session.state("kafka", selector, state, lists.PARTITION_READINGS)
     session.show(lists.topics(found, under_replicated_only=under_replicated, by_size=by_size, topic=topic))
 
@@ -63,7 +63,7 @@ def export(ctx: typer.Context, topic: TopicOption = None) -> None:
     from bdops.components.kafka.topics.read import exported
     from bdops.core.result import Column, Report, Table
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     found = exported(session.deployment("kafka", None), topic, session.timeout_s)
     if session.output in ("table", "yaml"):
         sys.stdout.write(as_text(found))
@@ -88,7 +88,7 @@ def diff(
     """
     from bdops.components.kafka.topics import read
 
-    session, wanted = session_of(ctx), _loaded(file, file_option)
+    session, wanted = get_session(ctx), _loaded(file, file_option)
     report = read.diff(session.deployment("kafka", None), wanted, session.timeout_s, whole=whole)
     session.show(report)
     if detailed_exitcode and report.status == "warning":
@@ -113,12 +113,12 @@ def apply(
     """
     from bdops.components.kafka.topics.apply import plan_apply
 
-    session, wanted, doomed = session_of(ctx), _loaded(file, file_option), sorted(set(delete or ()))
+    session, wanted, doomed = get_session(ctx), _loaded(file, file_option), sorted(set(delete or ()))
     carry_out_at_a_loss(
         session,
         lambda deployment, _: plan_apply(deployment, wanted, doomed, session.say),
         topics=doomed,
-        loss=f"This deletes {listed(doomed)}, with all records.",
+        loss=f"This deletes {format_list(doomed)}, with all records.",
         risks=accept_risk,
         detailed_exitcode=detailed_exitcode,
     )

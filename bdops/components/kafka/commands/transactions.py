@@ -9,10 +9,10 @@ import typer
 from bdops.cli.application import App, OwnCommandGroup
 from bdops.cli.options import SelectorArgument
 from bdops.cli.rolling import AcceptRisk
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.components.kafka.commands.losing import Partitions, carry_out_at_a_loss, topics_of
 from bdops.components.kafka.commands.topics import TopicOption
-from bdops.core.units import listed
+from bdops.core.units import format_list
 
 app = App(cls=OwnCommandGroup, help="Open transactions: find those that hang, and abort them.")
 
@@ -27,7 +27,7 @@ def transactions(ctx: typer.Context, selector: SelectorArgument = None, topic: T
     """
     from bdops.components.kafka.transactions.abort import transactions as found
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(found(session.deployment("kafka", selector), topic, session.timeout_s))
 
 
@@ -47,9 +47,9 @@ def abort(
     from bdops.components.kafka.transactions.abort import plan_abort
 
     carry_out_at_a_loss(
-        session_of(ctx),
+        get_session(ctx),
         lambda deployment, _: plan_abort(deployment, partitions, producer),
         topics=topics_of(partitions),
-        loss=f"What these transactions wrote to {listed(partitions)} will be lost to read_committed consumers.",
+        loss=f"What these transactions wrote to {format_list(partitions)} will be lost to read_committed consumers.",
         risks=accept_risk,
     )

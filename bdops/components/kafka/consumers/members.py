@@ -16,7 +16,7 @@ from bdops.components.kafka.snapshots.read import opened_brokers
 from bdops.components.kafka.state import by_topic, partition_name, split_partition
 from bdops.core.result import Column, Report, Table
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import StateUnknown
 
 if TYPE_CHECKING:
@@ -93,7 +93,10 @@ def _why_idle(member: Member, found: Sequence[Member], now: Now) -> str:
         return "their topics are not told, or are a pattern: it may match nothing, or too few partitions for all"
     wanted = set(member.topics)
     if not wanted & now.topics.keys():
-        return f"there is no topic {listed(sorted(wanted), 3)} that this login sees: look at the name, and at the ACLs"
+        return (
+            f"there is no topic {format_list(sorted(wanted), 3)} that this login sees: look at the name, and "
+            f"at the ACLs"
+        )
     theirs = [[p for p in m.partitions or () if split_partition(p)[0] in wanted] for m in found]
     partitions = sum(now.topics.get(topic, 0) for topic in wanted)
     if sum(map(len, theirs)) < partitions:

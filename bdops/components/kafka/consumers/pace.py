@@ -10,7 +10,7 @@ from typing import Any
 from bdops.components.kafka.lag import UNCOMMITTED_S
 from bdops.components.kafka.state import Group
 from bdops.core.result import Column, Report, Table
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 Series = Sequence[tuple[float, int]]
 """An offset at several moments (s), in their order."""
@@ -149,7 +149,7 @@ def lag_report(
     every = [pace for paces in found.values() for pace in paces.values()]
     if timeless := sum(bool(p.lag) and p.behind_s is None and not p.may_be_marker for p in every):
         told.append(f"{plural(timeless, 'partition')} without a time: not found within --timeout, or in the future")
-    told += [f"groups are not known of {listed(unread, 3)}"] if unread else []
+    told += [f"groups are not known of {format_list(unread, 3)}"] if unread else []
     lacking = unread or any((uncommitted or {}).values()) or any(row["lag"] is None for row in rows)
     first = (Column("group"), Column("partition")) if each_partition else (Column("group"),)
     return Report(

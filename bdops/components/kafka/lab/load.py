@@ -12,7 +12,7 @@ from bdops.components.kafka.lab import client
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab
-    from bdops.lab.recipe import Say
+    from bdops.lab.recipe import ProgressCallback
 
 BROKERS = 4
 
@@ -45,7 +45,7 @@ def assignment(partitions: int, shift: int = 0) -> list[list[int]]:
     return [[order[(n + shift + k) % BROKERS] for k in range(3)] for n in range(partitions)]
 
 
-def load(lab: Lab, factor: float, say: Say) -> None:
+def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
     """Make the topics, produce, and commit the groups' offsets. Repeated, it adds records and moves the groups on."""
     chance = random.Random(1)
     for topic in TOPICS:

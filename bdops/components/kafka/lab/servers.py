@@ -18,10 +18,10 @@ from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import users as kafka_users
 from bdops.components.kafka.lab.releases import Quorum, release_of
 from bdops.core.checks import Severity, run_checks
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.lab import kdc
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Program, Say
+from bdops.lab.recipe import Program, ProgressCallback
 
 CONTROLLERS = ("node1", "node2", "node3")
 HOSTS = (*CONTROLLERS, "node4")
@@ -199,7 +199,7 @@ def format_argv(lab: Lab, host: str) -> list[str]:
     return lab.java(heap_mb=64, class_path=lab.class_path("kafka"), main="kafka.tools.StorageTool", args=args)
 
 
-def prepare(lab: Lab, say: Say) -> None:
+def prepare(lab: Lab, say: ProgressCallback) -> None:
     """Write the configurations, and format what has no data yet."""
     for host in HOSTS:
         config_file(lab, host).touch(mode=0o600)
@@ -251,7 +251,7 @@ def serving(lab: Lab) -> bool:
     return all(COMPONENT.serving(state).values())
 
 
-def start(lab: Lab, say: Say) -> None:
+def start(lab: Lab, say: ProgressCallback) -> None:
     for host in HOSTS:
         lab.start(PROGRAM, host)
     everyone = [(PROGRAM, h) for h in HOSTS]
@@ -263,7 +263,7 @@ def start(lab: Lab, say: Say) -> None:
     kafka_client.await_in_sync(lab)
 
 
-def stop(lab: Lab, say: Say) -> None:
+def stop(lab: Lab, say: ProgressCallback) -> None:
     """The broker without a vote first: its controlled shutdown needs a controller.
 
     The others then go together: each waits for a majority that is going as well, and gives up by itself.
@@ -282,7 +282,7 @@ def healthy(lab: Lab) -> str | None:
     checks = [c for c in COMPONENT.checks if not c.code.startswith(NOT_HEALTH)]
     for result in run_checks(checks, state, component="kafka"):
         if result.severity is not Severity.OK:
-            names = listed((f.object for f in result.objects), 3)
+            names = format_list((f.object for f in result.objects), 3)
             return f"{result.code}: {result.summary}" + (f" ({names})" if names else "")
     return None
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from kafka.protocol.admin import AlterPartitionReassignmentsRequest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka import alter, leaders, lists, questions
 from bdops.components.kafka.connection import Connection, Unsupported
 from bdops.components.kafka.lost import plan
@@ -24,7 +24,7 @@ from bdops.errors import OperationFailed
 from bdops.readings.reading import read_all
 
 if TYPE_CHECKING:
-    from bdops.core.actor import ActContext
+    from bdops.core.actor import ActionContext
     from bdops.core.gate import Reason
     from bdops.core.model import Deployment
     from bdops.core.plan import Step, Target
@@ -91,15 +91,15 @@ def _own_logs(
 def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ...]:
     """The gate, by the cluster as it is now."""
     cluster = _cluster(deployment)
-    return tuple(reason for step in steps for reason in plan.against(arguments_of(step, Election), cluster))
+    return tuple(reason for step in steps for reason in plan.against(step_arguments(step, Election), cluster))
 
 
-def elect(deployment: Deployment, step: Step, context: ActContext) -> None:
+def elect(deployment: Deployment, step: Step, context: ActionContext) -> None:
     """Put the replicas in order, elect, and wait for a leader. Raises OperationFailed (NOT_ELECTED), NotAuthorised.
 
     The order of a partition that keeps its replicas is borrowed: the job puts it back.
     """
-    args = arguments_of(step, Election)
+    args = step_arguments(step, Election)
     name, deadline = args.partition, time.monotonic() + min(ELECT_S, context.timeout_s)
     asked = False
     with opened_brokers(deployment, ASK_S) as brokers:
@@ -125,14 +125,14 @@ def elect(deployment: Deployment, step: Step, context: ActContext) -> None:
             else:
                 if ELECT_STALE in step.acts:
                     before, after = leaders.dumped({name: args.before}), leaders.dumped({name: args.order})
-                    context.borrow(name, leaders.ORDER_KEYS[0], previous=before, value=after)
+                    context.record_override(name, leaders.ORDER_KEYS[0], previous=before, value=after)
                 brokers.controller(lambda c, d: alter.reassign(c, {name: args.order}, d), until)
             context.wait(PAUSE_S)
 
 
 def stands(deployment: Deployment, step: Step) -> str | None:
     """The new replicas of a partition that was not elected. Kafka does not cancel a move while none is in sync."""
-    args = arguments_of(step, Election)
+    args = step_arguments(step, Election)
     p = dict(leaders.partitions(_cluster(deployment))).get(args.partition)
     if p is None or p.is_led or set(p.replicas) <= set(args.before):
         return None

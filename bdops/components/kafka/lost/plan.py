@@ -24,10 +24,10 @@ from bdops.components.kafka.state import (
     split_partition,
 )
 from bdops.components.kafka.volumes import cordoned_brokers
-from bdops.core.gate import Permission, Reason, unread
+from bdops.core.gate import Permission, Reason, unknown_reason
 from bdops.core.plan import GATE, Target
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import Refused, StateUnknown, UsageError
 
 ELECT_STALE, ELECT_EMPTY = "elect-stale", "elect-empty"
@@ -92,7 +92,7 @@ def without_leader(cluster: KafkaView, names: Sequence[str]) -> dict[str, Partit
     found = leaders.named_partitions(cluster.state.topics or (), names)
     if led := [name for name, p in found.items() if p.is_led]:
         raise Refused(
-            f"refused, nothing was changed: {listed(led, 3)}: it has a leader",
+            f"refused, nothing was changed: {format_list(led, 3)}: it has a leader",
             hint="`bdops kafka partitions --offline` lists those that have none",
             code="PARTITION_HAS_LEADER",
         )
@@ -194,7 +194,10 @@ def _afterwards(
     if topic in _ALSO_LOST:
         yield _ALSO_LOST[topic]
     if end is not None and (ahead := sorted(g for g, at in remains.committed.items() if at > end)):
-        yield f"Groups that have read further need `bdops kafka reset-offsets`, or skip new records: {listed(ahead, 4)}"
+        yield (
+            f"Groups that have read further need `bdops kafka reset-offsets`, or skip new records: "
+            f"{format_list(ahead, 4)}"
+        )
     if remains.groups_unread:
         yield f"Not all groups could be looked at: {remains.groups_unread}"
     least = required_in_sync(cluster.state, topic, replicas)
@@ -214,7 +217,7 @@ def against(election: Election, cluster: KafkaView) -> Iterator[Reason]:
     """Why the election must not be held now. Nothing speaks against it once the partition has a leader, or is gone."""
     state, name = cluster.state, election.partition
     refuse = partial(Reason, verdict=Permission.REFUSE, objects=(name,))
-    if missing := unread(state, ("brokers", "topics", "reassignments"), "KAFKA_ELECTION_UNREAD"):
+    if missing := unknown_reason(state, ("brokers", "topics", "reassignments"), "KAFKA_ELECTION_UNREAD"):
         yield missing
         return
     p = dict(leaders.partitions(cluster)).get(name)

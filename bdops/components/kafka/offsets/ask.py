@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka import group_questions
 from bdops.components.kafka.offsets.commit import commit, counts, logs
 from bdops.components.kafka.offsets.plan import (
@@ -26,7 +26,7 @@ from bdops.core.timeouts import request_timeout
 from bdops.errors import OperationFailed
 
 if TYPE_CHECKING:
-    from bdops.core.actor import ActContext
+    from bdops.core.actor import ActionContext
     from bdops.core.model import Deployment
     from bdops.core.plan import Step, Target
 
@@ -72,9 +72,9 @@ def group_now(brokers: Brokers, group: str, topics: Mapping[str, Any], deadline:
     return Now(group=known.get(group), committed=found[group], topics=counts(topics), topic_ids=ids_of(topics))
 
 
-def reset(deployment: Deployment, step: Step, context: ActContext) -> None:
+def reset(deployment: Deployment, step: Step, context: ActionContext) -> None:
     """Commit what the step is told. Raises what `commit` does."""
-    args = arguments_of(step, Reset)
+    args = step_arguments(step, Reset)
     with opened_brokers(deployment, ASK_S) as brokers:
         require_same_ids(
             args.topic_ids, ids_of(brokers.any(described_topics, time.monotonic() + request_timeout(ASK_S)))

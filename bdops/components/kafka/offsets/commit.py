@@ -11,7 +11,7 @@ from bdops.components.kafka.offsets.plan import as_logs_are
 from bdops.components.kafka.snapshots import requests
 from bdops.components.kafka.snapshots.questions import described_topics
 from bdops.components.kafka.snapshots.read import Brokers
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import BdopsError, OperationFailed, StateUnknown
 
 PAUSE_S = 0.3
@@ -38,9 +38,9 @@ def commit(
             raise error
         time.sleep(PAUSE_S)
     if moved := [p for p, offset in there.items() if offset != offsets[p]]:
-        say(f"{group}: {listed(moved, 3)} set to the nearest offset whose record is still there")
+        say(f"{group}: {format_list(moved, 3)} set to the nearest offset whose record is still there")
     if gone := sorted(offsets.keys() - there.keys()):
-        say(f"{group}: {listed(gone, 3)} left out, as these partitions are deleted")
+        say(f"{group}: {format_list(gone, 3)} left out, as these partitions are deleted")
 
 
 def _taken(brokers: Brokers, group: str, offsets: Mapping[str, int], deadline: float) -> bool:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from kafka.protocol.admin import DeleteGroupsRequest
 from kafka.protocol.consumer import OffsetDeleteRequest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka import group_questions
 from bdops.components.kafka.connection import Connection, raise_for
 from bdops.components.kafka.offsets.ask import ASK_S, group_now
@@ -22,7 +22,7 @@ from bdops.core.timeouts import request_timeout
 from bdops.errors import OperationFailed
 
 if TYPE_CHECKING:
-    from bdops.core.actor import ActContext
+    from bdops.core.actor import ActionContext
     from bdops.core.gate import Reason
     from bdops.core.model import Deployment
     from bdops.core.plan import Step, Target
@@ -47,7 +47,7 @@ def plan_deletion(deployment: Deployment, group: str, wanted: Sequence[str]) -> 
 
 def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ...]:
     """The gate: whether the group is at work. Raises Unreachable when its coordinator cannot be asked."""
-    deletions = [arguments_of(step, Deletion) for step in steps]
+    deletions = [step_arguments(step, Deletion) for step in steps]
     with opened_brokers(deployment, ASK_S) as brokers:
         now = {name: _with_subscriptions(brokers, name) for name in {d.group for d in deletions}}
     return tuple(reason for d in deletions for reason in against_deletion(d, now[d.group]))
@@ -64,9 +64,9 @@ def _with_subscriptions(brokers: Brokers, group: str) -> Now:
     return replace(now, subscribed=frozenset(topic for m in members for topic in m.topics or ()))
 
 
-def delete(deployment: Deployment, step: Step, context: ActContext) -> None:
+def delete(deployment: Deployment, step: Step, context: ActionContext) -> None:
     """Delete what the step names. Raises OperationFailed (GROUP_HAS_MEMBERS), NotAuthorised, Unreachable."""
-    args = arguments_of(step, Deletion)
+    args = step_arguments(step, Deletion)
     deadline = time.monotonic() + min(request_timeout(ASK_S), context.timeout_s)
     with opened_brokers(deployment, ASK_S) as brokers:
         _, connection = brokers.coordinator(args.group, deadline)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator, Mapping
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka import group_questions
 from bdops.components.kafka.offsets.ask import ASK_S
 from bdops.components.kafka.offsets.plan import Deletion, Reset
@@ -20,14 +20,14 @@ UNDO = "`bdops jobs undo` sets the previous offsets"
 
 def reset_losses(deployment: Deployment, query: LossQuery) -> Iterator[Loss]:
     """Yield the offsets that a reset replaces."""
-    reset = arguments_of(query.step, Reset)
+    reset = step_arguments(query.step, Reset)
     committed = committed_offsets(deployment, reset.group)
     return replaced_offsets(reset.group, committed, reset.offsets, reset.previous, UNDO)
 
 
 def deletion_losses(deployment: Deployment, query: LossQuery) -> Iterator[Loss]:
     """Yield the offsets that a deletion removes."""
-    deletion = arguments_of(query.step, Deletion)
+    deletion = step_arguments(query.step, Deletion)
     committed = committed_offsets(deployment, deletion.group)
     removed = dict.fromkeys(committed if deletion.whole else deletion.previous)
     return replaced_offsets(deletion.group, committed, removed, deletion.previous, UNDO)

@@ -9,13 +9,13 @@ from datetime import UTC, datetime, timedelta
 from difflib import get_close_matches
 from typing import Literal
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.kafka.state import UNTOLD, Group, partition_name, split_partition
 from bdops.components.kafka.topic_ids import Ids, made_anew
 from bdops.core.gate import Permission, Reason
 from bdops.core.moments import parse_moment
-from bdops.core.plan import GATE, Step, Target, left_out
-from bdops.core.units import listed, plural
+from bdops.core.plan import GATE, Step, Target, not_undone
+from bdops.core.units import format_list, plural
 from bdops.errors import Refused, StateUnknown, UsageError
 
 RESET, DELETE = "reset-offsets", "delete-offsets"
@@ -152,13 +152,13 @@ def reset_targets(name: str, place: Place, chosen: Collection[str], now: Now) ->
         asked, chosen = chosen, [p for p in chosen if p in (now.of_other or {})]
         if not chosen:
             raise UsageError(
-                f"group {place.group} has no offset of {listed(asked, 3) or 'any topic'}",
+                f"group {place.group} has no offset of {format_list(asked, 3) or 'any topic'}",
                 hint="is the name right? `bdops kafka groups --partitions` lists the groups and their offsets",
             )
     require_ends(chosen, now.starts, now.ends)
     if beyond := [p for p in chosen if (now.of_other or {}).get(p, 0) > now.ends[p]]:
         raise Refused(
-            f"group {place.group} is beyond the end of {listed(beyond, 3)}: all records there would be skipped",
+            f"group {place.group} is beyond the end of {format_list(beyond, 3)}: all records there would be skipped",
             hint="the topic is new, or has lost records. Name the others with --topic; for it use --to earliest",
             code="GROUP_BEYOND_END",
         )
@@ -201,7 +201,7 @@ def offset_targets(name: str, offsets: Mapping[str, int], now: Now) -> tuple[Tar
 def require_ends(chosen: Collection[str], starts: Mapping[str, int], ends: Mapping[str, int]) -> None:
     """Raises StateUnknown for partitions whose log's begin or end was not told."""
     if unread := [p for p in chosen if p not in starts or p not in ends]:
-        raise StateUnknown(f"where the log of {listed(unread, 3)} begins and ends: its leader does not answer")
+        raise StateUnknown(f"where the log of {format_list(unread, 3)} begins and ends: its leader does not answer")
 
 
 def inside(offset: int, start: int, end: int) -> int:
@@ -252,7 +252,9 @@ def _target(group: str, topic: str, offsets: Mapping[str, int], now: Now) -> Tar
 
 def _old_and_new(offsets: Mapping[str, int], previous: Mapping[str, int]) -> str:
     """`orders-0 50 -> 10, orders-1 none -> 10`."""
-    return listed((f"{p} {previous.get(p, 'none')} -> {offsets[p]}" for p in sorted(offsets, key=split_partition)), 12)
+    return format_list(
+        (f"{p} {previous.get(p, 'none')} -> {offsets[p]}" for p in sorted(offsets, key=split_partition)), 12
+    )
 
 
 def _told(offsets: Mapping[str, int], now: Now) -> str:
@@ -291,7 +293,7 @@ def deletion_targets(name: str, wanted: Sequence[str], now: Now) -> tuple[Target
     previous = {p: now.committed[p] for p in chosen if p in now.committed}
     if wanted and not previous:
         return ()
-    topics = listed(sorted({split_partition(p)[0] for p in previous}), 3) or "no topic"
+    topics = format_list(sorted({split_partition(p)[0] for p in previous}), 3) or "no topic"
     note = (
         f"{'' if wanted else 'the group and its '}{plural(len(previous), 'offset')} of {topics}. A consumer that comes "
         "then begins where its auto.offset.reset says, by default at the end"
@@ -312,9 +314,9 @@ def against_deletion(deletion: Deletion, now: Now) -> Iterator[Reason]:
     if has_members and (deletion.whole or now.subscribed is None):
         harm = f"it has members ({now.group.state}): stop its clients first"
     elif has_members and (read := sorted(topics.intersection(now.subscribed or ()))):
-        harm = f"its members read {listed(read, 3)}: stop them first"
+        harm = f"its members read {format_list(read, 3)}: stop them first"
     elif moved := sorted(p for p, at in mine.items() if deletion.previous.get(p) != at):
-        harm = f"it has committed {listed(moved, 3)} since the plan was made: stop its clients, and plan again"
+        harm = f"it has committed {format_list(moved, 3)} since the plan was made: stop its clients, and plan again"
     else:
         return
     yield Reason(rule="KAFKA_GROUP_AT_WORK", verdict=Permission.REFUSE, objects=(deletion.group,), harm=harm)
@@ -325,7 +327,9 @@ def offsets_before(steps: Sequence[Step]) -> dict[str, tuple[dict[str, int], Ids
     found: dict[str, tuple[dict[str, int], Ids]] = {}
     for step in steps:
         if RESET in step.acts or DELETE in step.acts:
-            done: Reset | Deletion = arguments_of(step, Reset) if RESET in step.acts else arguments_of(step, Deletion)
+            done: Reset | Deletion = (
+                step_arguments(step, Reset) if RESET in step.acts else step_arguments(step, Deletion)
+            )
             if done.previous:
                 offsets, ids = found.get(done.group, ({}, {}))
                 found[done.group] = {**offsets, **done.previous}, {**ids, **done.topic_ids}
@@ -344,6 +348,6 @@ def back_targets(group: str, offsets: Mapping[str, int], ids: Ids, now: Now) -> 
     way = "Choose where it goes on with `bdops kafka reset-offsets`"
     return (
         *offset_targets(group, as_logs_are(fitting, now.topics, now.starts, now.ends), now),
-        *left_out(anew, f"made anew since, so the old offsets of {group} would skip records. {way}"),
-        *left_out(short, f"an old offset of {group} is beyond the end, so the topic may be a new one. {way}"),
+        *not_undone(anew, f"made anew since, so the old offsets of {group} would skip records. {way}"),
+        *not_undone(short, f"an old offset of {group} is beyond the end, so the topic may be a new one. {way}"),
     )

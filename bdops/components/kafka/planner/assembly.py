@@ -15,7 +15,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from bdops.errors import ConfigError
-from bdops.placement.model import DataDirs, Layout, NodeColumns, Words
+from bdops.placement.model import DataDirs, Layout, NodeColumns, Terms
 from bdops.placement.rows import any_in, count_in
 
 NONE = -1
@@ -24,7 +24,7 @@ MAX_BROKERS = 2**15 - 1
 MAX_WIDTH = 2**10
 MAX_TOTAL_BYTES = 2**62
 """Sums of sizes are int64."""
-WORDS = Words(
+WORDS = Terms(
     node="broker",
     nodes="brokers",
     copies="replicas",

@@ -23,7 +23,7 @@ from bdops.components.kafka.planner.assembly import (
     invalid,
 )
 from bdops.placement.model import Layout
-from bdops.user_files.reading import refuse_newer
+from bdops.user_files.reading import reject_newer_version
 
 COMPONENT = "kafka-layout"
 VERSION = 1
@@ -47,7 +47,7 @@ _TOPIC = {
 def read_compact(content: Mapping[str, Any], where: str) -> Source:
     """What a parsed compact file says. Raises ConfigError (STATE_INVALID) naming the file and the path in it."""
     at = _At(where)
-    refuse_newer(content.get("version"), VERSION, "the layout", where, code="STATE_INVALID")
+    reject_newer_version(content.get("version"), VERSION, "the layout", where, code="STATE_INVALID")
     at.keys(content, _TOP, "")
     if content.get("version") != VERSION:
         raise at.wrong("version", f"expected {VERSION}, found {content.get('version')!r}")

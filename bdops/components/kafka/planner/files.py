@@ -18,7 +18,7 @@ from bdops.components.kafka.planner.assembly import BrokerRow, Source, assemble,
 from bdops.components.kafka.planner.from_state import source_of, source_of_file
 from bdops.components.kafka.state import KafkaState, LogDir
 from bdops.components.kafka.volumes import cordoned_brokers
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import ConfigError
 from bdops.placement.model import Layout
 from bdops.user_files.reading import parse_json, read_file, read_utf_8
@@ -124,14 +124,14 @@ def _loaded(source: Source, state: KafkaState | None, brokers: Iterable[BrokerRo
 
 def _cordons(dirs: Sequence[LogDir]) -> list[str]:
     cordoned = [f"{d.path} of broker {d.broker}" for d in dirs if d.cordoned]
-    return [f"cordoned log directories get no new replica: {listed(cordoned, 5)}"] if cordoned else []
+    return [f"cordoned log directories get no new replica: {format_list(cordoned, 5)}"] if cordoned else []
 
 
 def _missing_racks(brokers: Sequence[BrokerRow]) -> list[str]:
     without = [str(b.id) for b in brokers if b.live and not b.rack]
     if not without or not any(b.rack for b in brokers):
         return []
-    problem = f"no rack is configured on broker {listed(without, 5)}, unlike on the others"
+    problem = f"no rack is configured on broker {format_list(without, 5)}, unlike on the others"
     return [f"{problem}: each counts as a rack of its own. Set broker.rack, or give --racks FILE"]
 
 

@@ -31,7 +31,7 @@ from bdops.components.kafka.planner.assembly import (
 )
 from bdops.components.kafka.state import KafkaState, LogDir, Partition, Reassignment, Topic, partition_name
 from bdops.components.kafka.volumes import Copy, Volume, behind, volumes
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import StateUnknown
 
 PLANNER_READINGS = frozenset({"servers", "brokers", "topics", "topic_configs", "reassignments", "log_dirs"})
@@ -291,30 +291,33 @@ def _warnings(state: KafkaState, missing: Sequence[str], disks: Sequence[Volume]
     warnings = []
     if guessed := dict.fromkeys(str(d.broker) for d in disks if d.guessed):
         warnings.append(
-            f"empty log directories of equal size are taken for disks of their own: broker {listed(guessed, 5)}"
+            f"empty log directories of equal size are taken for disks of their own: broker {format_list(guessed, 5)}"
         )
     if state.log_dirs is None:
         why = state.unread.get("log_dirs", "absent from the state")
         warnings.append(f"sizes are not known (log_dirs: {why}): every replica counts as 1 byte")
     elif missing:
         warnings.append(
-            f"the sizes of {plural(len(missing), 'partition')} are not known and count as 0: {listed(missing, 3)}"
+            f"the sizes of {plural(len(missing), 'partition')} are not known and count as 0: {format_list(missing, 3)}"
         )
     rackless = {b.id for b in state.brokers or () if not b.rack and not b.unlisted}
     if len(rackless) < len(state.brokers or ()) and (
         assumed := [f"{e.node_id} ({e.rack})" for e in state.expected or () if e.rack and e.node_id in rackless]
     ):
-        warnings.append(f"no rack is configured on broker {listed(assumed, 5)}: the plan uses the inventory's rack")
+        warnings.append(
+            f"no rack is configured on broker {format_list(assumed, 5)}: the plan uses the inventory's rack"
+        )
     sized = {d.broker for d in disks if d.total_bytes}
     unsized = [str(b.id) for b in state.brokers or () if not b.fenced and b.id not in sized]
     if state.log_dirs is not None and unsized:
         warnings.append(
-            f"free space is not checked on broker {listed(unsized, 5)}: they do not tell the size of their disks (Kafka"
+            f"free space is not checked on broker {format_list(unsized, 5)}: they do not tell the size of "
+            f"their disks (Kafka"
             " does from 3.3 on). Check `df` there"
         )
     if placed := [name for name, values in (state.topic_configs or {}).items() if values.get(CONSTRAINTS)]:
         warnings.append(
-            f"{listed(placed, 3)}: Confluent Server places their replicas by rules that this plan does not "
+            f"{format_list(placed, 3)}: Confluent Server places their replicas by rules that this plan does not "
             "know, and refuses moves against them. Leave these topics to its own rebalancer"
         )
     if state.reassignments is None:
@@ -322,7 +325,8 @@ def _warnings(state: KafkaState, missing: Sequence[str], disks: Sequence[Volume]
         warnings.append(f"reassignments under way are not known ({why})")
     elif moving := [r.partition for r in state.reassignments]:
         warnings.append(
-            f"{plural(len(moving), 'partition is', 'partitions are')} being moved now ({listed(moving, 3)}): old and "
+            f"{plural(len(moving), 'partition is', 'partitions are')} being moved now "
+            f"({format_list(moving, 3)}): old and "
             "new replicas both count until that is over, and the plan leaves them alone"
         )
     return tuple(warnings)

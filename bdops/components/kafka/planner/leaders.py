@@ -21,7 +21,7 @@ from bdops.placement.flow import Flow, arcs_of, cheapest_flow
 from bdops.placement.load_prices import priced
 from bdops.placement.model import Layout, Request
 from bdops.placement.placement import LIMIT, Slots
-from bdops.placement.rows import any_in, as_wide, count_in
+from bdops.placement.rows import any_in, count_in, pad_to_width
 
 GRADES = 40
 """Steps of distance from the band that have a price each: 1, 1, ... near it, then 1, 2, 4, ... replicas."""
@@ -67,7 +67,7 @@ def place_leaders(layout: Layout, replicas: NDArray[np.int16], request: Request)
         rows = np.flatnonzero(free)
     else:
         width = max(layout.copies.shape[1], replicas.shape[1])
-        same = (as_wide(layout.copies, width) == as_wide(replicas, width)).all(axis=1)
+        same = (pad_to_width(layout.copies, width) == pad_to_width(replicas, width)).all(axis=1)
         rows = np.flatnonzero(free & ~(same & able[:, 0]))
     first = np.zeros(len(replicas), dtype=np.int64)
     residual: list[str] = []

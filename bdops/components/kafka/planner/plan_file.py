@@ -20,11 +20,11 @@ from bdops.components.kafka.planner.assembly import invalid
 from bdops.components.kafka.planner.compact import broker_row, write_compact
 from bdops.components.kafka.planner.request import Asked
 from bdops.components.kafka.planner.tool_formats import reassignment_json
-from bdops.files import writing
+from bdops.files import write_output_file
 from bdops.placement.figures import PlanFigures, peak_bytes
 from bdops.placement.model import Layout
 from bdops.placement.room import new_dirs
-from bdops.user_files.reading import parse_json, read_file, refuse_newer
+from bdops.user_files.reading import parse_json, read_file, reject_newer_version
 
 COMPONENT = "kafka-plan"
 VERSION = 1
@@ -163,7 +163,7 @@ def write_files(found: PlanFigures, asked: Asked, *, command: str, cordoned_dirs
     """Write the files that were asked for; where they are, in words. Raises OperationFailed."""
     told = []
     if asked.layout_out:
-        with writing(asked.layout_out, "the layout") as file:
+        with write_output_file(asked.layout_out, "the layout") as file:
             write_compact(found.layout, file, cordoned_dirs)
     if asked.plan_out:
         write_plan(found, asked.plan_out, command=command)
@@ -187,7 +187,7 @@ def write_plan(found: PlanFigures, path: Path, *, command: str) -> None:
         "residual": list(found.solution.residual),
         "brokers": [_broker(found, n) for n in range(len(found.layout.nodes))],
     }
-    with writing(path, "the plan") as file:
+    with write_output_file(path, "the plan") as file:
         file.write(orjson.dumps(head, option=orjson.OPT_INDENT_2).rstrip()[:-1].rstrip() + b',\n  "moves": [')
         for n, row in enumerate(_changes(found)):
             file.write((b",\n" if n else b"\n") + orjson.dumps(row))
@@ -201,7 +201,7 @@ def write_reassignment(found: PlanFigures, path: Path) -> Path:
     """
     rollback = path.with_name(f"{path.stem}-rollback{path.suffix or '.json'}")
     moves = list(moves_of(found))
-    with writing(rollback, "the way back") as back, writing(path, "the reassignment") as file:
+    with write_output_file(rollback, "the way back") as back, write_output_file(path, "the reassignment") as file:
         back.write(reassignment_json((m.topic, m.partition, m.old) for m in moves))
         file.write(reassignment_json(((m.topic, m.partition, m.new) for m in moves), _directories(found)))
     return rollback
@@ -224,7 +224,7 @@ def read_plan(path: Path) -> PlanFile:
     except ValueError as e:
         raise invalid(f"the plan is not JSON: {e}", where) from None
     if isinstance(content, dict) and content.get("component") == COMPONENT:
-        refuse_newer(content.get("version"), VERSION, "the plan", where, code="STATE_INVALID")
+        reject_newer_version(content.get("version"), VERSION, "the plan", where, code="STATE_INVALID")
     if not isinstance(content, dict) or content.get("component") != COMPONENT or content.get("version") != VERSION:
         raise invalid(
             "this is no plan of bdops", where, hint="bdops kafka rebalance --state FILE --plan-out plan.json makes one"

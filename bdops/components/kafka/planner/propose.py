@@ -9,15 +9,15 @@ import numpy as np
 from numpy.typing import NDArray
 
 from bdops.core.shell import command
-from bdops.core.units import format_size, listed, plural
+from bdops.core.units import format_list, format_size, plural
 from bdops.errors import Refused, UsageError
 from bdops.placement.domains import (
     Domains,
-    asked_band,
     domains,
     first_gone,
     free_rows,
     lasting_caps,
+    requested_band,
     row_caps,
     spread_caps,
     violations,
@@ -26,7 +26,7 @@ from bdops.placement.domains import (
 from bdops.placement.figures import changes, imbalance, loads_after, loads_before, shares_of
 from bdops.placement.model import Bound, Layout, Measure, Request, Solution
 from bdops.placement.room import disk_room, without_room
-from bdops.placement.rows import any_in, as_wide, count_in
+from bdops.placement.rows import any_in, count_in, pad_to_width
 from bdops.placement.work import name_nodes
 
 EXACT_PAIRS = 7_000_000
@@ -110,7 +110,7 @@ def _crowding_told(layout: Layout, request: Request, where: Domains, plan: Solut
         return None
     before = layout.copies[rows]
     lost = np.unique(layout.nodes.zone[before[(before >= 0) & where.leaving[before]]])
-    racks = listed((layout.nodes.zones[zone] for zone in lost if zone >= 0), 3)
+    racks = format_list((layout.nodes.zones[zone] for zone in lost if zone >= 0), 3)
     told = f"{plural(len(rows), 'partition')} will have more copies in one rack than now, and lose them together"
     if not racks:
         return told
@@ -201,7 +201,7 @@ def possible(layout: Layout, request: Request) -> tuple[Request, tuple[str, ...]
     dead = count_in(orphans) == layout.factors
     notes = []
     if dead.any():
-        names = listed((layout.row_name(int(row)) for row in np.flatnonzero(dead)), 3)
+        names = format_list((layout.row_name(int(row)) for row in np.flatnonzero(dead)), 3)
         many = f"{plural(int(dead.sum()), 'partition')} {'has' if dead.sum() == 1 else 'have'}"
         notes.append(f"{many} no copy on a live broker and {'stays' if dead.sum() == 1 else 'stay'}: {names}")
         request = replace(request, pinned=dead if request.pinned is None else request.pinned | dead)
@@ -241,7 +241,7 @@ def _moving_told(layout: Layout, request: Request) -> list[str]:
     left = np.flatnonzero(asked & layout.busy & free_rows(settled, request))
     if not len(left):
         return []
-    names = listed((layout.row_name(int(row)) for row in left), 3)
+    names = format_list((layout.row_name(int(row)) for row in left), 3)
     told = f"being moved already, and left as they are: {names}; plan again when those moves have ended"
     held = layout.copies[left]
     if (~layout.nodes.live[held] & (held >= 0)).any():
@@ -260,10 +260,11 @@ def _writes_at_risk(layout: Layout, request: Request) -> list[str]:
         if factor <= least:
             found.setdefault((least, factor < least), []).append(layout.groups[topic])
     return [
-        f"{listed(topics, 3)}: fewer copies than min.insync.replicas ({least}): writes with acks=all will fail"
+        f"{format_list(topics, 3)}: fewer copies than min.insync.replicas ({least}): writes with acks=all will fail"
         " when any broker with one stops, and always before Kafka 3.7"
         if fewer
-        else f"{listed(topics, 3)}: as many copies as min.insync.replicas ({least}): when any broker with one stops,"
+        else f"{format_list(topics, 3)}: as many copies as min.insync.replicas ({least}): when any broker with "
+        f"one stops,"
         " writes with acks=all fail"
         for (least, fewer), topics in found.items()
     ]
@@ -279,7 +280,7 @@ def _writes_paused_by_moves(layout: Layout, plan: Solution) -> list[str]:
     names = [layout.groups[t] for t in np.unique(topics[layout.factors[rows] < layout.min_in_sync[topics]])]
     if not names:
         return []
-    cause = f"{listed(names, 3)}: min.insync.replicas is above the replica count"
+    cause = f"{format_list(names, 3)}: min.insync.replicas is above the replica count"
     return [f"{cause}, so writes with acks=all fail while a partition is copied. Lower it first"]
 
 
@@ -357,8 +358,8 @@ def _with_room(layout: Layout, request: Request, plan: Solution) -> Solution:
     if not len(left):
         return plan
     width = max(layout.copies.shape[1], plan.copies.shape[1])
-    replicas = as_wide(plan.copies, width).copy()
-    replicas[left] = as_wide(layout.copies[left], width)
+    replicas = pad_to_width(plan.copies, width).copy()
+    replicas[left] = pad_to_width(layout.copies[left], width)
     told = (
         f"{plural(len(left), 'partition')} stay as they are: under the watermark of {request.watermark:.0%} the disks"
         f" have no room of broker {name_nodes(layout, full.tolist())}"
@@ -452,7 +453,7 @@ def _settled(layout: Layout, request: Request) -> Solution:
     width = max(layout.copies.shape[1], *request.factors.values(), 1)
     best = propose_bytes(layout, request)
     if _faults(layout, request, best.copies) >= _faults(layout, request, layout.copies):
-        return replace(best, copies=as_wide(layout.copies, width))
+        return replace(best, copies=pad_to_width(layout.copies, width))
     for _ in range(SETTLING_ROUNDS):
         # Judged from where the plan ends: even shares differ once brokers that hold theirs have lost copies.
         after = replace(
@@ -491,7 +492,7 @@ def _faults(layout: Layout, request: Request, replicas: NDArray[np.int16]) -> tu
     carried = loads_after(layout, replicas)
     for measure in request.balance:
         if measure != "leaders":
-            low, high = asked_band(request, measure, shares_of(layout, request, measure), where.receivers)
+            low, high = requested_band(request, measure, shares_of(layout, request, measure), where.receivers)
             outside = np.maximum(carried[measure] - high, low - carried[measure])
             faults.append(float(np.maximum(outside, 0)[where.receivers].sum()))
     return tuple(faults)
@@ -560,8 +561,8 @@ def _part_of(layout: Layout, request: Request, forced: Solution, budget: Request
     done = f"{int(fits.sum())} of the {plural(len(order), 'partition')} that have to change do"
     told = f"within {_words(budget)} {done}; nothing is evened out"
     width = max(layout.copies.shape[1], forced.copies.shape[1])
-    replicas = as_wide(forced.copies, width).copy()
-    replicas[left] = as_wide(layout.copies[left], width)
+    replicas = pad_to_width(forced.copies, width).copy()
+    replicas[left] = pad_to_width(layout.copies[left], width)
     return replace(
         forced,
         copies=replicas,

@@ -13,7 +13,7 @@ from bdops.components.kafka.planner.plan_file import figures_of, moves_of
 from bdops.components.kafka.planner.propose import FrontierPoint
 from bdops.core.result import Column, Report, Table
 from bdops.core.units import format_duration, format_size, plural
-from bdops.placement.figures import PlanFigures, gap_in_words, zones_of
+from bdops.placement.figures import PlanFigures, format_gap, zones_of
 from bdops.placement.model import Measure
 from bdops.placement.room import fullest
 from bdops.placement.work import name_nodes
@@ -45,7 +45,7 @@ def plan_report(
     facts["to move"] = f"{plural(change.moved_copies, 'replica')}, {format_size(change.moved_bytes)}"
     at_least = f"; at least {plural(bound.moved_copies, 'replica')}" if bound.moved_copies else ""
     facts["proven bound"] = f"{format_size(bound.moved_bytes)} ({bound.why}){at_least}"
-    facts["above the bound"] = gap_in_words(found.gap, optimal=found.solution.optimal)
+    facts["above the bound"] = format_gap(found.gap, optimal=found.solution.optimal)
     facts["leaders to change"] = change.leader_changes
     for measure in found.request.balance or ("count",):
         before, after = (found.imbalance(after=a, measure=measure) for a in (False, True))
@@ -245,7 +245,7 @@ def disks_report(plan: DisksPlan, *, rate_bytes_per_s: float | None = None, warn
         "_warnings": list(warnings),
         "to move": f"{plural(len(plan.moves), 'replica')}, {format_size(plan.moved_bytes)}",
         "proven bound": format_size(plan.bound_bytes),
-        "above the bound": gap_in_words(plan.gap, optimal=plan.optimal),
+        "above the bound": format_gap(plan.gap, optimal=plan.optimal),
         "unevenness": f"{plan.imbalance(after=False):.1%} -> {plan.imbalance(after=True):.1%}",
     }
     if rate_bytes_per_s:

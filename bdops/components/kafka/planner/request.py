@@ -22,7 +22,7 @@ from bdops.components.kafka.planner.files import (
 )
 from bdops.components.kafka.planner.propose import FrontierPoint, frontier, possible, propose, propose_leaders
 from bdops.components.kafka.state import KafkaState
-from bdops.core.units import listed, parse_percent
+from bdops.core.units import format_list, parse_percent
 from bdops.errors import UsageError
 from bdops.placement.figures import PlanFigures, imbalance_now, plan_figures
 from bdops.placement.model import Measure, Request
@@ -143,7 +143,7 @@ def _receivers(loaded: Loaded, named: frozenset[int], added: frozenset[int]) -> 
     receivers = named or frozenset(range(len(ids))) - cordoned
     if refused := cordoned & (named | added) if receivers else cordoned:
         raise UsageError(
-            f"cordoned brokers get no new replica: {listed(str(ids[n]) for n in sorted(refused))}",
+            f"cordoned brokers get no new replica: {format_list(str(ids[n]) for n in sorted(refused))}",
             hint="Choose another broker, or delete cordoned.log.dirs from the broker's configuration",
         )
     return receivers
@@ -243,12 +243,12 @@ def _indexes(loaded: Loaded, words: Sequence[str]) -> frozenset[int]:
         if numbers is None:
             numbers = [n for name, n in (loaded.names or {}).items() if name == word or name.endswith(f"/{word}")]
             if len(numbers) != 1:
-                known = listed(sorted(n.rsplit("/", 1)[-1] for n in loaded.names or {}), 6)
+                known = format_list(sorted(n.rsplit("/", 1)[-1] for n in loaded.names or {}), 6)
                 raise UsageError(
                     f"there is no broker {word!r}", hint=f"give its number{', or ' + known if known else ''}"
                 )
         for number in numbers:
             if number not in index:
-                raise UsageError(f"there is no broker {number}", hint=f"there are {listed(map(str, index), 8)}")
+                raise UsageError(f"there is no broker {number}", hint=f"there are {format_list(map(str, index), 8)}")
             found.add(index[number])
     return frozenset(found)

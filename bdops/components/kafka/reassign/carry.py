@@ -33,11 +33,11 @@ from bdops.components.kafka.reassign.throttle import Setting
 from bdops.components.kafka.reassign.watch import Watch
 from bdops.components.kafka.snapshots.questions import broker_configs as dynamic_broker_configs
 from bdops.components.kafka.state import KafkaState
-from bdops.core.actor import ActContext, Borrowed
+from bdops.core.actor import ActionContext, Override
 from bdops.core.model import Deployment
 from bdops.core.moves import startable
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed, parse_rate, plural
+from bdops.core.units import format_list, parse_rate, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, StateUnknown, Unreachable
 
 THROTTLE, MOVE, UNTHROTTLE = "throttle", "move", "unthrottle"
@@ -77,7 +77,7 @@ class Reassigner:
 
     # -- acts --------------------------------------------------------------------------------------------------
 
-    def throttle(self, batch: Batch, context: ActContext) -> None:
+    def throttle(self, batch: Batch, context: ActionContext) -> None:
         """Borrow what the throttle of these moves sets, and set it."""
         wish = self._wish(batch, context)
         if wish == "none":
@@ -97,7 +97,7 @@ class Reassigner:
         kept = [
             f"{object}: {value} B/s"
             for object, key in _throttled(moves)
-            if key in throttle.RATES and not context.borrowed(object, key) and (broker := _broker(object)) is not None
+            if key in throttle.RATES and not context.override(object, key) and (broker := _broker(object)) is not None
             if (value := throttle.foreign_rate(state, broker, key)) and int(value) < rate
         ]
         if kept:
@@ -105,17 +105,17 @@ class Reassigner:
         self.rate_bytes_per_s = rate
         context.say(f"throttle: {throttle.words(rate)}")
 
-    def override(self, setting: Setting, context: ActContext) -> None:
+    def override(self, setting: Setting, context: ActionContext) -> None:
         """Record what a setting was, then set it."""
         previous, broker = setting.previous, _broker(setting.object)
-        if loan := context.borrowed(setting.object, setting.key):
+        if loan := context.override(setting.object, setting.key):
             # The value in force may be ours, from an attempt that was cut off.
             previous = loan.previous
         elif (setting.object, setting.key) in self.restored:
             previous = self.restored.pop((setting.object, setting.key))
         elif broker is not None and previous is not None:
             previous = self._dynamic_value(broker, setting.key)
-        context.borrow(setting.object, setting.key, previous=previous, value=setting.value)
+        context.record_override(setting.object, setting.key, previous=previous, value=setting.value)
         self.set_configs(setting.object, {setting.key: setting.value})
 
     def _dynamic_value(self, broker: int, key: str) -> str | None:
@@ -125,13 +125,13 @@ class Reassigner:
         value: str | None = own["configs"].get(key)
         return value
 
-    def _ceiling(self, state: KafkaState, moves: Sequence[PartitionMove], context: ActContext) -> int:
+    def _ceiling(self, state: KafkaState, moves: Sequence[PartitionMove], context: ActionContext) -> int:
         """Return the lowest rate that others have set on the brokers of these moves. `auto` does not exceed it."""
         defaults = (state.broker_configs or {}).get("", {})
         rates = []
         for broker, key in product({b for move in moves for b in move.brokers}, throttle.RATES):
             name = f"broker {broker}"
-            if loan := context.borrowed(name, key):
+            if loan := context.override(name, key):
                 rates.append(loan.previous or defaults.get(key))
             elif (name, key) in self.restored:
                 rates.append(self.restored[name, key] or defaults.get(key))
@@ -139,7 +139,7 @@ class Reassigner:
                 rates.append(throttle.foreign_rate(state, broker, key))
         return min([throttle.MAX_BYTES_PER_S, *(int(rate) for rate in rates if rate)])
 
-    def move(self, batch: Batch, context: ActContext, *, throttled: bool) -> None:
+    def move(self, batch: Batch, context: ActionContext, *, throttled: bool) -> None:
         """Begin what waits, as the slots allow, and watch until all has come. Raises BdopsError to pause the job."""
         moves = moves_of(batch)
         self.ours |= set(batch.moves)
@@ -185,19 +185,19 @@ class Reassigner:
             # A large cluster's log directories take a while to tell.
             context.wait(max(INTERVAL_S, 2 * (time.monotonic() - began)))
 
-    def _lent_rate(self, moves: Sequence[PartitionMove], context: ActContext) -> int | None:
+    def _lent_rate(self, moves: Sequence[PartitionMove], context: ActionContext) -> int | None:
         """The rate that a former run has set, by the ledger."""
-        loans = (context.borrowed(object, key) for object, key in _throttled(moves))
+        loans = (context.override(object, key) for object, key in _throttled(moves))
         return next((int(x.value) for x in loans if x and x.key in throttle.RATES and x.value), None)
 
-    def unthrottle(self, batch: Batch, context: ActContext) -> None:
+    def unthrottle(self, batch: Batch, context: ActionContext) -> None:
         """Give back what the throttle of these moves has set."""
         self.ours -= set(batch.moves)
         for object, key in _throttled(moves_of(batch)):
-            if context.borrowed(object, key):
-                context.give_back(object, key)
+            if context.override(object, key):
+                context.release_override(object, key)
 
-    def await_empty(self, broker: int, context: ActContext) -> None:
+    def await_empty(self, broker: int, context: ActionContext) -> None:
         """Wait until a broker holds no replica. Raises OperationFailed when some stay there."""
         deadline = time.monotonic() + context.timeout_s
         while True:
@@ -218,7 +218,7 @@ class Reassigner:
 
     # -- outside of a step -------------------------------------------------------------------------------------
 
-    def restore(self, borrowed: Borrowed) -> str | None:
+    def restore(self, override: Override) -> str | None:
         """Put a throttle's setting back. Raises OperationFailed while moves go on under it.
 
         Returns what is gone for good, and the setting with it.
@@ -226,26 +226,26 @@ class Reassigner:
         if self.ours:
             state = self.read(frozenset({"servers", "brokers", "reassignments"}))
             if state.reassignments is None:
-                raise StateUnknown("what is in flight cannot be read", where=borrowed.object)
+                raise StateUnknown("what is in flight cannot be read", where=override.object)
             if flying := sorted(r.partition for r in state.reassignments if r.partition in self.ours):
                 raise OperationFailed(
-                    f"{plural(len(flying), 'move')} of ours go on under it: {listed(flying, 3)}",
-                    where=borrowed.object,
+                    f"{plural(len(flying), 'move')} of ours go on under it: {format_list(flying, 3)}",
+                    where=override.object,
                     hint="resume the job, or abort it, which cancels them",
                     code="MOVES_UNDER_WAY",
                 )
-        broker, value = _broker(borrowed.object), borrowed.previous
-        if broker is not None and borrowed.key in throttle.RATES and value is None:
-            self._require_unused(broker, borrowed.key)
-        if borrowed.key in (throttle.LEADER_REPLICAS, throttle.FOLLOWER_REPLICAS):
-            topic = borrowed.object.removeprefix("topic ")
+        broker, value = _broker(override.object), override.previous
+        if broker is not None and override.key in throttle.RATES and value is None:
+            self._require_unused(broker, override.key)
+        if override.key in (throttle.LEADER_REPLICAS, throttle.FOLLOWER_REPLICAS):
+            topic = override.object.removeprefix("topic ")
             deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
             configs = self.with_connection(deadline, lambda c: questions.configs_of_topic(c, topic, deadline))
             if configs is None:
                 return "the topic was deleted"
-            value = throttle.without_entries(configs.get(borrowed.key), borrowed.value, borrowed.previous)
+            value = throttle.without_entries(configs.get(override.key), override.value, override.previous)
         try:
-            self.set_configs(borrowed.object, {borrowed.key: value})
+            self.set_configs(override.object, {override.key: value})
         except BdopsError as e:
             if broker is None or (brokers := self.read(frozenset({"servers", "brokers"})).brokers) is None:
                 raise
@@ -254,7 +254,7 @@ class Reassigner:
             # Without a list of replicas the rate slows nothing down, should the broker ever come back.
             return f"the broker is down, and the controllers do not take it either: {e.message}"
         if broker is not None:
-            self.restored[borrowed.object, borrowed.key] = value
+            self.restored[override.object, override.key] = value
         return None
 
     def cancel(self, batch: Batch) -> None:
@@ -275,7 +275,8 @@ class Reassigner:
         self.ours -= flying
         if kept:
             raise OperationFailed(
-                f"not cancelled: {listed(sorted(kept), 3)}: no old replica is in sync, and only new ones have the data",
+                f"not cancelled: {format_list(sorted(kept), 3)}: no old replica is in sync, and only new "
+                f"ones have the data",
                 hint="start a broker with an old replica, or let the move end",
                 code="KAFKA_MOVE_ISR",
             )
@@ -291,7 +292,7 @@ class Reassigner:
             self.in_flight = time.monotonic(), state
         if flying := throttle.moves_under(self.in_flight[1], broker, rate):
             raise OperationFailed(
-                f"other moves need this throttle: {listed(flying, 3)}",
+                f"other moves need this throttle: {format_list(flying, 3)}",
                 where=f"broker {broker}",
                 hint="resume or abort the job when they have ended or are cancelled: "
                 "`bdops kafka partitions --reassigning`",
@@ -306,14 +307,14 @@ class Reassigner:
                 self.with_connection(deadline, partial(alter.alter_dirs, wanted=directories, deadline=deadline), broker)
             self.with_connection(deadline, lambda c: alter.reassign(c, wanted, deadline))
 
-    def _wish(self, batch: Batch, context: ActContext) -> str:
+    def _wish(self, batch: Batch, context: ActionContext) -> str:
         """What the operator has asked for since, else the plan's: `auto`, `none` or a rate."""
-        return context.wish(WISH) or batch.throttle
+        return context.get_request(WISH) or batch.throttle
 
     def _steer(
         self,
         batch: Batch,
-        context: ActContext,
+        context: ActionContext,
         next_rate: Callable[[int], tuple[int, str] | None],
         down: Container[int],
     ) -> None:
@@ -333,7 +334,7 @@ class Reassigner:
             return
         self.rate_bytes_per_s, why = found
         for object, key in _throttled(moves_of(batch)):
-            if key in throttle.RATES and context.borrowed(object, key) and _broker(object) not in down:
+            if key in throttle.RATES and context.override(object, key) and _broker(object) not in down:
                 self.set_configs(object, {key: str(self.rate_bytes_per_s)})
         now, then = throttle.words(self.rate_bytes_per_s), throttle.words(before)
         context.say(f"throttle: {now}, was {then}: {why}")

@@ -11,18 +11,18 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.kafka import alter
 from bdops.components.kafka.reassign.carry import ALTER_TIMEOUT_S, INTERVAL_S, Reassigner
 from bdops.components.kafka.reassign.losses import dir_lost
 from bdops.components.kafka.reassign.throttle import DIRS_RATE, Setting, foreign_rate
 from bdops.components.kafka.reassign.watch import STALLED_S
 from bdops.components.kafka.state import KafkaState
-from bdops.core.actor import DONE, Act, ActContext, Progress, pending
-from bdops.core.pace import Pace
+from bdops.core.actor import DONE, Action, ActionContext, Progress, pending
+from bdops.core.pace import Rate
 from bdops.core.plan import Step, Target
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import format_duration, format_size, listed, parse_rate, plural
+from bdops.core.units import format_duration, format_list, format_size, parse_rate, plural
 from bdops.errors import OperationFailed, StateUnknown
 
 THROTTLE_DIRS, MOVE_DIRS, UNTHROTTLE_DIRS = "throttle-dirs", "move-dirs", "unthrottle-dirs"
@@ -110,7 +110,7 @@ def dir_phases(state: KafkaState, batch: DirBatch) -> dict[str, Phase]:
 def dir_progress(state: KafkaState, batch: DirBatch) -> Progress:
     """Whether all moves are done. Raises OperationFailed for one whose disk has failed."""
     left = _left(state, batch, dir_phases(state, batch))
-    return pending(f"{plural(len(left), 'replica')} to change directory: {listed(left, 3)}") if left else DONE
+    return pending(f"{plural(len(left), 'replica')} to change directory: {format_list(left, 3)}") if left else DONE
 
 
 def _left(state: KafkaState, batch: DirBatch, phases: Mapping[str, Phase]) -> list[str]:
@@ -129,7 +129,7 @@ def dirs_back(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
     for step in steps:
         if MOVE_DIRS not in step.acts:
             continue
-        batch = arguments_of(step, DirBatch)
+        batch = step_arguments(step, DirBatch)
         throttle, slots = batch.throttle, batch.slots
         for partition, phase in dir_phases(state, batch).items():
             move = batch.dirs[partition]
@@ -146,38 +146,38 @@ def dirs_back(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
     return dir_targets(state.cluster, back, throttle=throttle, slots=slots)
 
 
-def dirs_act(reassigner: Reassigner, name: str) -> Act:
+def dirs_act(reassigner: Reassigner, name: str) -> Action:
     """One of ACTS."""
     acts = {
-        THROTTLE_DIRS: Act(lambda step, context: _throttle(reassigner, _batch(step), context)),
-        MOVE_DIRS: Act(
+        THROTTLE_DIRS: Action(lambda step, context: _throttle(reassigner, _batch(step), context)),
+        MOVE_DIRS: Action(
             lambda step, context: _move(reassigner, _batch(step), context),
             lambda state, step, baseline: dir_progress(reassigner.read(READINGS), _batch(step)),
             abandon=lambda step: _cancel(reassigner, _batch(step)),
         ),
-        UNTHROTTLE_DIRS: Act(lambda step, context: _unthrottle(_batch(step), context)),
+        UNTHROTTLE_DIRS: Action(lambda step, context: _unthrottle(_batch(step), context)),
     }
     return acts[name]
 
 
 def _batch(step: Step) -> DirBatch:
-    return arguments_of(step, DirBatch)
+    return step_arguments(step, DirBatch)
 
 
-def _throttle(reassigner: Reassigner, batch: DirBatch, context: ActContext) -> None:
+def _throttle(reassigner: Reassigner, batch: DirBatch, context: ActionContext) -> None:
     state = reassigner.read(READINGS)
     previous, rate = foreign_rate(state, batch.broker, DIRS_RATE), str(parse_rate(batch.throttle))
     reassigner.override(Setting(object=f"broker {batch.broker}", key=DIRS_RATE, previous=previous, value=rate), context)
 
 
-def _unthrottle(batch: DirBatch, context: ActContext) -> None:
+def _unthrottle(batch: DirBatch, context: ActionContext) -> None:
     object = f"broker {batch.broker}"
-    if context.borrowed(object, DIRS_RATE):
-        context.give_back(object, DIRS_RATE)
+    if context.override(object, DIRS_RATE):
+        context.release_override(object, DIRS_RATE)
 
 
-def _move(reassigner: Reassigner, batch: DirBatch, context: ActContext) -> None:
-    pace, least = Pace(STALLED_S), dict[str, int]()
+def _move(reassigner: Reassigner, batch: DirBatch, context: ActionContext) -> None:
+    pace, least = Rate(STALLED_S), dict[str, int]()
     while True:
         state = reassigner.read(READINGS)
         reassigner.losses.look(state)
@@ -189,9 +189,10 @@ def _move(reassigner: Reassigner, batch: DirBatch, context: ActContext) -> None:
         behind = _behind_bytes(state, batch.broker, moving)
         closer = {p: size for p, size in behind.items() if p not in least or size < least[p]}
         least |= closer
-        if pace.stands_still(len(left), at_work=bool(closer)):
+        if pace.is_stalled(len(left), at_work=bool(closer)):
             raise OperationFailed(
-                f"no move between directories has made progress for {format_duration(STALLED_S)}: {listed(left, 4)}",
+                f"no move between directories has made progress for {format_duration(STALLED_S)}: "
+                f"{format_list(left, 4)}",
                 hint="bdops kafka log-dirs",
                 code="MOVES_STALLED",
             )

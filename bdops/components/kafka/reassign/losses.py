@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from bdops.components.kafka.checks.common import instance_names, live_brokers, short, shorts
 from bdops.components.kafka.reassign.moves import PartitionMove
 from bdops.components.kafka.state import KafkaState, LogDir, partition_name
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import OperationFailed
 
 Copy = tuple[str, int]
@@ -56,9 +56,9 @@ def dir_lost(state: KafkaState, dirs: Sequence[LogDir], copies: Collection[Copy]
     names = instance_names(state)
     where = [f"{d.path} of broker {short(d.broker, names)} ({d.error})" for d in dirs]
     hurt = sorted({partition for partition, broker in copies if broker in {d.broker for d in dirs}})
-    what = f"; {plural(len(hurt), 'partition')} lost a copy: {listed(hurt, 4)}" if hurt else ""
+    what = f"; {plural(len(hurt), 'partition')} lost a copy: {format_list(hurt, 4)}" if hurt else ""
     return OperationFailed(
-        f"a log directory went offline: {listed(where, 4)}{what}",
+        f"a log directory went offline: {format_list(where, 4)}{what}",
         where=f"broker {dirs[0].broker}",
         # The way to go on is added behind it.
         hint="`bdops jobs abort` cancels what is in flight; or mend the disk (bdops kafka log-dirs)",
@@ -75,7 +75,7 @@ def _copies_lost(state: KafkaState, copies: Collection[Copy]) -> OperationFailed
     why = f"{'broker' if one else 'brokers'} {shorts(brokers, names)} {what}"
     hurt = sorted({partition for partition, _ in copies})
     return OperationFailed(
-        f"{plural(len(hurt), 'partition')} lost a copy meanwhile: {listed(hurt, 4)}; {why}",
+        f"{plural(len(hurt), 'partition')} lost a copy meanwhile: {format_list(hurt, 4)}; {why}",
         where=f"broker {brokers[0]}",
         hint="repair that first: bdops why",
         code="COPIES_LOST",

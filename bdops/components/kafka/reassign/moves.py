@@ -12,7 +12,7 @@ from typing import Literal
 
 from bdops.components.kafka.checks.common import live_brokers
 from bdops.components.kafka.state import KafkaState, Partition, Reassignment, partition_name, split_partition
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 Phase = Literal["done", "moving", "waiting", "foreign", "gone"]
 """`foreign`: its replicas are, or are becoming, neither what the plan found nor what it wants. `gone`: deleted."""
@@ -136,7 +136,7 @@ def still_held(state: KafkaState, broker: int) -> str | None:
     else:
         held = {partition_name(t.name, p.id) for t, p in state.partitions() if broker in p.replicas}
         unknown = None if state.topics is not None else "who has which replicas cannot be read"
-    return f"it still holds {plural(len(held), 'replica')}: {listed(sorted(held), 3)}" if held else unknown
+    return f"it still holds {plural(len(held), 'replica')}: {format_list(sorted(held), 3)}" if held else unknown
 
 
 def _left_behind(state: KafkaState, broker: int, held: set[str]) -> set[str]:

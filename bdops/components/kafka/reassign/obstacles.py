@@ -8,7 +8,7 @@ from bdops.components.kafka.checks.common import down_brokers, live_brokers, req
 from bdops.components.kafka.reassign.moves import PartitionMove, Stand, stands
 from bdops.components.kafka.state import KafkaState, Partition, partition_name
 from bdops.components.kafka.volumes import copies_under_way, cordoned_brokers, volumes
-from bdops.core.gate import Permission, Reason, unread
+from bdops.core.gate import Permission, Reason, unknown_reason
 from bdops.core.units import format_size, plural
 from bdops.placement.packing import packed
 
@@ -31,7 +31,7 @@ def obstacles(
     state: KafkaState, moves: Sequence[PartitionMove], *, watermark: float, job: Sequence[PartitionMove] = ()
 ) -> tuple[Reason, ...]:
     """Why a batch of moves must not go on now; none when it may. `job` are the moves of all batches."""
-    if missing := unread(state, _NEEDED, "KAFKA_MOVE_UNREAD"):
+    if missing := unknown_reason(state, _NEEDED, "KAFKA_MOVE_UNREAD"):
         return (missing,)
     found = stands(state, moves)
     return tuple(

@@ -8,7 +8,7 @@ from bdops.components.kafka.reassign.dirs import DirBatch
 from bdops.components.kafka.reassign.moves import PartitionMove, stands
 from bdops.components.kafka.state import KafkaState, partition_name
 from bdops.core.moves import grown
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 
 def outdated_moves(state: KafkaState, moves: Sequence[PartitionMove], drained: Collection[int]) -> Iterator[str]:
@@ -28,7 +28,7 @@ def outdated_moves(state: KafkaState, moves: Sequence[PartitionMove], drained: C
     for broker in sorted(drained):
         there = [partition_name(t.name, p.id) for t, p in state.partitions() if broker in p.replicas]
         if new := [name for name in there if name not in planned]:
-            yield f"broker {broker} is to be emptied, and has {plural(len(new), 'new replica')}: {listed(new, 3)}"
+            yield f"broker {broker} is to be emptied, and has {plural(len(new), 'new replica')}: {format_list(new, 3)}"
     sizes: dict[str, int] = {}
     for folder in state.log_dirs:
         for name in planned.intersection(folder.replicas):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from bdops.arguments import arguments_of, as_json
+from bdops.arguments import as_json, step_arguments
 from bdops.components.kafka import restart
 from bdops.components.kafka.checks.common import required_in_sync
 from bdops.components.kafka.reassign.carry import MOVE, THROTTLE, UNTHROTTLE
@@ -14,8 +14,8 @@ from bdops.components.kafka.standing import KafkaView
 from bdops.components.kafka.state import KafkaState, split_partition
 from bdops.core.actor import DONE, Progress, pending
 from bdops.core.moves import batches
-from bdops.core.plan import EMPTY, GATE, Step, Target, left_out
-from bdops.core.units import format_size, listed, plural
+from bdops.core.plan import EMPTY, GATE, Step, Target, not_undone
+from bdops.core.units import format_list, format_size, plural
 from bdops.errors import StateUnknown, UsageError
 
 
@@ -165,7 +165,7 @@ def batch_progress(state: KafkaState, batch: Batch) -> Progress:
     if state.topics is None or state.reassignments is None:
         return pending("the moves to be readable")
     left = [s.move.partition for s in stands(state, moves_of(batch)) if s.phase not in ("done", "gone")]
-    return pending(f"{plural(len(left), 'partition')} to be moved: {listed(left, 3)}") if left else DONE
+    return pending(f"{plural(len(left), 'partition')} to be moved: {format_list(left, 3)}") if left else DONE
 
 
 def way_back(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
@@ -177,7 +177,7 @@ def way_back(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
     for step in steps:
         if MOVE not in step.acts:
             continue
-        batch = arguments_of(step, Batch)
+        batch = step_arguments(step, Batch)
         limits = MoveLimits(
             throttle=batch.throttle,
             slots=batch.slots,
@@ -198,6 +198,6 @@ def way_back(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ...]:
                 )
     return (
         *move_targets(state.cluster, back, limits),
-        *left_out(changed, "somebody has changed the replicas since. Has a move just ended? Then undo again"),
-        *left_out(too_few, "there would be fewer replicas than min.insync.replicas, and writes can fail then"),
+        *not_undone(changed, "somebody has changed the replicas since. Has a move just ended? Then undo again"),
+        *not_undone(too_few, "there would be fewer replicas than min.insync.replicas, and writes can fail then"),
     )

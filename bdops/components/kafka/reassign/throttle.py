@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from bdops.components.kafka.checks.common import down_brokers, live_brokers
 from bdops.components.kafka.reassign.moves import PartitionMove
 from bdops.components.kafka.state import KafkaState, partition_name, split_partition
-from bdops.core.units import format_size, listed
+from bdops.core.units import format_list, format_size
 from bdops.errors import StateUnknown
 
 LEADER_RATE = "leader.replication.throttled.rate"
@@ -145,7 +145,7 @@ def adapt(rate_bytes_per_s: int, signals: Signals) -> tuple[int, str]:
     """The next rate and why: a step up while nobody suffers, half of it as soon as somebody does."""
     half = max(MIN_BYTES_PER_S, rate_bytes_per_s // 2)
     if signals.shrunk:
-        named = listed(signals.shrunk, 3)
+        named = format_list(signals.shrunk, 3)
         return half, f"{len(signals.shrunk)} partitions lost an in-sync replica: {named}"
     if signals.answer_s > max(SLOW_FLOOR_S, SLOW_FACTOR * signals.usual_answer_s):
         return half, f"brokers answer in {signals.answer_s * 1000:.0f} ms, {signals.usual_answer_s * 1000:.0f} before"

@@ -11,9 +11,9 @@ from bdops.components.kafka.reassign import throttle
 from bdops.components.kafka.reassign.losses import Losses
 from bdops.components.kafka.reassign.moves import PartitionMove, Stand, stands
 from bdops.components.kafka.state import KafkaState
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.errors import BdopsError, OperationFailed
-from bdops.sight import Sight
+from bdops.sight import ProgressTimeout
 
 STALLED_S = 900.0
 UNREADABLE_S = 60.0
@@ -33,7 +33,7 @@ class Watch:
     copied: list[tuple[float, int]] = field(default_factory=list)
     in_sync_before: Mapping[str, int] | None = None
     down_readings: int = 0
-    sight: Sight = field(default_factory=lambda: Sight("the moves", UNREADABLE_S))
+    sight: ProgressTimeout = field(default_factory=lambda: ProgressTimeout("the moves", UNREADABLE_S))
     last_change_s: float = field(default_factory=time.monotonic)
     last_sign: tuple[int, int] = (0, 0)
     more_since_s: Mapping[str, float] = field(default_factory=dict)
@@ -59,7 +59,7 @@ class Watch:
         elif now - self.last_change_s > STALLED_S:
             left = [s.move.partition for s in found if s.phase == "moving"]
             raise OperationFailed(
-                f"nothing was copied for {format_duration(STALLED_S)}: {listed(left, 4)}",
+                f"nothing was copied for {format_duration(STALLED_S)}: {format_list(left, 4)}",
                 hint="a throttle below the write rate, or a full disk: bdops kafka check",
                 code="MOVES_STALLED",
             )

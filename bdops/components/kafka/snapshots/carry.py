@@ -14,7 +14,7 @@ from bdops.components.kafka.snapshots.content import CONFIG_RESOURCES, DEFAULT, 
 from bdops.components.kafka.snapshots.read import Brokers
 from bdops.core.actor import DONE, Progress, pending
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError, OperationFailed, Unreachable
 
 REQUEST_S = 60.0
@@ -74,7 +74,7 @@ def done(live: Metadata, kind: str, items: Any) -> Progress:
     if unread := _unread(live, kind, items):
         return pending(f"what is there now to be known: {unread}")
     missing = list(_MISSING[kind](live, items))
-    return pending(f"{plural(len(missing), 'thing')} to be so: {listed(missing, 3)}") if missing else DONE
+    return pending(f"{plural(len(missing), 'thing')} to be so: {format_list(missing, 3)}") if missing else DONE
 
 
 def _unread(live: Metadata, kind: str, items: Any) -> str:

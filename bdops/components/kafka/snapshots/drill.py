@@ -18,12 +18,12 @@ from bdops.components.kafka.snapshots.offsets import Logs
 from bdops.components.kafka.snapshots.read import opened_brokers, read_metadata
 from bdops.components.kafka.snapshots.restore import lasting, plan_restore
 from bdops.components.kafka.snapshots.wish import Wish
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.model import Deployment, Host, Instance
 from bdops.core.units import plural
 from bdops.errors import BdopsError, OperationFailed
 from bdops.snapshots import throwaway
-from bdops.snapshots.arguments import ServerDrill
+from bdops.snapshots.arguments import TempServerArgs
 
 FORMAT_MAIN, BROKER_MAIN = "kafka.tools.StorageTool", "kafka.Kafka"
 CONFIG, PORTS, RESTORED = "server.properties", "ports.json", "restored"
@@ -47,7 +47,7 @@ JAVA_OPTIONS = ("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djava.net.prefe
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class BrokerDrill(ServerDrill):
+class BrokerDrill(TempServerArgs):
     """What a drill's steps are told. `topic`: only topics like this are restored."""
 
     topic: str | None
@@ -62,7 +62,7 @@ class Throwaway:
     class_path: str
 
     @classmethod
-    def of(cls, args: ServerDrill) -> Throwaway:
+    def of(cls, args: TempServerArgs) -> Throwaway:
         return cls(folder=Path(args.folder), java=args.java, class_path=args.class_path)
 
     def deployment(self) -> Deployment | None:
@@ -94,7 +94,7 @@ class Throwaway:
         """Whether it serves, and was given all."""
         return (self.folder / RESTORED).exists() and self.serves()
 
-    def start(self, context: ActContext) -> None:
+    def start(self, context: ActionContext) -> None:
         """Run it, unless it runs. Raises OperationFailed (DRILL_NO_START) with the end of its log."""
         if not self.serves():
             # A start that was cut off is begun anew: what it has done is not worth asking for.
@@ -102,7 +102,7 @@ class Throwaway:
             self._configure()
             self._format(context)
             throwaway.launch(self.folder, self._argv(BROKER_MAIN, [str(self.folder / CONFIG)], HEAP_MB))
-        throwaway.await_serving(
+        throwaway.wait_until_serving(
             self.folder, self.serves, context, what=WHAT, timeout_s=min(START_S, context.timeout_s), hint=HINT
         )
 
@@ -112,7 +112,7 @@ class Throwaway:
         (self.folder / CONFIG).write_text(properties(self.folder, ports))
         (self.folder / PORTS).write_text(json.dumps(ports))
 
-    def _format(self, context: ActContext) -> None:
+    def _format(self, context: ActionContext) -> None:
         args = ["format", "--cluster-id", CLUSTER_ID, "--config", str(self.folder / CONFIG)]
         process = throwaway.launch(self.folder, self._argv(FORMAT_MAIN, args, 64))
         deadline = time.monotonic() + FORMAT_S
@@ -120,7 +120,7 @@ class Throwaway:
             context.waiting("the throw-away broker's folder to be formatted")
             context.wait(0.2)
         if process.poll() != 0:
-            raise throwaway.no_start(self.folder, f"the folder of {WHAT} cannot be formatted", HINT)
+            raise throwaway.start_failure(self.folder, f"the folder of {WHAT} cannot be formatted", HINT)
 
     def _argv(self, main: str, args: Sequence[str], heap_mb: int) -> list[str]:
         return [
@@ -158,7 +158,7 @@ def properties(folder: Path, ports: Mapping[str, int]) -> str:
     return "".join(f"{key}={value}\n" for key, value in settings.items())
 
 
-def restore(thrown: Throwaway, snapshot: Metadata, context: ActContext) -> None:
+def restore(thrown: Throwaway, snapshot: Metadata, context: ActionContext) -> None:
     """Start the broker and give it what the snapshot has, by the same steps as a restore. Raises BdopsError."""
     thrown.start(context)
     deployment = thrown.deployment()

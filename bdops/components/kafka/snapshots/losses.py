@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka.min_isr import is_capped
 from bdops.components.kafka.offsets.losses import committed_offsets, replaced_offsets
 from bdops.components.kafka.snapshots.content import acl_text, quota_text
@@ -23,7 +23,7 @@ from bdops.components.kafka.topics.readers import readers_by_topic
 from bdops.core.loss import Loss, LossQuery
 from bdops.core.model import Deployment
 from bdops.core.timeouts import request_timeout
-from bdops.snapshots.arguments import OfSnapshot
+from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.record import CREATE
 
 _RESTORE = "restore"
@@ -32,7 +32,7 @@ _RESTORE = "restore"
 
 def restore_losses(deployment: Deployment, query: LossQuery) -> Iterator[Loss]:
     """Yield the losses of one step. Steps that only create something have none."""
-    work, recovery = arguments_of(query.step, Restoring), _recovery(query)
+    work, recovery = step_arguments(query.step, Restoring), _recovery(query)
     if work.kind == "delete-topics":
         yield from deleted_topics(deployment, work.items, announced_by=_RESTORE)
         yield from _interrupted_readers(deployment, work.items)
@@ -89,7 +89,7 @@ def _recovery(query: LossQuery) -> str:
     saving = next((step for step in query.job if CREATE in step.acts), None)
     if saving is None:
         return "the job's journal has the previous values"
-    return f"restore snapshot {arguments_of(saving, OfSnapshot).id}"
+    return f"restore snapshot {step_arguments(saving, SnapshotArgs).id}"
 
 
 def _overwritten(name: str, previous: Mapping[str, object], recovery: str) -> Iterator[Loss]:

@@ -18,12 +18,12 @@ from bdops.core.plan import Target
 from bdops.core.result import Report
 from bdops.core.shell import command
 from bdops.errors import UsageError
-from bdops.snapshots.arguments import ServerDrill
-from bdops.snapshots.planning import Occasion, Proposal, creation, parts_of
+from bdops.snapshots.arguments import TempServerArgs
+from bdops.snapshots.planning import Proposal, RequestInfo, plan_creation, select_parts
 from bdops.snapshots.record import RESTORE, SnapshotRecord
-from bdops.snapshots.reports import verified_files
-from bdops.snapshots.resuming import saved_for
-from bdops.snapshots.targets import create_target, drill_target, find_good
+from bdops.snapshots.reports import verification_report
+from bdops.snapshots.resuming import pre_restore_reason
+from bdops.snapshots.targets import create_target, find_good, restore_test_target
 
 LIVE = "the live cluster"
 
@@ -50,7 +50,7 @@ def pair(vault: KafkaVault, before: str | None, after: str | None) -> tuple[tupl
     return load(vault, before), (LIVE, vault.live()) if after is None else load(vault, after)
 
 
-def create(vault: KafkaVault, id: str, asked: Occasion, *, partial_allowed: bool, timestamps: bool) -> Proposal:
+def create(vault: KafkaVault, id: str, asked: RequestInfo, *, partial_allowed: bool, timestamps: bool) -> Proposal:
     """Make a snapshot. Raises Refused when there is one of that name."""
     args = NewMetadata(
         id=id,
@@ -60,18 +60,18 @@ def create(vault: KafkaVault, id: str, asked: Occasion, *, partial_allowed: bool
         partial_allowed=partial_allowed,
         timestamps=timestamps,
     )
-    return creation(vault, args, f"all metadata to {vault.destination}")
+    return plan_creation(vault, args, f"all metadata to {vault.destination}")
 
 
 def wish_of(part: Sequence[str] | None, topic: str | None, offsets: str, delete: Sequence[str]) -> Wish:
     """What the options of a restore ask for. Raises UsageError."""
     if offsets not in OFFSETS:
         raise UsageError(f"--offsets {offsets}", hint=f"one of {', '.join(OFFSETS)}")
-    parts = parts_of(part, RESTORED, RESTORED if topic is None else OF_TOPICS)
+    parts = select_parts(part, RESTORED, RESTORED if topic is None else OF_TOPICS)
     return Wish(parts=parts, topic=topic, offsets=offsets, delete=Deletions.parse(delete))  # type: ignore[arg-type]
 
 
-def restore(vault: KafkaVault, name: str | None, wish: Wish, occasion: Occasion) -> Proposal:
+def restore(vault: KafkaVault, name: str | None, wish: Wish, occasion: RequestInfo) -> Proposal:
     """Plan a restore, after a snapshot of the present state if anything is replaced. Raises as `plan_restore`."""
     id, snapshot = load(vault, name, wish.topic)
     live = vault.live()
@@ -83,8 +83,8 @@ def restore(vault: KafkaVault, name: str | None, wish: Wish, occasion: Occasion)
         id=occasion.dated(f"{vault.deployment.cluster}-before-restore"),
         destination=vault.destination,
         by=occasion.by,
-        reason=saved_for(id),
-        hold=saved_for(id),
+        reason=pre_restore_reason(id),
+        hold=pre_restore_reason(id),
         # `plan_restore` has required the parts that change. A broker that is down must not block their restore.
         partial_allowed=True,
         timestamps=False,
@@ -115,7 +115,7 @@ def drill(
     name: str | None,
     topic: str | None,
     at: datetime,
-    server: Callable[[SnapshotRecord], ServerDrill],
+    server: Callable[[SnapshotRecord], TempServerArgs],
 ) -> Proposal:
     """Restore a snapshot to a broker of its own, and compare. `server` gives what that broker needs."""
     record = find(vault, name, topic)
@@ -124,9 +124,9 @@ def drill(
     limits = (command("--topic", topic),) if topic and lone(part) != lone(snapshot) else ()
     how = f"restored to a broker of its own and compared: {told}"
     args = BrokerDrill(**asdict(server(record)), topic=topic)
-    return Proposal((drill_target(record, args, f"{told}, on a throw-away broker", at, how, limits=limits),))
+    return Proposal((restore_test_target(record, args, f"{told}, on a throw-away broker", at, how, limits=limits),))
 
 
 def verified(vault: KafkaVault, name: str | None) -> Report:
     """Read a snapshot, or (None) all, to the end: whether each is as it was written, and can be understood."""
-    return verified_files(vault.files, name, lambda r: {"topics": len(vault.load(r).part("topics"))}, ("topics",))
+    return verification_report(vault.files, name, lambda r: {"topics": len(vault.load(r).part("topics"))}, ("topics",))

@@ -23,9 +23,9 @@ from bdops.components.kafka.snapshots.timestamps import find_timestamps, in_turn
 from bdops.components.kafka.state import OFFSETS_TOPIC, Broker, Group, partition_name
 from bdops.core.model import Deployment
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError, NotAuthorised, Refused, Unreachable
-from bdops.readings.reading import read_all, why_unread
+from bdops.readings.reading import describe_error, read_all
 
 T = TypeVar("T")
 
@@ -108,7 +108,7 @@ class Brokers:
             own = self.any(lambda c, d: state_questions.named_topics(c, [OFFSETS_TOPIC], d), deadline)
             silent = (p for topic in own for p in topic.partitions if p.leader_id not in self.connections)
             unread += [f"no leader answers for {OFFSETS_TOPIC}-{p.partition_index}" for p in silent]
-        return found, listed(unread, 2)
+        return found, format_list(unread, 2)
 
     def offsets_at(
         self, topics: Mapping[str, Any], times: Mapping[str, int], deadline: float, *, with_none: bool = False
@@ -229,7 +229,7 @@ class _Reader:
         try:
             self.parts[part] = read()
         except BdopsError as e:
-            self.unread[part] = why_unread(e)
+            self.unread[part] = describe_error(e)
 
     def _topics(self) -> None:
         self._take("topics", lambda: self._any(questions.described_topics))
@@ -237,7 +237,7 @@ class _Reader:
         try:
             configs = self._any(lambda c, d: questions.topic_configs(c, topics, d)) if topics else {}
         except BdopsError as e:
-            self.unread["topics/configs"] = why_unread(e)
+            self.unread["topics/configs"] = describe_error(e)
             return
         # One without configs was deleted between the two questions.
         self.parts["topics"] = {
@@ -285,7 +285,7 @@ class _Reader:
         try:
             found[DEFAULT] = self._any(lambda c, d: questions.broker_configs(c, None, d))
         except BdopsError as e:
-            self.unread[f"brokers/{DEFAULT}"] = why_unread(e)
+            self.unread[f"brokers/{DEFAULT}"] = describe_error(e)
         self.parts["brokers"] = found
 
     def _groups(self) -> None:

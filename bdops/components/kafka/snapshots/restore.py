@@ -20,7 +20,7 @@ from bdops.components.kafka.state import split_partition
 from bdops.components.kafka.tool_commands import set_replication
 from bdops.components.kafka.topic_ids import Ids
 from bdops.components.kafka.versions import FIRST_LEVEL_OF_4_0, METADATA_VERSION, release_of_level
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.errors import StateUnknown, UsageError
 
 T = TypeVar("T")
@@ -152,10 +152,10 @@ class _Plan:
         for name, body in new.items():
             body["configs"] = self._settable(resource_label(TOPIC, name), body["configs"])
         for part in _in_batches(new):
-            self._add("create-topics", listed(part), part)
+            self._add("create-topics", format_list(part), part)
         elsewhere = [name for name, body in new.items() if not body["assignment"][0]]
         if elsewhere:
-            self.notes.append(f"placed anew, as brokers of the snapshot are not there: {listed(elsewhere)}")
+            self.notes.append(f"placed anew, as brokers of the snapshot are not there: {format_list(elsewhere)}")
         self._fewer_copies(new)
         grown = {}
         for name, body in wanted.items():
@@ -171,7 +171,7 @@ class _Plan:
         before = {n: max(map(len, _replicas(self.snapshot.part("topics")[n]))) for n in new}
         fewer = {n: body["factor"] for n, body in new.items() if body["factor"] < before[n]}
         if fewer:
-            told = listed(f"{n} ({factor}, had {before[n]})" for n, factor in fewer.items())
+            told = format_list(f"{n} ({factor}, had {before[n]})" for n, factor in fewer.items())
             self.notes.append(f"fewer replicas than in the snapshot, as there are fewer brokers: {told}")
         of_all = self.live.part("brokers").get(DEFAULT, {}).get("configs", {}).get(MIN_ISR, 1)
         # No broker is older than the metadata version, and a cluster without that version uses ZooKeeper.
@@ -180,7 +180,8 @@ class _Plan:
         stuck = [n for n, factor in fewer.items() if factor < effective_min_isr(minimum[n], factor, capped=capped)]
         if stuck:
             self.notes.append(
-                f"writes with acks=all will fail, as {MIN_ISR} is more than the replicas: {listed(stuck)}. Start more"
+                f"writes with acks=all will fail, as {MIN_ISR} is more than the replicas: "
+                f"{format_list(stuck)}. Start more"
                 " brokers first, or lower it afterwards"
             )
 
@@ -188,20 +189,20 @@ class _Plan:
         both = [name for name in wanted if name in have]
         more = [n for n in both if len(have[n]["partitions"]) > len(wanted[n]["partitions"])]
         if more:
-            self.notes.append(f"more partitions than in the snapshot, which stay: {listed(more)}")
+            self.notes.append(f"more partitions than in the snapshot, which stay: {format_list(more)}")
         other = [n for n in both if have[n]["id"] != wanted[n]["id"]]
         if other:
-            self.notes.append(f"made anew since the snapshot (another id): {listed(other)}")
+            self.notes.append(f"made anew since the snapshot (another id): {format_list(other)}")
         fewer = [
             f"{n} ({now}, had {before}): `{set_replication(before, n)}`"
             for n in both
             if (now := min(map(len, _replicas(have[n])))) < (before := min(map(len, _replicas(wanted[n]))))
         ]
         if fewer:
-            self.notes.append(f"fewer replicas than in the snapshot, which stays so: {listed(fewer, 3)}")
+            self.notes.append(f"fewer replicas than in the snapshot, which stays so: {format_list(fewer, 3)}")
         moved = [n for n in both if _replicas(have[n]) != _replicas(wanted[n])]
         if moved:
-            self.notes.append(f"replicas are elsewhere than in the snapshot, and stay there: {listed(moved)}")
+            self.notes.append(f"replicas are elsewhere than in the snapshot, and stay there: {format_list(moved)}")
 
     def topics_to_delete(self) -> None:
         have = {n: t for n, t in self.live.part("topics").items() if not t["internal"]}
@@ -214,7 +215,7 @@ class _Plan:
         if going:
             self._add("delete-topics", f"with their data: {', '.join(going)}", going)
         if kept := [n for n in extra if n not in going]:
-            self.notes.append(f"not in the snapshot, and left (--delete topic=...): {listed(kept)}")
+            self.notes.append(f"not in the snapshot, and left (--delete topic=...): {format_list(kept)}")
 
     # -- configurations ----------------------------------------------------------------------------------------
 
@@ -253,7 +254,7 @@ class _Plan:
                 (c["name"] for c in part if c["type"] == TOPIC),
             )
         if extra:
-            self.notes.append(f"set, and not in the snapshot; left (--delete config=...): {listed(extra)}")
+            self.notes.append(f"set, and not in the snapshot; left (--delete config=...): {format_list(extra)}")
         self._tell_of_records(held, deleting)
 
     def _tell_of_records(self, held: list[str], deleting: list[str]) -> None:
@@ -265,7 +266,7 @@ class _Plan:
         if new and any(one.startswith("broker/") for one in held):
             self.notes.append(
                 "new topics get the brokers' present defaults, which may keep less than those of the snapshot. "
-                f"Set their retention before you load them: {listed(new)}"
+                f"Set their retention before you load them: {format_list(new)}"
             )
 
     def _deleting(self, values: Mapping[str, str | None], have: Mapping[str, str]) -> list[str]:
@@ -296,7 +297,7 @@ class _Plan:
                 else:
                     yield BROKER, "" if name == DEFAULT else name, body["configs"], now["configs"]
             if gone:
-                self.notes.append(f"brokers that are not there any more: {listed(gone)}")
+                self.notes.append(f"brokers that are not there any more: {format_list(gone)}")
         if "resources" in parts:
             for name, body in sorted(self.snapshot.part("resources").items()):
                 kind, _, own = name.partition(" ")
@@ -325,14 +326,16 @@ class _Plan:
             described = (f"{quota_text(q['entity'])}: {_old_and_new(q['previous'], q['changes'])}" for q in part)
             self._add("quotas", "; ".join(described), part)
         if extra:
-            self.notes.append(f"quotas that are not in the snapshot; left (--delete quota=...): {listed(extra)}")
+            self.notes.append(f"quotas that are not in the snapshot; left (--delete quota=...): {format_list(extra)}")
 
     def acls(self) -> None:
         wanted, have = self.snapshot.part("acls"), self.live.part("acls")
         missing = [wanted[name] for name in sorted(wanted) if name not in have]
         new = [acl for acl in missing if self.wish.has_acl(acl)]
         if skipped := [acl_text(acl) for acl in missing if not self.wish.has_acl(acl)]:
-            self.notes.append(f"missing ACLs that are not restored, as they reach beyond --topic: {listed(skipped)}")
+            self.notes.append(
+                f"missing ACLs that are not restored, as they reach beyond --topic: {format_list(skipped)}"
+            )
         for at in range(0, len(new), CHANGES_AT_ONCE):
             part = new[at : at + CHANGES_AT_ONCE]
             self._add("create-acls", "; ".join(map(acl_text, part)), part)
@@ -341,7 +344,7 @@ class _Plan:
         if going:
             self._add("delete-acls", "; ".join(going), [have[n] for n in going])
         if kept := [n for n in extra if n not in going]:
-            self.notes.append(f"ACLs that are not in the snapshot; left (--delete acl=...): {listed(kept)}")
+            self.notes.append(f"ACLs that are not in the snapshot; left (--delete acl=...): {format_list(kept)}")
 
     # -- groups ------------------------------------------------------------------------------------------------
 
@@ -368,12 +371,16 @@ class _Plan:
             self._add("offsets", note, items, (split_partition(p)[0] for p in wanted))
         if kept:
             self.notes.append(
-                f"groups that keep their current offsets (--offsets offset replaces them): {listed(kept)}"
+                f"groups that keep their current offsets (--offsets offset replaces them): {format_list(kept)}"
             )
         if at_work:
-            self.notes.append(f"groups with members, whose offsets stay (stop their clients first): {listed(at_work)}")
+            self.notes.append(
+                f"groups with members, whose offsets stay (stop their clients first): {format_list(at_work)}"
+            )
         if untold:
-            self.notes.append(f"offsets that cannot be told for the topic as it is now, and are left: {listed(untold)}")
+            self.notes.append(
+                f"offsets that cannot be told for the topic as it is now, and are left: {format_list(untold)}"
+            )
 
     # -- the rest ----------------------------------------------------------------------------------------------
 
@@ -387,14 +394,14 @@ class _Plan:
             if (missing := [m for m in mechanisms if m not in have.get(user, ())])
         ]
         if users:
-            self.notes.append(f"SCRAM users to be made again, with new passwords: {listed(users)}")
+            self.notes.append(f"SCRAM users to be made again, with new passwords: {format_list(users)}")
         levels = [
             f"{name} was {level}, and is {self.live.part('features').get(name)}"
             for name, level in sorted(self.snapshot.part("features").items())
             if self.live.part("features").get(name) != level
         ]
         if levels:
-            self.notes.append(f"features are not changed: {listed(levels)}")
+            self.notes.append(f"features are not changed: {format_list(levels)}")
         secrets = [
             f"{name}/{key}"
             for name, body in sorted(self.snapshot.part("brokers").items())
@@ -402,7 +409,9 @@ class _Plan:
             if key not in self.live.part("brokers").get(name, {}).get("secrets", ())
         ]
         if secrets and "brokers" in self.wish.parts:
-            self.notes.append(f"secrets of brokers are not in a snapshot, and must be set again: {listed(secrets)}")
+            self.notes.append(
+                f"secrets of brokers are not in a snapshot, and must be set again: {format_list(secrets)}"
+            )
 
 
 _KINDS: Mapping[int, str] = {TOPIC: "topic", BROKER: "broker", **CONFIG_RESOURCES}

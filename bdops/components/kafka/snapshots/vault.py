@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka import questions, retention
 from bdops.components.kafka.settings import SETTINGS
 from bdops.components.kafka.snapshots import carry, drill
@@ -21,22 +21,22 @@ from bdops.components.kafka.snapshots.read import READ_S, Brokers, opened_broker
 from bdops.components.kafka.snapshots.wish import Wish
 from bdops.components.kafka.topic_ids import Ids, ids_of, require_same_ids
 from bdops.components.kafka.topics.plan import require_same_topics
-from bdops.core.actor import DONE, Act, ActContext, Progress, pending
+from bdops.core.actor import DONE, Action, ActionContext, Progress, pending
 from bdops.core.plan import Step
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_size
 from bdops.errors import BdopsError, ConfigError, OperationFailed
-from bdops.snapshots.arguments import Creation, OfSnapshot
-from bdops.snapshots.census import Census, Measure
-from bdops.snapshots.file_vault import FileVault
+from bdops.snapshots.arguments import CreateArgs, SnapshotArgs
+from bdops.snapshots.census import Measurement, Measurements
+from bdops.snapshots.file_vault import FileRepository
 from bdops.snapshots.folder import FILE, SHA256
-from bdops.snapshots.record import COMPARE, CREATE, DRILL, IN_PART, RESTORE, SnapshotRecord, snapshot_act
+from bdops.snapshots.record import COMPARE, CREATE, IN_PART, RESTORE, RESTORE_TEST, SnapshotRecord, snapshot_action
 
 ASK_S = 20.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class NewMetadata(Creation):
+class NewMetadata(CreateArgs):
     """What a step is told that makes a snapshot. `timestamps`: with the times of committed offsets."""
 
     partial_allowed: bool
@@ -44,7 +44,7 @@ class NewMetadata(Creation):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Restoring(OfSnapshot):
+class Restoring(SnapshotArgs):
     """What a step of a restore is told: see restore.Work."""
 
     kind: str
@@ -60,7 +60,7 @@ class Manner:
 
 
 @dataclass(frozen=True, slots=True)
-class KafkaVault(FileVault):
+class KafkaVault(FileRepository):
     """The snapshots of a deployment in a folder on this machine (or mounted on it)."""
 
     # -- reading -----------------------------------------------------------------------------------------------
@@ -77,13 +77,13 @@ class KafkaVault(FileVault):
                 return replace(record, status="failed", error=e.message)
         return record
 
-    def census_of(self, record: SnapshotRecord) -> Census:
+    def census_of(self, record: SnapshotRecord) -> Measurements:
         try:
             with self.files.opened(record) as source:
                 data = source.read()
             return census(_loaded(data, self.files.file_of(record)))
         except BdopsError as e:
-            return Census(error=e.message)
+            return Measurements(error=e.message)
 
     def load(self, record: SnapshotRecord) -> Metadata:
         """What is in a snapshot. Raises OperationFailed (BACKUP_DAMAGED), ConfigError when it cannot be read.
@@ -118,23 +118,23 @@ class KafkaVault(FileVault):
 
     # -- acts --------------------------------------------------------------------------------------------------
 
-    def act(self, step: Step, name: str) -> Act:
+    def act(self, step: Step, name: str) -> Action:
         # Offsets that were set go on as soon as clients do.
-        shows = arguments_of(step, Manner).kind != "offsets"
-        acts: Mapping[str, Act] = {
+        shows = step_arguments(step, Manner).kind != "offsets"
+        acts: Mapping[str, Action] = {
             CREATE: self.creation(self._create),
-            RESTORE: snapshot_act(self._restore, self._restored if shows else None),
-            DRILL: self.testing(snapshot_act(self._drill, _drill_done)),
-            COMPARE: self.testing(Act(self._compare)),
+            RESTORE: snapshot_action(self._restore, self._restored if shows else None),
+            RESTORE_TEST: self.testing(snapshot_action(self._drill, _drill_done)),
+            COMPARE: self.testing(Action(self._compare)),
         }
-        return acts.get(name) or FileVault.act(self, step, name)
+        return acts.get(name) or FileRepository.act(self, step, name)
 
     def _restored(self, step: Step) -> Progress:
-        wanted = arguments_of(step, Restoring)
+        wanted = step_arguments(step, Restoring)
         return carry.done(self.live(), wanted.kind, wanted.items)
 
-    def _create(self, step: Step, context: ActContext) -> None:
-        new = arguments_of(step, NewMetadata)
+    def _create(self, step: Step, context: ActionContext) -> None:
+        new = step_arguments(step, NewMetadata)
         began = time.monotonic()
 
         def make(asked: SnapshotRecord) -> SnapshotRecord:
@@ -172,8 +172,8 @@ class KafkaVault(FileVault):
             },
         )
 
-    def _restore(self, step: Step, context: ActContext) -> None:
-        wanted = arguments_of(step, Restoring)
+    def _restore(self, step: Step, context: ActionContext) -> None:
+        wanted = step_arguments(step, Restoring)
         if wanted.kind == "configs" and any(retention.KEYS & one["changes"].keys() for one in wanted.items):
             carry.require_same_retention(read_metadata(self.deployment, timestamps=False), wanted.items)
         with opened_brokers(self.deployment, ASK_S) as brokers:
@@ -185,13 +185,13 @@ class KafkaVault(FileVault):
                 require_same_topics(wanted.items, attempt=context.attempt)
             carry.carry_out(brokers, wanted.kind, wanted.items, context.say, context.timeout_s)
 
-    def _drill(self, step: Step, context: ActContext) -> None:
-        args = arguments_of(step, BrokerDrill)
+    def _drill(self, step: Step, context: ActionContext) -> None:
+        args = step_arguments(step, BrokerDrill)
         drill.restore(drill.Throwaway.of(args), self._drilled(args), context)
 
-    def _compare(self, step: Step, context: ActContext) -> None:
+    def _compare(self, step: Step, context: ActionContext) -> None:
         """A broker that is gone meanwhile is made again."""
-        args = arguments_of(step, BrokerDrill)
+        args = step_arguments(step, BrokerDrill)
         thrown, snapshot = drill.Throwaway.of(args), self._drilled(args)
         if not thrown.restored():
             drill.restore(thrown, snapshot, context)
@@ -201,26 +201,26 @@ class KafkaVault(FileVault):
         return drill.chosen(self.load(self.files.existing(args.id)), args.topic)
 
 
-def census(metadata: Metadata) -> Census:
+def census(metadata: Metadata) -> Measurements:
     """Measure each topic, and count the rest: consumer groups come and go. What was not read in full is unknown."""
 
-    def counted(part: str, unit: str, amount: int) -> Measure:
-        return Measure(f"the list of {part}", unit, None if metadata.unread_of(part) else amount)
+    def counted(part: str, unit: str, amount: int) -> Measurement:
+        return Measurement(f"the list of {part}", unit, None if metadata.unread_of(part) else amount)
 
     topics = {name: topic for name, topic in metadata.part("topics").items() if not topic.get("internal")}
     measures = (
-        Measure("the cluster", identity=metadata.cluster_id),
+        Measurement("the cluster", identity=metadata.cluster_id),
         counted("topics", "topics", len(topics)),
         counted("topics", "settings", sum(len(topic.get("configs") or ()) for topic in topics.values())),
         counted("groups", "offsets", sum(len(group["offsets"]) for group in metadata.part("groups").values())),
         *(counted(part, "entries", len(metadata.part(part))) for part in ("acls", "quotas", "scram_users")),
-        *(Measure(f"topic {name}", identity=topic.get("id")) for name, topic in topics.items()),
+        *(Measurement(f"topic {name}", identity=topic.get("id")) for name, topic in topics.items()),
     )
-    return Census(measures, lists_all=None if metadata.unread_of("topics") else "topic ")
+    return Measurements(measures, lists_all=None if metadata.unread_of("topics") else "topic ")
 
 
 def _drill_done(step: Step) -> Progress:
-    restored = drill.Throwaway.of(arguments_of(step, BrokerDrill)).restored()
+    restored = drill.Throwaway.of(step_arguments(step, BrokerDrill)).restored()
     return DONE if restored else pending("the throw-away broker to have it all")
 
 

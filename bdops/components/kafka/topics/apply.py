@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka import alter
 from bdops.components.kafka.connection import Connection, Unsupported
 from bdops.components.kafka.min_isr import is_capped
@@ -23,7 +23,7 @@ from bdops.core.timeouts import request_timeout
 from bdops.errors import ConfigError, ConfigErrors, OperationFailed, Refused
 
 if TYPE_CHECKING:
-    from bdops.core.actor import ActContext
+    from bdops.core.actor import ActionContext
     from bdops.core.gate import Reason
     from bdops.core.model import Deployment
     from bdops.core.plan import Step, Target
@@ -50,7 +50,7 @@ def plan_apply(
         problems: list[ConfigError] = []
         for target in (t for t in targets if DELETE not in t.acts):
             try:
-                _send(brokers, target.acts[-1], arguments_of(target, Change), live.get(target.name), trial=True)
+                _send(brokers, target.acts[-1], step_arguments(target, Change), live.get(target.name), trial=True)
             except Unsupported as e:
                 hint = "changing a setting needs Kafka 2.3 or newer"
                 raise Refused(f"{target.name}: {e.message}", hint=hint, code="UNSUPPORTED_BY_SERVER") from None
@@ -68,7 +68,7 @@ def plan_apply(
 
 def plan_back(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ...]:
     """Targets that give topics the settings back that they had before these steps."""
-    changes = [arguments_of(step, Change) for step in steps if CHANGE in step.acts]
+    changes = [step_arguments(step, Change) for step in steps if CHANGE in step.acts]
     if not changes:
         return ()
     with opened_brokers(deployment, ASK_S) as brokers:
@@ -86,7 +86,7 @@ def _now_ms() -> int:
 
 def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ...]:
     """The gate, by the topics as they are now."""
-    changes = [(step.acts[-1], arguments_of(step, Change)) for step in steps]
+    changes = [(step.acts[-1], step_arguments(step, Change)) for step in steps]
     names = [change.topic for _, change in changes]
     deadline = time.monotonic() + request_timeout(ASK_S)
     with opened_brokers(deployment, ASK_S) as brokers:
@@ -102,9 +102,9 @@ def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ..
     )
 
 
-def apply(deployment: Deployment, step: Step, context: ActContext) -> None:
+def apply(deployment: Deployment, step: Step, context: ActionContext) -> None:
     """Do what is left of a step, and wait until a broker tells it so. Raises OperationFailed, NotAuthorised."""
-    act, change = step.acts[-1], arguments_of(step, Change)
+    act, change = step.acts[-1], step_arguments(step, Change)
     deadline = time.monotonic() + min(request_timeout(ASK_S), context.timeout_s)
     with opened_brokers(deployment, ASK_S) as brokers:
         sent = False

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from bdops.components.kafka.tool_commands import set_replication
 from bdops.components.kafka.topics.file import DEFAULT, Wanted, same, written
 from bdops.core.result import Column, Report, Table
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 WRITTEN_WITHIN_S = 3600
 """A topic with a record that is so young has a producer: brokers do not tell who is connected."""
@@ -116,7 +116,7 @@ def diff_report(
     if others is None:
         summary += "; whether the cluster has other topics is not known: the user lacks Describe on all topics"
     elif others and not whole:
-        summary += f"; not in the file: {listed(others, 3)}"
+        summary += f"; not in the file: {format_list(others, 3)}"
     return Report(
         status="unknown" if whole and others is None else "warning" if found else "ok",
         summary=summary,

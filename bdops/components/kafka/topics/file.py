@@ -18,7 +18,7 @@ import yaml
 from bdops.components.kafka.snapshots.restore import TEMPORARY
 from bdops.core.units import parse_age, parse_duration, parse_size
 from bdops.errors import ConfigError, ConfigErrors
-from bdops.user_files.reading import refuse_newer
+from bdops.user_files.reading import reject_newer_version
 
 VERSION = 1
 DEFAULT = "default"
@@ -54,7 +54,7 @@ def is_internal(topic: str) -> bool:
 def wanted_topics(data: Any, where: Where) -> dict[str, Wanted]:
     """The topics of a file's data, with values as Kafka takes them. Raises ConfigErrors with all that is wrong."""
     if isinstance(data, dict) and "version" in data:
-        refuse_newer(data["version"], VERSION, "the topics file", where(("version",)), code="TOPICS_INVALID")
+        reject_newer_version(data["version"], VERSION, "the topics file", where(("version",)), code="TOPICS_INVALID")
         data = {key: value for key, value in data.items() if (key, value) != ("version", VERSION)}
     if not isinstance(data, dict) or set(data) != {"topics"} or not isinstance(data["topics"], dict):
         raise invalid("the file must have the one key `topics`, with the topics by name", where(()), _EXAMPLE)

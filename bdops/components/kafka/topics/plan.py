@@ -13,8 +13,8 @@ from bdops.components.kafka.snapshots.restore import MIN_ISR
 from bdops.components.kafka.topics.difference import WRITTEN_WITHIN_S, Live, changed_settings, value_now, value_wanted
 from bdops.components.kafka.topics.file import Wanted, is_internal, same
 from bdops.core.gate import Permission, Reason
-from bdops.core.plan import GATE, Target, left_out
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.plan import GATE, Target, not_undone
+from bdops.core.units import format_duration, format_list, plural
 from bdops.errors import Refused, UsageError
 
 ACTS = CREATE, CHANGE, DELETE = "create-topic", "change-topic", "delete-topic"
@@ -90,7 +90,7 @@ def back_targets(
             continue
         back = {k: v for k, v in done.previous.items() if same(now.settings.get(k), done.settings[k])}
         if harm := _too_few_in_sync(back, now.in_sync, max(now.replicas), capped=capped):
-            targets += left_out([done.topic], f"{harm}. Undo again when more are in sync")
+            targets += not_undone([done.topic], f"{harm}. Undo again when more are in sync")
             del back[MIN_ISR]
         if back:
             change = _change(done.topic, now, back, None, now_ms)
@@ -143,7 +143,11 @@ def against(
         yield refuse(rule="KAFKA_TOPIC_CHANGED", harm=f"{meanwhile}; abort the job, and apply the file again")
         return
     if act == DELETE and readers:
-        harm = f"who reads it is not known: {readers}" if isinstance(readers, str) else f"read by {listed(readers, 3)}"
+        harm = (
+            f"who reads it is not known: {readers}"
+            if isinstance(readers, str)
+            else f"read by {format_list(readers, 3)}"
+        )
         yield refuse(rule="KAFKA_TOPIC_IN_USE", harm=harm, acceptable=True)
     if act == DELETE and now is not None and (writes := _writes(change, now)):
         yield refuse(rule="KAFKA_TOPIC_IN_USE", harm=writes, acceptable=True)
@@ -176,7 +180,8 @@ def require_same_topics(ids: Mapping[str, str | None], *, attempt: int) -> None:
     """Raises Refused before a deletion by name is sent again: a client may have made the topic anew since."""
     if attempt > 1 and (nameless := [name for name, id in ids.items() if not id]):
         raise Refused(
-            f"{listed(nameless, 3)} may have been deleted by this job and made anew: before Kafka 2.8 nothing tells",
+            f"{format_list(nameless, 3)} may have been deleted by this job and made anew: before Kafka 2.8 "
+            f"nothing tells",
             hint="`bdops jobs abort`; then run the command again, if the topic is still to go",
             code="KAFKA_TOPIC_CHANGED",
         )

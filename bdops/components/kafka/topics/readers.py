@@ -13,7 +13,7 @@ from bdops.components.kafka.connection import Connection, raise_for
 from bdops.components.kafka.messages import ShareGroupDescribeRequest, StreamsGroupDescribeRequest
 from bdops.components.kafka.snapshots.read import Brokers
 from bdops.components.kafka.state import Group, split_partition
-from bdops.core.units import listed
+from bdops.core.units import format_list
 from bdops.readings.reading import read_all
 
 _GROUP_ID_NOT_FOUND = 69
@@ -34,7 +34,7 @@ def readers_by_topic(brokers: Brokers, deadline: float) -> tuple[dict[str, list[
     readers = defaultdict(list)
     for topic, group in sorted(pairs.union(*answers.values.values())):
         readers[topic].append(group)
-    return dict(readers), error or listed((f"{broker}: {why}" for broker, why in answers.unread.items()), 2)
+    return dict(readers), error or format_list((f"{broker}: {why}" for broker, why in answers.unread.items()), 2)
 
 
 def _subscriptions(connection: Connection, broker: int, deadline: float) -> set[tuple[str, str]]:

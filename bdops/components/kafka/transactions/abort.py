@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from kafka.protocol.admin import ListTransactionsRequest
 from kafka.protocol.producer import WriteTxnMarkersRequest
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.kafka import questions
 from bdops.components.kafka.checks.groups import TRANSACTION_OPEN
 from bdops.components.kafka.connection import Connection, raise_for
@@ -26,7 +26,7 @@ from bdops.errors import OperationFailed, StateUnknown, UsageError
 
 if TYPE_CHECKING:
     from bdops.components.kafka.transactions.questions import OpenProducer
-    from bdops.core.actor import ActContext
+    from bdops.core.actor import ActionContext
     from bdops.core.gate import Reason
     from bdops.core.model import Deployment
     from bdops.core.plan import Step, Target
@@ -61,16 +61,16 @@ def plan_abort(deployment: Deployment, partitions: Sequence[str], producer: int 
 
 def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ...]:
     """The gate: whether they still hang, by all coordinators."""
-    aborts = [arguments_of(step, Abort) for step in steps]
+    aborts = [step_arguments(step, Abort) for step in steps]
     with opened_brokers(deployment, ASK_S) as brokers:
         search = _search(brokers, request_timeout(ASK_S))
         found = search.among({a.partition for a in aborts if _exists(search, a.partition)})
     return tuple(reason for a in aborts for reason in against_abort(a, found, search.untold, datetime.now(UTC)))
 
 
-def abort(deployment: Deployment, step: Step, context: ActContext) -> None:
+def abort(deployment: Deployment, step: Step, context: ActionContext) -> None:
     """Write the marker, and wait until the transaction is gone. Raises StateUnknown, OperationFailed, NotAuthorised."""
-    args = arguments_of(step, Abort)
+    args = step_arguments(step, Abort)
     with opened_brokers(deployment, ASK_S) as brokers:
         written = False
         deadline = time.monotonic() + min(request_timeout(ASK_S), context.timeout_s)

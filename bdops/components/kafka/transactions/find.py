@@ -21,8 +21,8 @@ from bdops.components.kafka.transactions.questions import (
     known_transactions,
     open_producers,
 )
-from bdops.core.units import listed
-from bdops.readings.reading import Readings, read_all
+from bdops.core.units import format_list
+from bdops.readings.reading import Collected, read_all
 
 
 def of_leaders(
@@ -31,7 +31,7 @@ def of_leaders(
     question: Callable[..., Any],
     partitions: Iterable[str],
     deadline: float,
-) -> Readings:
+) -> Collected:
     """Ask the leader of each partition about all that it leads, in one request."""
     tasks = {
         str(leader): partial(question, of_broker[leader], names, deadline)
@@ -57,7 +57,7 @@ class Search:
             for question in (questions.log_ends, questions.stable_offsets)
         )
         if silent := sorted(name for name in partitions if name not in ends or name not in stable):
-            self.unread["transactions/leaders"] = f"no leader answers for {listed(silent, 3)}"
+            self.unread["transactions/leaders"] = f"no leader answers for {format_list(silent, 3)}"
         return self.holding({name: ends[name] - at for name, at in stable.items() if at < ends.get(name, 0)})
 
     def holding(self, held: Mapping[str, int]) -> tuple[OpenTransaction, ...]:
@@ -103,12 +103,12 @@ class Search:
         told = (f"{who}: {why}" if (who := key.partition("/")[2]) else why for key, why in self.unread.items())
         return "; ".join(told).replace("leaders: ", "")
 
-    def _ask(self, question: Callable[..., Any], partitions: Iterable[str]) -> Readings:
+    def _ask(self, question: Callable[..., Any], partitions: Iterable[str]) -> Collected:
         answers = of_leaders(self.of_broker, self.topics, question, partitions, self.deadline)
         self._note(answers)
         return answers
 
-    def _note(self, answers: Readings) -> None:
+    def _note(self, answers: Collected) -> None:
         self.unread.update({f"transactions/broker {n}": why for n, why in answers.unread.items()})
 
 

@@ -9,7 +9,7 @@ from datetime import datetime
 from bdops.arguments import as_json
 from bdops.components.kafka.checks.groups import TRANSACTION_OPEN
 from bdops.components.kafka.state import OFFSETS_TOPIC, OpenTransaction, split_partition
-from bdops.core.checks import CheckOverride, Severity, limits_of
+from bdops.core.checks import CheckOverride, Severity, effective_thresholds
 from bdops.core.gate import Permission, Reason
 from bdops.core.plan import GATE, Target
 from bdops.core.result import Column, Report, Table
@@ -67,7 +67,7 @@ def transactions_report(
     summary = f"{len(found) - hanging} open and {hanging} hanging on {plural(looked_at, 'partition')}"
     if untold:
         summary += f"; there may be more: {untold}"
-    limit = limits_of(TRANSACTION_OPEN, override)["open"]
+    limit = effective_thresholds(TRANSACTION_OPEN, override)["open"]
     ages = ((t.name, (now - t.since).total_seconds()) for t in found if not t.hanging)
     late = [(name, age_s) for name, age_s in ages if limit.severity(age_s) is not Severity.OK]
     if late:

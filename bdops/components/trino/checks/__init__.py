@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from bdops.components.trino.checks import catalogs, queries, servers
-from bdops.components.trino.log_lines import MESSAGES
+from bdops.components.trino.log_lines import LOG_RULES
 from bdops.core.checks import Check, Severity
 from bdops.core.log_check import log_check
 
@@ -13,5 +13,5 @@ CHECKS: tuple[Check[Any], ...] = (
     *servers.CHECKS,
     *queries.CHECKS,
     *catalogs.CHECKS,
-    log_check("TRINO_SERVER_LOG", MESSAGES, Severity.WARNING),
+    log_check("TRINO_SERVER_LOG", LOG_RULES, Severity.WARNING),
 )

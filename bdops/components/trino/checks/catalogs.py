@@ -5,7 +5,7 @@ from __future__ import annotations
 from bdops.components.trino.failures import known_error
 from bdops.components.trino.state import Catalog, TrinoState
 from bdops.core.checks import WORTH_A_LOOK, Check, Finding, Limits, Severity, Threshold, Verdict, with_step
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 SLOW = Threshold("probe", "s", 5, None)
 NOTABLE_S = 3
@@ -64,10 +64,12 @@ def _odd(answering: list[Catalog]) -> str:
     looks = []
     if slow := [c for c in answering if (c.seconds or 0) >= NOTABLE_S]:
         took = format_duration(max(c.seconds or 0 for c in slow))
-        looks.append(with_step(f"{listed((c.name for c in slow), 3)} took up to {took} to list schemas", SLOW_SOURCE))
+        looks.append(
+            with_step(f"{format_list((c.name for c in slow), 3)} took up to {took} to list schemas", SLOW_SOURCE)
+        )
     # Each has `information_schema`.
     if empty := [c.name for c in answering if c.schemas is not None and c.schemas <= 1]:
-        looks.append(with_step(f"bdops sees no schema in {listed(empty, 3)}", NO_SCHEMA))
+        looks.append(with_step(f"bdops sees no schema in {format_list(empty, 3)}", NO_SCHEMA))
     return "".join(WORTH_A_LOOK + look for look in looks)
 
 

@@ -36,7 +36,7 @@ from bdops.core.checks import (
     worst,
 )
 from bdops.core.shell import command
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 FEW_FAILURES = 3
 """Fewer are no pattern, even where they are all queries of a quiet hour."""
@@ -200,7 +200,7 @@ def _unfetched(state: TrinoState, group: str, waiting: list[Query]) -> list[Quer
 def _held_by(state: TrinoState, group: str, waiting: list[Query]) -> str:
     if admitted := [q for q in waiting if q.state != "QUEUED"]:
         names = sorted({name for q in admitted for name in catalogs_of(state, q)})
-        return f"{len(admitted)} wait for workers, or for an answer of their catalog {listed(names, 3)}".rstrip()
+        return f"{len(admitted)} wait for workers, or for an answer of their catalog {format_list(names, 3)}".rstrip()
     running = holders(state, group)
     reached = limit_reached(state, group)
     if not running:
@@ -241,7 +241,7 @@ def none_runs_away(state: TrinoState, limits: Limits) -> Verdict:
             words += f"; {held[0]}" if held[0] else ""
             steps.append(held[1])
         if (plans or by_commit is not Severity.OK) and (names := catalogs_of(state, query)):
-            words += f"; it asks the catalog {listed(names, 3)}"
+            words += f"; it asks the catalog {format_list(names, 3)}"
         # Without its text while it runs: a word of that may be the name of a catalog, and `why` would blame it.
         findings.append(Finding(query.id, severity, words))
     longest_s = max((running_s(q) or 0 for q in running), default=0)
@@ -493,7 +493,7 @@ def _failure(state: TrinoState, failure: Failure) -> str:
     words = plural(failure.count, "query", "queries")
     at_a_catalog = failure.type == "EXTERNAL" or failure.name == "NO_NODES_AVAILABLE"
     if at_a_catalog and (names := catalogs_of(state, failure)):
-        words += f" at the catalog {listed(names, 3)}"
+        words += f" at the catalog {format_list(names, 3)}"
     return (
         words
         + (f", last {failure.query}" if failure.query else "")

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from bdops.components.trino.gates import waits_for
 from bdops.components.trino.load import LATELY_S, WHY_IT_ENDED, looks_at_coordinator, looks_at_workers
-from bdops.components.trino.log_lines import MESSAGES
+from bdops.components.trino.log_lines import LOG_RULES
 from bdops.components.trino.memory import is_skewed, leaked, left_over_bytes, of_ended
 from bdops.components.trino.queries import SPILLS, running_s
 from bdops.components.trino.standing import (
@@ -33,8 +33,8 @@ from bdops.core.checks import (
     Verdict,
     with_step,
 )
-from bdops.core.log_check import hint_by_logs
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.log_check import hint_from_logs
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 HINTS = {
     Standing.OUTSIDE: (
@@ -119,7 +119,7 @@ COORDINATOR_DIFFERS = (
 
 def _hint(state: TrinoState, wrong: Sequence[Member]) -> str | None:
     if down := [m.name for m in wrong if m.standing is Standing.DOWN]:
-        return hint_by_logs(state.logs, MESSAGES, down)
+        return hint_from_logs(state.logs, LOG_RULES, down)
     if any(m.why.startswith(CLOCK) for m in wrong):
         return SET_CLOCKS
     if any(m.why.startswith(SAME_ID) for m in wrong):
@@ -151,7 +151,7 @@ def coordinator_serves(state: TrinoState, limits: Limits) -> Verdict:
     # After a restart without a fixed node.id the old row stays for a while, at the same address.
     active = sorted({n.uri for n in state.nodes or () if n.coordinator and n.state == "active"})
     if len(active) > 1 and not unnamed:
-        findings.append(Finding("coordinators", Severity.WARNING, f"{listed(active)} are in one cluster"))
+        findings.append(Finding("coordinators", Severity.WARNING, f"{format_list(active)} are in one cluster"))
         hint = hint or ONE_COORDINATOR
     if lead is None:
         known = all(m.standing is not Standing.UNKNOWN for m in named)
@@ -215,7 +215,7 @@ def _started_alone(everybody: Sequence[Member]) -> str:
     lead = coordinator(everybody)
     if not young or lead is None or up.get(lead.short, 0) < 2 * LATELY_S:
         return ""
-    return f"{WORTH_A_LOOK}{listed(young, 3)} started {format_duration(min(young.values()))} ago. {WHY_IT_ENDED}"
+    return f"{WORTH_A_LOOK}{format_list(young, 3)} started {format_duration(min(young.values()))} ago. {WHY_IT_ENDED}"
 
 
 def _without_workers(everybody: Sequence[Member]) -> Verdict:
@@ -250,7 +250,7 @@ def drains_end(state: TrinoState, limits: Limits) -> Verdict:
             if since_s is not None and _is_idle(state, m):
                 older = [q.id for q in state.queries or () if (running_s(q) or 0) > since_s]
                 hint = (
-                    f"{MAY_WAIT}: {listed(older, 3)}. Wait, or `bdops trino kill QUERY`.\nElse {STUCK}"
+                    f"{MAY_WAIT}: {format_list(older, 3)}. Wait, or `bdops trino kill QUERY`.\nElse {STUCK}"
                     if older
                     else STUCK
                 )
@@ -261,7 +261,7 @@ def drains_end(state: TrinoState, limits: Limits) -> Verdict:
         hint = ORPHANED
     untold = all(f.severity is Severity.UNKNOWN for f in findings)
     return Verdict(
-        f"{plural(len(draining), 'worker')} draining: {listed(m.short for m in draining)}"
+        f"{plural(len(draining), 'worker')} draining: {format_list(m.short for m in draining)}"
         + (_leaving(state, draining) if untold else ""),
         tuple(findings),
         hint="look again in some minutes. With `log_dir` and SSH to its host bdops reads the time"
@@ -275,7 +275,7 @@ def _leaving(state: TrinoState, draining: Sequence[Member]) -> str:
     if held := waits_for(state, draining):
         return with_step(WORTH_A_LOOK + held, "wait for it, or `bdops trino kill QUERY`")
     if strangers := [m.short for m in draining if not m.expected]:
-        return with_step(f"{WORTH_A_LOOK}on the way out: {listed(strangers, 3)}", LEAVING)
+        return with_step(f"{WORTH_A_LOOK}on the way out: {format_list(strangers, 3)}", LEAVING)
     return ""
 
 
@@ -290,8 +290,8 @@ def _held_by(state: TrinoState, member: Member) -> str:
         return "; no query has memory on it" if member.memory else ""
     held = sorted(member.memory.by_query)
     if of_ended(state, member.memory) == member.memory.by_query:
-        return f"; it holds memory of queries that have ended ({listed(held, 3)}), and is stuck if that lasts"
-    return f"; it waits for {listed(held, 3)}"
+        return f"; it holds memory of queries that have ended ({format_list(held, 3)}), and is stuck if that lasts"
+    return f"; it waits for {format_list(held, 3)}"
 
 
 def memory_is_free(state: TrinoState, limits: Limits) -> Verdict:
@@ -339,7 +339,9 @@ def _tight(pools: dict[str, Memory]) -> str:
         for name, m in pools.items()
         if m.revocable_bytes and m.reserved_bytes + m.revocable_bytes >= SPILLS_AT * m.max_bytes
     ]:
-        return with_step(f"{WORTH_A_LOOK}with what can be spilled, the memory of {listed(full, 3)} is full", SPILLS)
+        return with_step(
+            f"{WORTH_A_LOOK}with what can be spilled, the memory of {format_list(full, 3)} is full", SPILLS
+        )
     name, memory = max(pools.items(), key=lambda one: used_percent(one[1]))
     if used_percent(memory) >= NOTABLE_PERCENT and is_skewed(memory, list(pools.values())):
         query = max(memory.by_query, key=lambda one: memory.by_query[one])
@@ -359,7 +361,7 @@ def _use(state: TrinoState, memory: Memory) -> str:
         words += f"; {plural(memory.blocked, 'server has', 'servers have')} none left"
     if held := leaked(state, memory):
         whose = plural(len(held), "query that has", "queries that have")
-        return f"{words}; {format_size(sum(held.values()))} by {whose} ended ({listed(sorted(held), 2)})"
+        return f"{words}; {format_size(sum(held.values()))} by {whose} ended ({format_list(sorted(held), 2)})"
     by_query = memory.by_query if memory.blocked is None else {q.id: q.memory_bytes or 0 for q in state.queries or ()}
     if by_query:
         query, size = max(by_query.items(), key=lambda one: one[1])

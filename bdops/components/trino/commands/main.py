@@ -8,8 +8,8 @@ import typer
 
 from bdops.cli.component import component_app
 from bdops.cli.options import SelectorArgument, StateOption
-from bdops.cli.rolling import AcceptRisk, accepted_risks, carry_out
-from bdops.cli.session import session_of
+from bdops.cli.rolling import AcceptRisk, accepted_risks, plan_and_run
+from bdops.cli.session import get_session
 
 app = component_app("trino")
 
@@ -22,7 +22,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.trino import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.status(session.state("trino", selector, state, frozenset({"servers", "nodes", "queries"}))))
 
 
@@ -42,7 +42,7 @@ def queries(
     """
     from bdops.components.trino import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.queries(session.state("trino", selector, state, frozenset({"queries"})), heavy=heavy, user=user))
 
 
@@ -55,7 +55,7 @@ def failures(ctx: typer.Context, selector: SelectorArgument = None, state: State
     from bdops.components.trino import lists
     from bdops.components.trino.read import HISTORY
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.failures(session.state("trino", selector, state, frozenset({"ended", HISTORY}))))
 
 
@@ -73,7 +73,7 @@ def catalogs(
     from bdops.components.trino import lists
     from bdops.components.trino.read import NAMES_ONLY
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     readings = frozenset({"catalogs" if probe else NAMES_ONLY})
     session.show(lists.catalogs(session.state("trino", selector, state, readings), probed=probe))
 
@@ -90,13 +90,13 @@ def kill(
     """
     from bdops.components.trino.kill import kill_targets
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     message = "killed by an operator with bdops" + (f": {session.reason}" if session.reason else "")
-    carry_out(
+    plan_and_run(
         session,
         "trino",
         None,
-        lambda actor, state, names: kill_targets(state, query, message),
+        lambda driver, state, names: kill_targets(state, query, message),
         command=session.command,
         # A restart that holds the cluster may be waiting for this very query.
         options={"beside": True, "accepted": accepted_risks(["trino"], accept_risk)},

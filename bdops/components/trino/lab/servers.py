@@ -18,7 +18,7 @@ from bdops.components.trino.read import read_state
 from bdops.components.trino.standing import Standing, members
 from bdops.lab import kdc, security
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Program, Release, Say
+from bdops.lab.recipe import Program, ProgressCallback, Release
 from bdops.lab.security import OPERATOR, READER
 
 VERSION, JAVA = "476", 25
@@ -153,7 +153,7 @@ GROUPS = {
 }
 
 
-def prepare(lab: Lab, say: Say) -> None:
+def prepare(lab: Lab, say: ProgressCallback) -> None:
     """Write the configurations. Trino keeps no data."""
     for host in HOSTS:
         folder = lab.folder_of("trino", host)
@@ -228,7 +228,7 @@ def healthy(lab: Lab) -> str | None:
     return f"Trino: {', '.join(wrong)}" if wrong else None
 
 
-def start(lab: Lab, say: Say) -> None:
+def start(lab: Lab, say: ProgressCallback) -> None:
     for host in HOSTS:
         lab.start(PROGRAM, host)
     lab.wait("Trino's workers to join", lambda: not healthy(lab), START_S, of=[(PROGRAM, host) for host in HOSTS])
@@ -262,7 +262,7 @@ WORK = "SELECT count(*), sum(sequential_number) FROM TABLE(sequence(1, 4000000))
 """A query that has something for every worker to do."""
 
 
-def load(lab: Lab, factor: float, say: Say) -> None:
+def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
     """Run a few queries. Trino has no data of its own."""
     count = max(1, round(2 * factor))
     for _ in range(count):

@@ -10,7 +10,7 @@ from datetime import timedelta
 from bdops.components.yarn.checks.crowds import of_killed, of_running
 from bdops.components.yarn.checks.looks import look, one_line, worth_a_look
 from bdops.components.yarn.failures import advice_for, failure_of
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.running import COLLECT_LOGS
 from bdops.components.yarn.standing import LONG_RUN_S, workers
 from bdops.components.yarn.state import App, Queue, YarnState
@@ -29,9 +29,9 @@ from bdops.components.yarn.waiting import (
     waiting,
 )
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, worst
-from bdops.core.log_messages import trouble_of
+from bdops.core.log_messages import match_entry
 from bdops.core.shell import command
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 HELD_S = 30.0
 """An application counts as pending after so long: a burst that is served at once does not."""
@@ -63,7 +63,7 @@ def apps_waiting(state: YarnState, limits: Limits) -> Verdict:
         Finding(
             queue,
             limit.severity(_weight_s(apps[0])),
-            f"{why}: {listed((a.id for a in apps), 2)}, for up to {format_duration(waited_s(apps[0]) or 0)}",
+            f"{why}: {format_list((a.id for a in apps), 2)}, for up to {format_duration(waited_s(apps[0]) or 0)}",
             _their_node(state, apps) if reasons.of(apps[0]) in (LAUNCHING, STARTING) else (),
             since=state.taken_at - timedelta(seconds=waited) if (waited := waited_s(apps[0])) else None,
         )
@@ -211,12 +211,12 @@ def apps_failing(state: YarnState, limits: Limits) -> Verdict:
         findings = tuple(_failure(state, severity, cause, apps, by_age) for cause, apps in most)
         return Verdict(summary, findings, metrics, hint=_advice([apps[-1] for _, apps in most]))
     # Who has killed an application knows why.
-    killed = [a for a in state.ended.killed or () if trouble_of(a.diagnostics, MESSAGES)]
+    killed = [a for a in state.ended.killed or () if match_entry(a.diagnostics, LOG_RULES)]
     single = {failure_of(a).rstrip("."): a for a in (*failed, *killed)}
     looks = [look(a.id, cause, advice_for(a)) for cause, a in reversed(single.items())]
     looks += of_killed(state.ended.killed or ())
     if state.ended.without_logs:
-        looks.append(look(listed(state.ended.without_logs, 2), "its logs could not be collected", COLLECT_LOGS))
+        looks.append(look(format_list(state.ended.without_logs, 2), "its logs could not be collected", COLLECT_LOGS))
     if state.ended.killed:
         summary += f", and {len(state.ended.killed)} killed"
     summary += " (`bdops yarn apps --failed`)" * bool(failed or state.ended.killed)
@@ -226,7 +226,7 @@ def apps_failing(state: YarnState, limits: Limits) -> Verdict:
 def _are_many(failed: Sequence[App]) -> bool:
     if len(failed) >= FEWEST_FAILED:
         return True
-    known = Counter(filter(None, (trouble_of(app.diagnostics, MESSAGES) for app in failed)))
+    known = Counter(filter(None, (match_entry(app.diagnostics, LOG_RULES) for app in failed)))
     users: dict[str, set[str]] = defaultdict(set)
     for app in failed:
         # An exit code alone is what any mistake in a program ends with.
@@ -259,7 +259,7 @@ def _failure(
     if by_age[oldest.id] is not Severity.OK:
         detail += f"; {oldest.name or oldest.id} had run for {format_duration(oldest.age_s or 0)}"
     blames = _their_node(state, apps) if len(apps) > 2 else ()
-    return Finding(listed(sorted({a.user for a in apps}), 3), worst((severity, by_age[oldest.id])), detail, blames)
+    return Finding(format_list(sorted({a.user for a in apps}), 3), worst((severity, by_age[oldest.id])), detail, blames)
 
 
 CHECKS: tuple[Check[YarnState], ...] = (

@@ -11,7 +11,7 @@ from bdops.components.yarn.running import noticed
 from bdops.components.yarn.standing import LONG_RUN_S
 from bdops.components.yarn.state import App, YarnState
 from bdops.components.yarn.waiting import memory
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 IDLE_SHARE = 0.25
 HOUR_S = 3600
@@ -43,7 +43,7 @@ def of_running(state: YarnState) -> Iterator[str]:
     idle = [a for a in running if a.containers == 1 and not a.wants and (a.age_s or 0) >= HOUR_S]
     if (idle_mb := sum(a.used_mb or 0 for a in idle)) >= IDLE_SHARE * total_mb:
         detail = f"only masters run of these old applications, and hold {memory(idle_mb)} of {memory(total_mb)}"
-        yield look(listed((a.id for a in idle), 2), detail, _SESSIONS)
+        yield look(format_list((a.id for a in idle), 2), detail, _SESSIONS)
     for app in running:
         is_old_session = (app.age_s or 0) >= LONG_RUN_S and _SESSION_NAMES.search(app.name)
         if is_old_session and (app.containers or 0) > 1 and (app.used_mb or 0) >= IDLE_SHARE * total_mb:
@@ -67,7 +67,7 @@ def _each_kind_once(running: Sequence[App]) -> Iterator[str]:
         for detail, advice in noticed(app):
             alike[advice.replace(app.id, "")].append((app.id, look(app.id, detail, advice)))
     for (_, first), *others in alike.values():
-        yield first + (f". The same of {listed((name for name, _ in others), 2)}" if others else "")
+        yield first + (f". The same of {format_list((name for name, _ in others), 2)}" if others else "")
 
 
 def _twins(running: Sequence[App]) -> Iterator[str]:

@@ -2,26 +2,28 @@
 
 from __future__ import annotations
 
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.standing import left_out
 from bdops.components.yarn.state import YarnState
 from bdops.core.checks import Severity
 from bdops.core.log_check import log_check
-from bdops.core.log_messages import Trouble, recognise, runs, since
+from bdops.core.log_messages import LogRule, find_rule, lines_since, split_runs
 
 WAS_ACTIVE = "Transitioned to active state"
 
 
-def why_left_out(state: YarnState) -> dict[str, tuple[Trouble, str] | None]:
+def why_left_out(state: YarnState) -> dict[str, tuple[LogRule, str] | None]:
     """Of each whose log was read, what it has written since it last started or served."""
     # A fenced store tells why one is active no more, and not why none becomes it.
-    troubles = [one for one in MESSAGES.troubles()["not_serving"] if one.key != "fenced"]
+    troubles = [one for one in LOG_RULES.troubles()["not_serving"] if one.key != "fenced"]
     out = left_out(state)
-    texts = {log.name: "\n".join(runs(log.lines or (), MESSAGES)[-1]) for log in state.logs or () if log.name in out}
+    texts = {
+        log.name: "\n".join(split_runs(log.lines or (), LOG_RULES)[-1]) for log in state.logs or () if log.name in out
+    }
     return {
-        name: recognise(since(since(text, WAS_ACTIVE), MESSAGES.joined).split("\n"), troubles)
+        name: find_rule(lines_since(lines_since(text, WAS_ACTIVE), LOG_RULES.joined).split("\n"), troubles)
         for name, text in texts.items()
     }
 
 
-CHECKS = (log_check("YARN_SERVER_LOG", MESSAGES, Severity.WARNING, running=why_left_out),)
+CHECKS = (log_check("YARN_SERVER_LOG", LOG_RULES, Severity.WARNING, running=why_left_out),)

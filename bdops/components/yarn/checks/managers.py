@@ -6,12 +6,12 @@ from collections.abc import Iterator, Sequence
 
 from bdops.components.yarn.checks.logs import why_left_out
 from bdops.components.yarn.checks.looks import look, worth_a_look
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.standing import BY_HAND, MANY_EVENTS, YOUNG_S, actives, lacks, servers, short, why_no_heir
 from bdops.components.yarn.state import Manager, YarnState
 from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Severity, Threshold, Verdict, worst
-from bdops.core.log_check import advice_by_logs, hint_by_logs
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.log_check import advice_from_logs, hint_from_logs
+from bdops.core.units import format_duration, format_list, plural
 
 HANGS = (
     "is its host up, and its port open? If its process runs, it hangs: save `jstack PID`, look for long garbage "
@@ -63,7 +63,7 @@ def rm_down(state: YarnState, limits: Limits) -> Verdict:
         for m in managers
         if m.error
     )
-    hint = hint_by_logs(state.logs, MESSAGES, [m.instance for m in managers if m.error]) or _hangs(managers)
+    hint = hint_from_logs(state.logs, LOG_RULES, [m.instance for m in managers if m.error]) or _hangs(managers)
     summary = f"{len(answering)} of {plural(len(managers), 'ResourceManager')} answer"
     return Verdict(summary if findings else summary + worth_a_look(_changed(state, answering)), findings, hint=hint)
 
@@ -73,9 +73,9 @@ def _changed(state: YarnState, managers: Sequence[Manager]) -> Iterator[str]:
     up_s = {short(m.instance): (state.taken_at - m.started_at).total_seconds() for m in managers if m.started_at}
     if young := {name: age for name, age in up_s.items() if 0 <= age < YOUNG_S}:
         said = f"started or changed its role {format_duration(min(young.values()))} ago"
-        yield look(listed(young), f"{said}. If nobody did that, its log says why")
+        yield look(format_list(young), f"{said}. If nobody did that, its log says why")
     if len({m.version for m in managers if m.version}) > 1:
-        versions = listed(f"{short(m.instance)} {m.version}" for m in managers if m.version)
+        versions = format_list(f"{short(m.instance)} {m.version}" for m in managers if m.version)
         advice = "finish the upgrade: the older one may not load what the newer has stored"
         yield look("the ResourceManagers", f"their versions differ ({versions})", advice)
 
@@ -85,7 +85,7 @@ def rm_active(state: YarnState, limits: Limits) -> Verdict:
     subject = f"{state.cluster}/yarn"
     if len(active) > 1:
         names = tuple(m.instance for m in active)
-        detail = f"{listed(map(short, names))} all say that they are active"
+        detail = f"{format_list(map(short, names))} all say that they are active"
         both = Finding(subject, Severity.CRITICAL, detail, names)
         return Verdict(f"{len(active)} ResourceManagers are active", (both,), hint=TWO_ACTIVE)
     if active:
@@ -103,7 +103,7 @@ def rm_active(state: YarnState, limits: Limits) -> Verdict:
     electing = {m.instance for m in managers if why_no_heir(m) in (None, BY_HAND)}
     told = {name: why for name, why in why_left_out(state).items() if why and name in electing}
     blames = tuple(m.instance for m in managers) if all(m.error for m in managers) else tuple(told)
-    hint = advice_by_logs(told) or _elect(managers)
+    hint = advice_from_logs(told) or _elect(managers)
     if all(m.error for m in managers):
         hint = _hangs(managers) or "none answers, so none can be elected: see YARN_RM_DOWN"
     return Verdict(YarnState.NO_LEADER, (Finding(subject, Severity.CRITICAL, detail, blames),), hint=hint)

@@ -11,7 +11,7 @@ from bdops.components.yarn.checks.logs import why_left_out
 from bdops.components.yarn.checks.looks import look, worth_a_look
 from bdops.components.yarn.checks.use import odd_labels, odd_use
 from bdops.components.yarn.failures import failure_of
-from bdops.components.yarn.log_lines import MESSAGES
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.standing import (
     DRAINED,
     DRAINING,
@@ -26,11 +26,11 @@ from bdops.components.yarn.standing import (
 from bdops.components.yarn.state import App, NodeManager, YarnState
 from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.indexes import group_by, per_state
-from bdops.core.log_check import advice_by_logs, hint_by_logs
+from bdops.core.log_check import advice_from_logs, hint_from_logs
 from bdops.core.log_messages import with_advice
 from bdops.core.model import is_ip
 from bdops.core.shell import command
-from bdops.core.units import format_duration, listed, plural
+from bdops.core.units import format_duration, format_list, plural
 
 SHARE = Threshold("share", "%", 0, 30)
 FEWEST_ENDED = 10
@@ -120,7 +120,7 @@ def _failed_by_host(state: YarnState) -> dict[str, list[App]]:
 def _took_along(state: YarnState, worker: Worker) -> str:
     """One such failure is too few for YARN_APPS_FAILING, and still what its owner asks about."""
     ids = [a.id for a in _failed_on(state, worker) if _RELEASED.search(a.diagnostics)]
-    return f"; {listed(ids, 3)} failed when it left, as the master was there" if ids else ""
+    return f"; {format_list(ids, 3)} failed when it left, as the master was there" if ids else ""
 
 
 def _by_share(
@@ -172,10 +172,10 @@ def _odd(state: YarnState, counted: Sequence[Worker]) -> Iterator[str]:
     working = (w for w in counted if w.takes_work and w.node and (w.node.addresses or not by_address))
     if lacking := not_included(state, working):
         said = "it works, and the include file lacks it: YARN throws it out when it next reads that file"
-        yield look(listed((w.name for w in lacking), 3), said, f"If that is not meant, {_INCLUDE}")
+        yield look(format_list((w.name for w in lacking), 3), said, f"If that is not meant, {_INCLUDE}")
     if new := [w.name for w in counted if w.state == "NEW"]:
         advice = "that takes a moment. If it lasts, the ResourceManager is behind or hangs: `jstack PID`"
-        yield look(listed(new, 3), "it has registered, and is still NEW: it gets no work", advice)
+        yield look(format_list(new, 3), "it has registered, and is still NEW: it gets no work", advice)
     for name, node in running:
         age_s = (state.taken_at - node.health_at).total_seconds() if node.health_at else 0
         if node.size_mb == 0 or node.used_cores == node.free_cores == 0:
@@ -191,11 +191,13 @@ def _odd(state: YarnState, counted: Sequence[Worker]) -> Iterator[str]:
     versions = Counter(node.version for _, node in running if node.version)
     if len(versions) > 1:
         rarest = versions.most_common()[-1][0]
-        yield look(listed((name for name, node in running if node.version == rarest), 3), f"only these run {rarest}")
+        yield look(
+            format_list((name for name, node in running if node.version == rarest), 3), f"only these run {rarest}"
+        )
     up_s = {w.name: (state.taken_at - w.own.started_at).total_seconds() for w in counted if w.own and w.own.started_at}
     if young := {name: age for name, age in up_s.items() if 0 <= age < YOUNG_S}:
         said = f"the NodeManager started {format_duration(min(young.values()))} ago"
-        yield look(listed(young, 3), f"{said}. If nobody did that, its log says why it ended")
+        yield look(format_list(young, 3), f"{said}. If nobody did that, its log says why it ended")
     yield from odd_labels(state)
     yield from odd_use([node for _, node in running])
 
@@ -217,10 +219,10 @@ def _way_back(state: YarnState, lost: Sequence[Worker]) -> str | None:
     if twice := [w.own.node_id for w in ours.values() if w.own and w.own.node_id and ids[w.own.node_id] > 1]:
         return f"several NodeManagers call themselves {twice[0]}, and count as one: give each host a name of its own"
     if lacking := not_included(state, ours.values()):
-        return f"the include file lacks {listed(w.name for w in lacking)}: {_INCLUDE}, and start the NodeManager"
+        return f"the include file lacks {format_list(w.name for w in lacking)}: {_INCLUDE}, and start the NodeManager"
     return (
-        hint_by_logs(state.logs, MESSAGES, ours.keys() - running.keys())
-        or advice_by_logs({name: why for name, why in running.items() if why and name in ours})
+        hint_from_logs(state.logs, LOG_RULES, ours.keys() - running.keys())
+        or advice_from_logs({name: why for name, why in running.items() if why and name in ours})
         or (_RUNS if all(w.own and w.own.error is None for w in ours.values()) else None)
         or _no_answer(state, list(ours.values()))
     )
@@ -290,9 +292,10 @@ def node_draining(state: YarnState, limits: Limits) -> Verdict:
         )
     if lacking := not_included(state, out):
         hint = (
-            f"the include file lacks {listed(w.name for w in lacking)}. If that is not meant, {_INCLUDE}.\nThen, {hint}"
+            f"the include file lacks {format_list(w.name for w in lacking)}. If that is not meant, "
+            f"{_INCLUDE}.\nThen, {hint}"
         )
-    return Verdict(f"taken out of service: {listed(w.name for w in out)}", findings, hint=hint)
+    return Verdict(f"taken out of service: {format_list(w.name for w in out)}", findings, hint=hint)
 
 
 def _how_far(state: YarnState, worker: Worker) -> str:
@@ -300,7 +303,7 @@ def _how_far(state: YarnState, worker: Worker) -> str:
         return "it is drained, and still in the inventory: the exclude file has it, or the include file lacks it"
     if worker.node.containers == 0:
         running = sorted((a for a in state.apps or () if a.state == "RUNNING"), key=lambda a: -(a.age_s or 0))
-        oldest = f" (the oldest that run: {listed((a.id for a in running), 2)})" if running else ""
+        oldest = f" (the oldest that run: {format_list((a.id for a in running), 2)})" if running else ""
         return f"it is draining: no container is left, and YARN waits for the applications that ran there{oldest}"
     left = f": {plural(worker.node.containers, 'container')} left" if worker.node.containers else ""
     return f"it is draining{left}{long_runs(state, [worker])}"
@@ -349,7 +352,7 @@ def node_fails_all(state: YarnState, limits: Limits) -> Verdict | None:
         f"most containers fail on {plural(bad, 'node')}" if bad else "no node fails far more containers than others"
     )
     step = _NO_BETTER_NODE if bad and bad == len(shares) else _DRAIN
-    hint = with_advice(step, errors, MESSAGES) if errors or step != _DRAIN else None
+    hint = with_advice(step, errors, LOG_RULES) if errors or step != _DRAIN else None
     return Verdict(summary + ("" if findings else worth_a_look(_kills(answering, ended))), tuple(findings), hint=hint)
 
 

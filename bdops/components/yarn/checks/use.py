@@ -9,7 +9,7 @@ from statistics import median
 from bdops.components.yarn.checks.looks import look
 from bdops.components.yarn.state import Node, YarnState
 from bdops.components.yarn.waiting import DEFAULT_NODE_MB, memory
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 FULL = 0.75
 BUSY = 0.9
@@ -36,7 +36,7 @@ def odd_use(nodes: Sequence[Node]) -> Iterator[str]:
         return
     small = [n.host for n in told if n.size_mb == DEFAULT_NODE_MB]
     if len(small) == len(told) or (small and median(n.size_mb or 0 for n in told) >= 2 * DEFAULT_NODE_MB):
-        name = "all nodes" if len(small) == len(told) else listed(small, 3)
+        name = "all nodes" if len(small) == len(told) else format_list(small, 3)
         advice = (
             "if the hosts have more, set yarn.nodemanager.resource.memory-mb and .cpu-vcores, then `bdops yarn restart`"
         )
@@ -47,7 +47,7 @@ def odd_use(nodes: Sequence[Node]) -> Iterator[str]:
             "They keep the old rack until their own restart"
         )
         yield look(
-            listed(rackless, 3), "it is in /default-rack, and others have racks: its tasks read from afar", advice
+            format_list(rackless, 3), "it is in /default-rack, and others have racks: its tasks read from afar", advice
         )
     alike: dict[tuple[str, ...], list[Node]] = defaultdict(list)
     for node in told:
@@ -58,7 +58,7 @@ def odd_use(nodes: Sequence[Node]) -> Iterator[str]:
     if over := [n for n in told if (n.real_mb or 0) > (n.size_mb or 0)]:
         detail = f"containers really use {memory(over[0].real_mb or 0)}, and it offers {memory(over[0].size_mb or 0)}"
         advice = "its host may swap, or kill processes. Is yarn.nodemanager.pmem-check-enabled off?"
-        yield look(listed((n.host for n in over), 3), detail, advice)
+        yield look(format_list((n.host for n in over), 3), detail, advice)
     count, used_mb = sum(n.containers or 0 for n in told), sum(n.used_mb or 0 for n in told)
     if count and used_mb >= LARGE_MB * count and all(n.used_cores == n.containers for n in told):
         yield look("all nodes", f"each container counts as one core, with {memory(used_mb / count)} on average", _CORES)
@@ -92,13 +92,15 @@ def _packed(peers: Sequence[Node]) -> Iterator[str]:
     full = [n.host for n in peers if _is_full(n) and (n.containers or 0) >= FEWEST_PACKED]
     empty = [n.host for n in peers if n.containers == 0]
     if full and len(empty) >= len(peers) / 2:
-        yield look(listed(full, 3), f"nearly full, beside {plural(len(empty), 'node')} without a container", _SPREAD)
+        yield look(
+            format_list(full, 3), f"nearly full, beside {plural(len(empty), 'node')} without a container", _SPREAD
+        )
     elif empty and len(full) >= FULL * len(peers):
         advice = (
             "unless it has just joined: is it too small for what is asked, or do masters shun it after failures? "
             "/ws/v1/cluster/apps/ID/appattempts names the nodes that they shun"
         )
-        yield look(listed(empty, 3), "it has no container, and the others are nearly full", advice)
+        yield look(format_list(empty, 3), "it has no container, and the others are nearly full", advice)
 
 
 def _overloaded(nodes: Sequence[Node]) -> Iterator[str]:
@@ -113,4 +115,4 @@ def _overloaded(nodes: Sequence[Node]) -> Iterator[str]:
         most = max(loads.values())
         detail = f"its host keeps {most:.0%} of the cores busy that it offers, and the usual node {usual:.0%}"
         advice = "tasks there may be slow. `top` shows whether a container or another process takes them"
-        yield look(listed(hot, 3), detail, advice)
+        yield look(format_list(hot, 3), detail, advice)

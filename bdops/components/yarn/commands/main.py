@@ -9,8 +9,8 @@ import typer
 
 from bdops.cli.component import component_app
 from bdops.cli.options import SelectorArgument, StateOption
-from bdops.cli.rolling import AcceptRisk, accepted_risks, carry_out
-from bdops.cli.session import session_of
+from bdops.cli.rolling import AcceptRisk, accepted_risks, plan_and_run
+from bdops.cli.session import get_session
 from bdops.errors import UsageError
 
 NodesArgument = Annotated[list[str], typer.Argument(metavar="INSTANCE...", help="Which nodes: node3, or a pattern.")]
@@ -27,7 +27,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.yarn import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     readings = frozenset({"totals", "nodes", "nodemanagers", "figures"})
     session.show(lists.status(session.state("yarn", selector, state, readings)))
 
@@ -40,7 +40,7 @@ def nodes(ctx: typer.Context, selector: SelectorArgument = None, state: StateOpt
     """
     from bdops.components.yarn import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.nodes(session.state("yarn", selector, state, frozenset({"nodes", "nodemanagers"}))))
 
 
@@ -52,7 +52,7 @@ def queues(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.yarn import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.queues(session.state("yarn", selector, state, WORK)))
 
 
@@ -72,7 +72,7 @@ def apps(
     """
     from bdops.components.yarn import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     if waiting and failed:
         raise UsageError("--waiting and --failed are two lists", hint="give one of them")
     report = lists.failed_apps if failed else lists.waiting_apps if waiting else lists.apps
@@ -87,12 +87,12 @@ def drain(ctx: typer.Context, node: NodesArgument, accept_risk: AcceptRisk = Non
     """
     from bdops.components.yarn.restart import draining
 
-    session = session_of(ctx)
-    carry_out(
+    session = get_session(ctx)
+    plan_and_run(
         session,
         "yarn",
         ",".join(node),
-        lambda actor, state, names: draining(state, names),
+        lambda driver, state, names: draining(state, names),
         command=session.command,
         options={"accepted": accepted_risks(["yarn"], accept_risk)},
     )
@@ -106,11 +106,11 @@ def undrain(ctx: typer.Context, node: NodesArgument) -> None:
     """
     from bdops.components.yarn.restart import nodemanagers
 
-    def targets(actor: Any, state: Any, names: Collection[str]) -> Any:
-        return actor.undrain(state, nodemanagers(state, names))
+    def targets(driver: Any, state: Any, names: Collection[str]) -> Any:
+        return driver.undrain(state, nodemanagers(state, names))
 
-    session = session_of(ctx)
-    carry_out(session, "yarn", ",".join(node), targets, command=session.command)
+    session = get_session(ctx)
+    plan_and_run(session, "yarn", ",".join(node), targets, command=session.command)
 
 
 @app.command()
@@ -125,12 +125,12 @@ def kill(
     """
     from bdops.components.yarn import killing
 
-    session = session_of(ctx)
-    carry_out(
+    session = get_session(ctx)
+    plan_and_run(
         session,
         "yarn",
         selector,
-        lambda actor, state, names: tuple(killing.targets(state, application.split(","), session.reason or "")),
+        lambda driver, state, names: tuple(killing.targets(state, application.split(","), session.reason or "")),
         command=session.command,
         options={"beside": True},
     )

@@ -10,7 +10,7 @@ from bdops.components.yarn.client import CLUSTER
 from bdops.components.yarn.lab.servers import HOSTS, START_S, active, argv, asked, managers_of
 from bdops.core.model import Instance
 from bdops.lab import java
-from bdops.lab.recipe import Say
+from bdops.lab.recipe import ProgressCallback
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab
@@ -118,7 +118,7 @@ def kill(lab: Lab, name: str) -> None:
     lab.wait(f"the end of {name}", lambda: not named(manager, name), START_S)
 
 
-def load(lab: Lab, factor: float, say: Say) -> None:
+def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
     """Three applications that run until they are killed, each with a master and some containers."""
     manager, containers = active(managers_of(lab)), max(1, min(8, round(4 * factor)))
     there = {app["name"] for app in named(manager, "load-")}

@@ -14,7 +14,7 @@ from bdops.core.model import Instance
 from bdops.errors import BdopsError, StateUnknown
 from bdops.hadoop import doors
 from bdops.lab import kdc
-from bdops.lab.recipe import Program, Say
+from bdops.lab.recipe import Program, ProgressCallback
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab
@@ -76,7 +76,7 @@ def _ha_state(manager: Instance) -> str | None:
         return None
 
 
-def prepare(lab: Lab, say: Say) -> None:
+def prepare(lab: Lab, say: ProgressCallback) -> None:
     """Write the configuration of every host; what the servers have stored stays."""
     for host in HOSTS:
         configure(lab, host)
@@ -109,7 +109,7 @@ def argv(lab: Lab, host: str, *, heap_mb: int, main: str, classes: Sequence[Path
     """A Java program with the configuration of a host."""
     return lab.java(
         heap_mb=heap_mb,
-        class_path=":".join([str(conf_dir(lab, host)), *map(str, classes), f"{lab.jars_of('yarn')}/*"]),
+        class_path=":".join([str(conf_dir(lab, host)), *map(str, classes), f"{lab.jar_directory('yarn')}/*"]),
         main=main,
         options=[
             f"-Djdk.net.hosts.file={conf_dir(lab, host) / 'hosts'}",
@@ -134,7 +134,7 @@ def programs(lab: Lab) -> list[Program]:
     ]
 
 
-def start(lab: Lab, say: Say) -> None:
+def start(lab: Lab, say: ProgressCallback) -> None:
     """Returns when one ResourceManager is active, the other standby, and all nodes run."""
     everything = [(program.name, program.host) for program in programs(lab)]
     for name, host in everything:

@@ -8,7 +8,7 @@ from bdops.components.zk.ensemble import short
 from bdops.components.zk.state import ServerFiles, ZkState
 from bdops.components.zk.zoo_cfg import instead
 from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 
 _OVERFLOWS = 1 << 30
 """Twice as much is no positive number of 32 bits any more (ZOOKEEPER-4843)."""
@@ -46,7 +46,7 @@ def _harmful(files: ServerFiles, limits: Limits, largest: int) -> Iterator[str]:
         yield "`jute.maxbuffer` is 1 GiB or more: before 3.8.5 and 3.9.3 a server can read nothing with that"
     if files.unread_settings:
         meant = [f"`{key}` (`{instead(key)}` is meant)" for key in files.unread_settings]
-        yield f"nothing reads {listed(meant, 3)}"
+        yield f"nothing reads {format_list(meant, 3)}"
 
 
 CHECKS: tuple[Check[ZkState], ...] = (

@@ -8,16 +8,16 @@ from dataclasses import replace
 
 from bdops.components.zk import ensemble
 from bdops.components.zk.advice import same_id
-from bdops.components.zk.log_lines import MESSAGES
+from bdops.components.zk.log_lines import LOG_RULES
 from bdops.components.zk.standing import NEW_TREE, Standing, standings
 from bdops.components.zk.state import Server, ZkState, Zxid
 from bdops.core.checks import Check, Limits, Severity, Verdict
-from bdops.core.log_check import Told, advice_by_logs, advice_for_each, log_finding
-from bdops.core.log_messages import Trouble, recognise
+from bdops.core.log_check import LogCause, advice_for_each, advice_from_logs, log_finding
+from bdops.core.log_messages import LogRule, find_rule
 from bdops.core.units import plural
 
 
-def told_by_logs(state: ZkState, *, causes_only: bool = False) -> Told:
+def told_by_logs(state: ZkState, *, causes_only: bool = False) -> LogCause:
     """What is wrong with each server by its own log, those first that do not start; only of those whose log tells.
 
     The advice is for the ensemble as it is: only where the others are a quorum may a server lose its data.
@@ -30,9 +30,9 @@ def told_by_logs(state: ZkState, *, causes_only: bool = False) -> Told:
     for server in state.servers or ():
         troubles = [t for t in _expected(server, where[server.name]) if not (t.others_run and one_is_down)]
         if not causes_only and not server.serving and where[server.name] is Standing.UNKNOWN:
-            troubles += MESSAGES.troubles()["refusing"]
+            troubles += LOG_RULES.troubles()["refusing"]
         lines = [line for line in logs.get(server.name, ()) if not _caught_up(server, line)]
-        if known := recognise(lines, troubles):
+        if known := find_rule(lines, troubles):
             trouble, line = known
             found[server.name] = replace(trouble, advice=_advice(state, server.name, trouble)), line
     return dict(sorted(found.items(), key=lambda item: where[item[0]] is not Standing.DOWN))
@@ -42,12 +42,12 @@ def hint_by_logs(state: ZkState, names: Iterable[str]) -> str | None:
     """What to do about the first of these servers whose log tells why it does not serve, and others with the same."""
     wanted = set(names)
     told = told_by_logs(state, causes_only=True)
-    return advice_by_logs({name: found for name, found in told.items() if name in wanted})
+    return advice_from_logs({name: found for name, found in told.items() if name in wanted})
 
 
-def _expected(server: Server, where: Standing) -> Sequence[Trouble]:
+def _expected(server: Server, where: Standing) -> Sequence[LogRule]:
     """What may be wrong with a server in this state: what a log says of a fault that is over is no news."""
-    known = MESSAGES.troubles()
+    known = LOG_RULES.troubles()
     if server.serving and where in (Standing.IN_STEP, Standing.BEHIND):
         return known["refusing"]
     if where is Standing.DOWN:
@@ -57,7 +57,7 @@ def _expected(server: Server, where: Standing) -> Sequence[Trouble]:
     return known["not_joining"] if server.serving is False or where is Standing.JOINING else ()
 
 
-def _advice(state: ZkState, name: str, trouble: Trouble) -> str:
+def _advice(state: ZkState, name: str, trouble: LogRule) -> str:
     where, first = standings(state), ensemble.leader(state)
     if trouble.alone is None:
         return trouble.advice

@@ -25,7 +25,7 @@ from bdops.components.zk.standing import Standing, gone_for_others, shut_out, st
 from bdops.components.zk.state import Member, Server, ZkState
 from bdops.core.checks import WORTH_A_LOOK, Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.core.shell import command
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 
 WRONG_ID = (
     "Each server must run with the N of its own `server.N` line. Give the servers named their own disks back, or write "
@@ -127,7 +127,7 @@ def _config(state: ZkState, limits: Limits) -> Verdict:
     version = f"version {copy.config_version}" if copy.config_version else "version not told (word conf)"
     if not findings:
         summary = f"{plural(len(copy.members), 'member')}, {version}, equal on all and in the inventory"
-        removed = f"{WORTH_A_LOOK}{listed(map(short, state.removed))} left the ensemble, but not yet the inventory"
+        removed = f"{WORTH_A_LOOK}{format_list(map(short, state.removed))} left the ensemble, but not yet the inventory"
         return Verdict(summary + (removed if state.removed else ""))
     return Verdict(
         f"{plural(len(findings), 'difference')} from {short(copy.name)}'s configuration, {version}",
@@ -164,7 +164,7 @@ def _voteless(state: ZkState) -> str | None:
     # Lists that differ by two voters can each elect a leader (`ensemble.may_take_over`).
     each = ", one server at a time" if len(found) > 1 else ""
     return (
-        f"Give {listed(map(short, found))} a vote{each}: see that it runs, then "
+        f"Give {format_list(map(short, found))} a vote{each}: see that it runs, then "
         f"`{command('bdops zk members add', short(found[0]))}`, where `reconfigEnabled=true`. "
         "Else write its line `server.N=HOST:2888:3888` into the "
         "zoo.cfg of all, and restart them one after the other, the leader last (`bdops zk restart`)"
@@ -283,7 +283,7 @@ def _held_up(state: ZkState) -> str | None:
     out = {name: where for name, where in standings(state).items() if where is not Standing.IN_STEP}
     if not out:
         return None
-    told = listed((f"{short(name)} ({where.value})" for name, where in out.items()), 4)
+    told = format_list((f"{short(name)} ({where.value})" for name, where in out.items()), 4)
     return (
         f"restart no other server yet. First these must be in step: {told}. If that lasts, "
         f"`{command('bdops logs', next(iter(out)))}` says why: "

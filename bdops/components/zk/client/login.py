@@ -16,7 +16,7 @@ from kazoo.protocol.serialization import SASL
 from bdops.components.zk.settings import Sasl, Settings
 from bdops.core.model import Instance, Kerberos
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
-from bdops.hosts.kerberos import BY_THE_SERVER, KerberosLogin, host_names
+from bdops.hosts.kerberos import SERVER_REJECTED_HINT, KerberosLogin, host_names
 from bdops.net.sasl import DigestMd5, Gssapi, Mechanism
 from bdops.net.zookeeper_connection import LimitedConnection
 
@@ -145,7 +145,8 @@ def refusal(sasl: Sasl, rounds: int, where: str) -> NotAuthorised:
         return NotAuthorised(
             "the server refuses the Kerberos login",
             where=where,
-            hint=f"{BY_THE_SERVER}. It may also have no rule for our realm (auth_to_local), or want `sasl.mechanism: "
+            hint=f"{SERVER_REJECTED_HINT}. It may also have no rule for our realm (auth_to_local), or want "
+            f"`sasl.mechanism: "
             "DIGEST-MD5`",
             code="ZK_LOGIN_REFUSED",
         )

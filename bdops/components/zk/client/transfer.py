@@ -15,7 +15,7 @@ from typing import Any, BinaryIO, TypeVar
 
 from bdops.components.zk.client.wire import describe_http_error, tls_context
 from bdops.components.zk.settings import Settings
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.model import Instance, Tls
 from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, OperationFailed, Unreachable
@@ -144,7 +144,7 @@ def _request(
         raise describe_http_error(e, where=endpoint.where, asked=name, timeout_s=timeout_s) from None
 
 
-def patiently(call: Callable[[], T], what: str, context: ActContext) -> T:
+def patiently(call: Callable[[], T], what: str, context: ActionContext) -> T:
     """What `call` returns, which is called again while the server says that it is too early. Raises RateLimited."""
     deadline = time.monotonic() + RATE_LIMIT_S
     while True:

@@ -8,7 +8,7 @@ import typer
 
 from bdops.cli.component import component_app
 from bdops.cli.options import SelectorArgument, StateOption
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.components.zk.commands import snapshots, upkeep
 
 SERVERS = frozenset({"servers"})
@@ -26,7 +26,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.zk import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.status(session.state("zk", selector, state, SERVERS)))
 
 
@@ -38,7 +38,7 @@ def config(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.zk import lists
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     session.show(lists.config(session.state("zk", selector, state, SERVERS)))
 
 
@@ -60,7 +60,7 @@ def tree(
     from bdops.components.zk.client.session import session as zk_session
     from bdops.components.zk.client.tree import walk
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     instances = session.deployment("zk", selector).instances
     with zk_session(instances, timeout_s=session.timeout_s) as client:
         znodes = walk(client, root, depth=depth, timeout_s=session.timeout_s)

@@ -11,7 +11,7 @@ import typer
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
 from bdops.cli.rolling import AcceptRisk, accepted_risks
-from bdops.cli.session import session_of
+from bdops.cli.session import get_session
 from bdops.cli.snapshots import (
     AllByDefault,
     Destination,
@@ -45,15 +45,15 @@ def register(app: App) -> None:
         Example: bdops zk snapshot create --destination /backup/zk
         """
         from bdops.components.zk.snapshots.planning import creating
-        from bdops.snapshots.folder import checked_name
+        from bdops.snapshots.folder import validate_name
 
-        snapshots = Snapshots(session_of(ctx), "zk", selector, destination)
+        snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
         asked = snapshots.occasion()
-        id = checked_name(name or asked.dated(snapshots.deployment.cluster))
+        id = validate_name(name or asked.dated(snapshots.deployment.cluster))
         accepted = accepted_risks(["zk"], accept_risk)
         snapshots.carry_out(
             "create",
-            lambda actor, state: creating(snapshots.vault_of(actor), state, id, asked, accepted),
+            lambda driver, state: creating(snapshots.open_repository(driver), state, id, asked, accepted),
             accepted=accepted,
         )
 
@@ -68,11 +68,11 @@ def register(app: App) -> None:
 
         Example: bdops zk snapshot drill
         """
-        from bdops.cli.throwaway import server_for
+        from bdops.cli.throwaway import temp_server_factory
         from bdops.components.zk.snapshots import planning
 
-        snapshots = Snapshots(session_of(ctx), "zk", selector, destination)
-        server, now = server_for("zk", snapshots.deployment.settings.zookeeper_home), datetime.now(UTC)
+        snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
+        server, now = temp_server_factory("zk", snapshots.deployment.settings.zookeeper_home), datetime.now(UTC)
         snapshots.change("drill", lambda vault: planning.drill(vault, snapshot, now, server))
 
     @verbs.command(reads=True)
@@ -88,7 +88,7 @@ def register(app: App) -> None:
         """
         from bdops.components.zk.snapshots.planning import verified
 
-        Snapshots(session_of(ctx), "zk", selector, destination).show(lambda vault: verified(vault, snapshot))
+        Snapshots(get_session(ctx), "zk", selector, destination).show(lambda vault: verified(vault, snapshot))
 
     @verbs.command(reads=True)
     def diff(
@@ -108,7 +108,7 @@ def register(app: App) -> None:
         """
         from bdops.components.zk.snapshots.planning import between
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         with (
             Snapshots(session, "zk", None, destination).opened() as vault,
             between(vault, before, after, root=root, ephemerals=ephemerals) as found,
@@ -150,14 +150,14 @@ def register(app: App) -> None:
                 hint="--into-place where it serves, --empty-ensemble where its data is lost; "
                 "`drill` restores beside it, `diff` shows what differs",
             )
-        snapshots = Snapshots(session_of(ctx), "zk", selector, destination)
+        snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
         asked = snapshots.occasion()
         if empty_ensemble:
             snapshots.carry_out(
-                "restore", lambda actor, state: actor.rebuilding(destination, snapshot, asked), nameless=True
+                "restore", lambda driver, state: driver.rebuilding(destination, snapshot, asked), nameless=True
             )
         else:
-            snapshots.carry_out("restore", lambda actor, state: actor.replacing(destination, snapshot, state, asked))
+            snapshots.carry_out("restore", lambda driver, state: driver.replacing(destination, snapshot, state, asked))
 
     @verbs.command("export", reads=True)
     def export_(
@@ -177,7 +177,7 @@ def register(app: App) -> None:
         """
         from bdops.components.zk.snapshots.planning import export
 
-        session = session_of(ctx)
+        session = get_session(ctx)
         with Snapshots(session, "zk", selector, destination).opened() as vault:
             told = export(vault, source, root, file)
         session.show(told.report(file))
@@ -209,14 +209,14 @@ def register(app: App) -> None:
         from bdops.components.zk.snapshots.planning import can_snapshot, importing, snapshot_before_import
         from bdops.components.zk.snapshots.risks import IMPORT_NOT_SAVED
 
-        snapshots = Snapshots(session_of(ctx), "zk", selector, destination)
+        snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
         accepted, asked = accepted_risks(["zk"], accept_risk), snapshots.occasion()
 
-        def plan(actor: Any, state: Any) -> Proposal:
+        def plan(driver: Any, state: Any) -> Proposal:
             saves = (
                 overwrite and IMPORT_NOT_SAVED not in accepted and can_snapshot(state, snapshots.deployment.instances)
             )
-            before = snapshot_before_import(snapshots.vault_of(actor), file, asked) if saves else None
+            before = snapshot_before_import(snapshots.open_repository(driver), file, asked) if saves else None
             return importing(file.absolute(), under, overwrite=overwrite, before=before)
 
         snapshots.carry_out("import", plan, accepted=accepted)

@@ -8,8 +8,8 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
-from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks, carry_out
-from bdops.cli.session import session_of
+from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks, plan_and_run
+from bdops.cli.session import get_session
 from bdops.core.shell import command
 from bdops.errors import BdopsError, UsageError
 
@@ -38,7 +38,7 @@ def add(ctx: typer.Context, new: New, address: Address = None, accept_risk: Acce
 
     Example: bdops zk members add node4 --dry-run
     """
-    _change(session_of(ctx), new, None, address, accept_risk)
+    _change(get_session(ctx), new, None, address, accept_risk)
 
 
 def remove(ctx: typer.Context, member: Old, accept_risk: AcceptRisk = None) -> None:
@@ -46,7 +46,7 @@ def remove(ctx: typer.Context, member: Old, accept_risk: AcceptRisk = None) -> N
 
     Example: bdops zk members remove node5
     """
-    _change(session_of(ctx), None, member, None, accept_risk)
+    _change(get_session(ctx), None, member, None, accept_risk)
 
 
 def replace(ctx: typer.Context, member: Old, new: New, address: Address = None, accept_risk: AcceptRisk = None) -> None:
@@ -54,7 +54,7 @@ def replace(ctx: typer.Context, member: Old, new: New, address: Address = None, 
 
     Example: bdops zk members replace node3 node4
     """
-    _change(session_of(ctx), new, member, address, accept_risk)
+    _change(get_session(ctx), new, member, address, accept_risk)
 
 
 def _change(session: Session, new: str | None, old: str | None, address: str | None, risks: list[str] | None) -> None:
@@ -80,7 +80,7 @@ def _change(session: Session, new: str | None, old: str | None, address: str | N
     change = members.change_of(state, joins, members.member_named(state, old) if old else None)
     targets = members.targets(state, change)
     # The voters are the ensemble's id, and this changes them: the gate compares the members instead.
-    carry_out(session, "zk", cluster, lambda *_: targets, command=session.command, options=options, nameless=True)
+    plan_and_run(session, "zk", cluster, lambda *_: targets, command=session.command, options=options, nameless=True)
     if targets and not session.dry_run:
         names = ensemble.ids(state)
         for name in (ensemble.short(names[m.id]) for m in change.leaving if m.id in names):
@@ -99,12 +99,12 @@ def purge(
 
     Example: bdops zk purge --keep 5 --dry-run
     """
-    from bdops.cli.site import opened_site
+    from bdops.cli.site import open_site
     from bdops.components.zk.purge import Purger
 
-    session = session_of(ctx)
+    session = get_session(ctx)
     selection = session.selection("zk", selector)
-    with opened_site(session, selection.deployment.cluster, ["zk"]) as site:
+    with open_site(session, selection.deployment.cluster, ["zk"]) as site:
         targets, failed = [], {}
         for instance in (i for i in selection.deployment.instances if i.name in selection.names):
             try:
@@ -120,7 +120,7 @@ def purge(
             raise next(iter(failed.values()))
         session.leave_out({name: "; ".join(filter(None, (e.message, e.hint))) for name, e in failed.items()})
         # When all disks are full no server answers, and none tells an id.
-        carry_out(
+        plan_and_run(
             session,
             "zk",
             selector,

@@ -19,7 +19,7 @@ from bdops.errors import BdopsError, NotAuthorised
 from bdops.lab import kdc, security
 from bdops.lab.lab import Lab
 from bdops.lab.network import address
-from bdops.lab.recipe import Program, Say
+from bdops.lab.recipe import Program, ProgressCallback
 from bdops.lab.security import OPERATOR
 
 HOSTS = ("node1", "node2", "node3")
@@ -180,7 +180,7 @@ def super_digest(password: str) -> str:
     return f"{SUPER}:{base64.b64encode(digest).decode()}"
 
 
-def prepare(lab: Lab, say: Say) -> None:
+def prepare(lab: Lab, say: ProgressCallback) -> None:
     """Write the configurations and, once, the server ids. A dynamic configuration that reconfig changed is kept."""
     for number, host in enumerate(HOSTS, start=1):
         for folder in data_dirs(lab, host):
@@ -259,7 +259,7 @@ def await_serving(lab: Lab, hosts: Sequence[str] = HOSTS) -> None:
         )
 
 
-def start(lab: Lab, say: Say) -> None:
+def start(lab: Lab, say: ProgressCallback) -> None:
     for host in HOSTS:
         lab.start(PROGRAM, host)
     await_serving(lab)
@@ -317,7 +317,7 @@ def inventory(lab: Lab) -> Mapping[str, Any]:
     }
 
 
-def load(lab: Lab, factor: float, say: Say) -> None:
+def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
     """Some thousand znodes as applications make them: services with instances, configurations, locks."""
     from kazoo.exceptions import NoAuthError
 

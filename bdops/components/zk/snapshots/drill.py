@@ -26,11 +26,11 @@ from bdops.components.zk.snapshots.format import (
     Summary,
     summarise,
 )
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.units import plural
 from bdops.errors import ConfigError, OperationFailed, Unreachable
 from bdops.snapshots import throwaway
-from bdops.snapshots.arguments import ServerDrill
+from bdops.snapshots.arguments import TempServerArgs
 from bdops.snapshots.throwaway import LOCALHOST
 
 if TYPE_CHECKING:
@@ -65,7 +65,7 @@ class Drill:
 # -- the server --------------------------------------------------------------------------------------------------
 
 
-def start(args: ServerDrill, snapshot: Path, summary: Summary, context: ActContext) -> None:
+def start(args: TempServerArgs, snapshot: Path, summary: Summary, context: ActionContext) -> None:
     """Start the server from a copy of the snapshot, unless it runs, and wait until it serves.
 
     Raises OperationFailed with the end of its log, ConfigError without a Java.
@@ -74,7 +74,7 @@ def start(args: ServerDrill, snapshot: Path, summary: Summary, context: ActConte
     if not throwaway.processes(folder):
         throwaway.remove(folder)
         throwaway.launch(folder, _prepared(args, folder, snapshot, summary))
-    throwaway.await_serving(
+    throwaway.wait_until_serving(
         folder,
         lambda: serves(folder),
         context,
@@ -99,7 +99,7 @@ def serves(folder: Path) -> bool:
     return b"Mode: standalone" in answer
 
 
-def _prepared(args: ServerDrill, folder: Path, snapshot: Path, summary: Summary) -> list[str]:
+def _prepared(args: TempServerArgs, folder: Path, snapshot: Path, summary: Summary) -> list[str]:
     """The folder with all that the server needs; its command line."""
     data = folder / "data" / "version-2"
     drill = Drill(
@@ -146,7 +146,7 @@ def _config(drill: Drill) -> str:
     return "".join(f"{key}={value}\n" for key, value in settings.items())
 
 
-def _argv(args: ServerDrill, drill: Drill, summary: Summary) -> list[str]:
+def _argv(args: TempServerArgs, drill: Drill, summary: Summary) -> list[str]:
     digest = hashlib.sha1(f"{SUPER}:{drill.password}".encode(), usedforsecurity=False).digest()
     # A znode takes some hundred bytes beside its data, and the snapshot that is read back takes as much again.
     heap_mb = SMALLEST_HEAP_MB + (summary.data_bytes * 2 + summary.znodes * 1000) // 2**20
@@ -191,7 +191,7 @@ class Sampled:
     owner: int
 
 
-def compare(args: ServerDrill, snapshot: Path, context: ActContext) -> None:
+def compare(args: TempServerArgs, snapshot: Path, context: ActionContext) -> None:
     """Hold the server's whole tree against the snapshot: count, ephemerals, digest, ACLs; then read some as a client.
 
     Raises OperationFailed (DRILL_DIFFERS) with what is not the same.

@@ -20,13 +20,13 @@ from typing import TYPE_CHECKING, Any, TextIO
 from bdops.components.zk.client.session import session
 from bdops.components.zk.snapshots.diff import below
 from bdops.components.zk.snapshots.format import Acl, Node
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.model import Deployment
 from bdops.core.result import Report
 from bdops.core.timeouts import request_timeout
 from bdops.errors import ConfigError, NotAuthorised, OperationFailed, Unreachable, UsageError
-from bdops.files import creating
-from bdops.user_files.reading import refuse_newer
+from bdops.files import atomic_create
+from bdops.user_files.reading import reject_newer_version
 
 if TYPE_CHECKING:
     from kazoo.client import KazooClient
@@ -163,7 +163,7 @@ class _Header:
 
 def _header(line: str, where: str) -> _Header:
     head = json.loads(line.strip().removesuffix("[") + "[]}")
-    refuse_newer(head.get(FORMAT), 1, "the export", where, code="EXPORT_INVALID")
+    reject_newer_version(head.get(FORMAT), 1, "the export", where, code="EXPORT_INVALID")
     if head.get(FORMAT) != 1:
         raise ValueError("it is no export of version 1")
     return _Header(str(head["root"]), {path: _acl_from_json(acl) for path, acl in head.get("parents", {}).items()})
@@ -204,7 +204,7 @@ def write_new(file: Path, parts: Iterable[bytes]) -> None:
     if file.exists():
         raise there
     try:
-        with creating(file) as out:
+        with atomic_create(file) as out:
             out.writelines(parts)
     except FileExistsError:
         raise there from None
@@ -252,7 +252,13 @@ class Imported:
 
 
 def put_in(
-    deployment: Deployment, file: Path, under: str, *, overwrite: bool, saved: SavedVersions | None, context: ActContext
+    deployment: Deployment,
+    file: Path,
+    under: str,
+    *,
+    overwrite: bool,
+    saved: SavedVersions | None,
+    context: ActionContext,
 ) -> Imported:
     """Create what is missing; with `overwrite` set data and ACL of what differs. Nothing is deleted; safe to repeat.
 

@@ -23,15 +23,15 @@ from bdops.core.result import Report
 from bdops.errors import ConfigError
 from bdops.hosts.files import local_file
 from bdops.hosts.ssh import SshPool
-from bdops.snapshots.arguments import Creation, ServerDrill
-from bdops.snapshots.planning import Occasion, Proposal, create
+from bdops.snapshots.arguments import CreateArgs, TempServerArgs
+from bdops.snapshots.planning import Proposal, RequestInfo, create
 from bdops.snapshots.record import COMPARE, SnapshotRecord
-from bdops.snapshots.reports import verified_files
-from bdops.snapshots.resuming import saved_for
-from bdops.snapshots.targets import create_target, drill_target, find_good, restore_target
+from bdops.snapshots.reports import verification_report
+from bdops.snapshots.resuming import pre_restore_reason
+from bdops.snapshots.targets import create_target, find_good, restore_target, restore_test_target
 
 
-def creating(vault: ZkVault, state: ZkState, id: str, asked: Occasion, accepted: Collection[str] = ()) -> Proposal:
+def creating(vault: ZkVault, state: ZkState, id: str, asked: RequestInfo, accepted: Collection[str] = ()) -> Proposal:
     """Take a snapshot of the most advanced server. Raises ConfigError where there is no way to one."""
     require_way(state, vault.deployment.instances, accepted)
     return create(vault, id, asked, "the whole tree to")
@@ -63,11 +63,13 @@ def require_way(state: ZkState, instances: Sequence[Instance], accepted: Collect
 
 
 def drill(
-    vault: ZkVault, snapshot: str | None, at: datetime, server: Callable[[SnapshotRecord], ServerDrill]
+    vault: ZkVault, snapshot: str | None, at: datetime, server: Callable[[SnapshotRecord], TempServerArgs]
 ) -> Proposal:
     """Start a server of its own from a snapshot, and compare. `server` gives what that needs."""
     record = find_good(vault.records(), snapshot)
-    return Proposal((drill_target(record, server(record), "a throw-away server from it, compared, removed", at),))
+    return Proposal(
+        (restore_test_target(record, server(record), "a throw-away server from it, compared, removed", at),)
+    )
 
 
 def verified(vault: ZkVault, snapshot: str | None) -> Report:
@@ -83,10 +85,10 @@ def verified(vault: ZkVault, snapshot: str | None) -> Report:
             "why": None if of_one_moment else "written while clients wrote: not the tree of one moment",
         }
 
-    return verified_files(vault.files, snapshot, read, ("zxid", "znodes", "digest"))
+    return verification_report(vault.files, snapshot, read, ("zxid", "znodes", "digest"))
 
 
-def rebuilding(vault: ZkVault, pool: SshPool, snapshot: str, asked: Occasion) -> Proposal:
+def rebuilding(vault: ZkVault, pool: SshPool, snapshot: str, asked: RequestInfo) -> Proposal:
     """Put a snapshot into the data folders of an ensemble that has lost its data. Raises what keeps it from that."""
     record = find_good(vault.records(), snapshot)
     found = vault.verify(record)
@@ -95,7 +97,7 @@ def rebuilding(vault: ZkVault, pool: SshPool, snapshot: str, asked: Occasion) ->
     return Proposal(targets, replaces=f"all that {vault.deployment.cluster} has")
 
 
-def replacing(record: SnapshotRecord, cluster: str, restarts: Sequence[Target], asked: Occasion) -> Proposal:
+def replacing(record: SnapshotRecord, cluster: str, restarts: Sequence[Target], asked: RequestInfo) -> Proposal:
     """Put a snapshot in place of the tree of an ensemble that serves. Pure.
 
     What is there is kept; all servers get the snapshot, and are restarted; what they have then is compared.
@@ -106,8 +108,8 @@ def replacing(record: SnapshotRecord, cluster: str, restarts: Sequence[Target], 
         id=asked.dated(f"{cluster}-before"),
         destination=record.destination,
         by=asked.by,
-        reason=saved_for(record.id),
-        hold=saved_for(record.id),
+        reason=pre_restore_reason(record.id),
+        hold=pre_restore_reason(record.id),
         restored_zxid=zxid,
     )
     kept = create_target(before, "what is there now")
@@ -129,14 +131,14 @@ def replacing(record: SnapshotRecord, cluster: str, restarts: Sequence[Target], 
     return Proposal(targets, replaces=f"all that {cluster} has")
 
 
-def snapshot_before_import(vault: ZkVault, file: Path, asked: Occasion) -> Creation:
+def snapshot_before_import(vault: ZkVault, file: Path, asked: RequestInfo) -> CreateArgs:
     """Describe the held snapshot that saves the znodes which an import overwrites."""
-    reason = saved_for(file.name)
+    reason = pre_restore_reason(file.name)
     name = asked.dated(f"{vault.deployment.cluster}-before")
-    return Creation(id=name, destination=vault.destination, by=asked.by, reason=reason, hold=reason)
+    return CreateArgs(id=name, destination=vault.destination, by=asked.by, reason=reason, hold=reason)
 
 
-def importing(file: Path, under: str | None, *, overwrite: bool, before: Creation | None = None) -> Proposal:
+def importing(file: Path, under: str | None, *, overwrite: bool, before: CreateArgs | None = None) -> Proposal:
     """Create the znodes of an export, after taking the snapshot `before`. Raises ConfigError for an invalid file."""
     root, count = check_export(file)
     where = under or root

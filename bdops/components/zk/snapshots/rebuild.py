@@ -27,20 +27,26 @@ from bdops.components.zk.snapshots.diff import Difference, compared
 from bdops.components.zk.snapshots.format import SYSTEM, Damaged, Node, SnapshotReader, Summary
 from bdops.components.zk.snapshots.restore import STALE_CLIENTS
 from bdops.components.zk.state import Server, ZkState
-from bdops.core.actor import Act, ActContext, RestartRules
+from bdops.core.actor import Action, ActionContext, RestartRules
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import GATE, Target
 from bdops.core.shell import command
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import format_duration, format_size, listed, plural
+from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Refused, StateUnknown
-from bdops.hosts.acts import read_act
+from bdops.hosts.acts import read_detached
 from bdops.hosts.processes import ServiceProcess
-from bdops.hosts.service_acts import act_on_service, log_tail, read_all_processes, read_process, settle_act
+from bdops.hosts.service_acts import (
+    log_tail,
+    read_all_processes,
+    read_process,
+    run_service_action,
+    settle_service_action,
+)
 from bdops.hosts.ssh import SshPool
 from bdops.readings.reading import read_all
-from bdops.snapshots.arguments import OfSnapshot
+from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.folder import SHA256
 from bdops.snapshots.record import SnapshotRecord
 
@@ -87,7 +93,7 @@ class Look:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Rebuilding(OfSnapshot):
+class Rebuilding(SnapshotArgs):
     """What the steps are told: the snapshot's last transaction, digest, and what it adds up to.
 
     `stamp` is in the names of what is kept on the hosts, `folders` are by instance.
@@ -202,7 +208,7 @@ def _described(one: Look) -> str:
         return one.error
     if one.names and list(one.names) != EMPTY:
         others = [n for n in one.names if n not in EMPTY]
-        return f"{plural(len(others), 'znode')} below the root: {listed(sorted(others), NAMED)}"
+        return f"{plural(len(others), 'znode')} below the root: {format_list(sorted(others), NAMED)}"
     return one.process.status.detail if one.process else "its process is not known"
 
 
@@ -244,22 +250,22 @@ class Rebuild:
     rules: RestartRules
     args: Rebuilding
 
-    def act(self, name: str, file: Callable[[], Path]) -> Act:
+    def act(self, name: str, file: Callable[[], Path]) -> Action:
         """One act of it; none leaves a trace, and each may be done again. `file` finds the snapshot, here."""
         acts = {
-            STOP: Act(lambda _, context: self._stop(context), abandon=lambda _: self._put_back()),
-            PLACE: Act(lambda _, context: self._place(file(), context)),
-            START: Act(lambda _, context: self._start_all(context)),
-            VERIFY: Act(lambda _, context: self._verify(file(), context)),
-            TIDY: Act(lambda *_: self._tidy(), abandon=lambda _: self._tidy()),
+            STOP: Action(lambda _, context: self._stop(context), abandon=lambda _: self._put_back()),
+            PLACE: Action(lambda _, context: self._place(file(), context)),
+            START: Action(lambda _, context: self._start_all(context)),
+            VERIFY: Action(lambda _, context: self._verify(file(), context)),
+            TIDY: Action(lambda *_: self._tidy(), abandon=lambda _: self._tidy()),
         }
         return acts[name]
 
-    def _stop(self, context: ActContext) -> None:
+    def _stop(self, context: ActionContext) -> None:
         self._on_all(lambda i: data_folders.prepare(self.pool, i, self.args.folders[i.name], self.args.stamp))
         self._stop_all(context)
 
-    def _place(self, file: Path, context: ActContext) -> None:
+    def _place(self, file: Path, context: ActionContext) -> None:
         # Somebody may have started one meanwhile.
         if self._not_yet(_is_down):
             self._stop_all(context)
@@ -274,12 +280,12 @@ class Rebuild:
             for done in [threads.submit(do, i) for i in self.deployment.instances]:
                 done.result()
 
-    def _stop_all(self, context: ActContext) -> None:
+    def _stop_all(self, context: ActionContext) -> None:
         context.waiting("all servers to stop")
         self._on_all(lambda i: self._service(i, "stop", context))
         self._await(context, "stop", _is_down)
 
-    def _start_all(self, context: ActContext) -> None:
+    def _start_all(self, context: ActionContext) -> None:
         context.waiting("all servers to start")
         self._on_all(lambda i: self._service(i, "start", context))
         self._await(context, "start", lambda p: p.process is not None)
@@ -294,15 +300,15 @@ class Rebuild:
             f"all {plural(len(self.deployment.instances), 'server')} serve, {first.name if first else '?'} leads"
         )
 
-    def _service(self, instance: Instance, act: str, context: ActContext) -> None:
+    def _service(self, instance: Instance, act: str, context: ActionContext) -> None:
         """Stop or start one, unless it is so already; what a former run has left on its host is adopted."""
         act_id, timeout_s = f"zk-{self.args.stamp}.{act}", self.rules.act_timeout_s
-        if read_act(self.pool, instance.host, act_id, timeout_s=request_timeout(READ_S)).state != "absent":
-            settle_act(self.pool, instance, act_id, timeout_s=timeout_s)
+        if read_detached(self.pool, instance.host, act_id, timeout_s=request_timeout(READ_S)).state != "absent":
+            settle_service_action(self.pool, instance, act_id, timeout_s=timeout_s)
         if (read_process(self.pool, instance).process is not None) == (act == "stop"):
-            act_on_service(self.pool, instance, act, act_id, timeout_s=timeout_s, say=context.waiting)
+            run_service_action(self.pool, instance, act, act_id, timeout_s=timeout_s, say=context.waiting)
 
-    def _await(self, context: ActContext, act: str, ready: Callable[[ServiceProcess], bool]) -> None:
+    def _await(self, context: ActionContext, act: str, ready: Callable[[ServiceProcess], bool]) -> None:
         deadline = time.monotonic() + self.rules.act_timeout_s
         while said := "; ".join(f"{ensemble.short(n)}: {why}" for n, why in self._not_yet(ready).items()):
             if time.monotonic() > deadline:
@@ -331,7 +337,7 @@ class Rebuild:
             code="NOT_BACK",
         )
 
-    def _place_all(self, file: Path, context: ActContext) -> None:
+    def _place_all(self, file: Path, context: ActionContext) -> None:
         args = self.args
         # Read once, however many servers there are: each host compares what arrives.
         snapshot = data_folders.unchanged(file, args.sha256)
@@ -347,7 +353,7 @@ class Rebuild:
 
     # -- is it what it should be -----------------------------------------------------------------------------------
 
-    def _verify(self, file: Path, context: ActContext) -> None:
+    def _verify(self, file: Path, context: ActionContext) -> None:
         """Every server's tree against the snapshot. Raises OperationFailed (RESTORE_DIFFERS)."""
         wrong: dict[str, str] = {}
         newer = 0

@@ -25,15 +25,15 @@ from bdops.components.zk.client.transfer import endpoint_of, patiently, post_res
 from bdops.components.zk.read import read_state
 from bdops.components.zk.snapshots.format import Damaged, Summary, summarise
 from bdops.components.zk.state import ZkState
-from bdops.core.actor import ActContext
+from bdops.core.actor import ActionContext
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Deployment, Instance
 from bdops.core.shell import command
 from bdops.core.timeouts import request_timeout
-from bdops.core.units import listed, plural
+from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable
 from bdops.readings.reading import read_all
-from bdops.snapshots.arguments import Creation, Dated
+from bdops.snapshots.arguments import CreateArgs, DatedArgs
 
 READ_S = 20.0
 ANSWER_S = 300.0
@@ -54,7 +54,7 @@ RULES: Mapping[str, str] = {
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Restored(Dated):
+class Restored(DatedArgs):
     """What the steps are told that put a snapshot in place of the tree: its last transaction, for the gate.
 
     `before` is the held snapshot that the job takes of the present tree.
@@ -65,7 +65,7 @@ class Restored(Dated):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Before(Creation):
+class Before(CreateArgs):
     """What the step is told that keeps the tree before that: the same, for the same gate."""
 
     restored_zxid: str
@@ -114,7 +114,7 @@ def clients_in(answer: Mapping[str, Any]) -> list[str]:
     return [str(c.get("remote_socket_address", "?")).lstrip("/") for c in both]
 
 
-def restore(deployment: Deployment, file: Path, context: ActContext) -> None:
+def restore(deployment: Deployment, file: Path, context: ActionContext) -> None:
     """Post the file to every server, the leader last, until all of them have its tree; raises what keeps them from it.
 
     A server whose last transaction is the snapshot's own has that tree already: a resume leaves it alone.
@@ -155,14 +155,14 @@ def require_no_clients(deployment: Deployment) -> None:
     """Raises OperationFailed if a client has connected since the gate."""
     if clients := connected(deployment)[0]:
         raise OperationFailed(
-            f"clients came back before all servers were restored: {listed(clients, 4)}",
+            f"clients came back before all servers were restored: {format_list(clients, 4)}",
             where=deployment.name,
             hint="hold them off (firewall, or stop them): the servers may not have the same tree",
             code="RESTORE_DISTURBED",
         )
 
 
-def compare(deployment: Deployment, file: Path, context: ActContext) -> None:
+def compare(deployment: Deployment, file: Path, context: ActionContext) -> None:
     """After all servers have started anew: each has the snapshot's tree from its own disk. Raises OperationFailed."""
     wrong = differing(_summary(file), {i.name: _tree(i, context) for i in deployment.instances})
     said = "; ".join(f"{ensemble.short(n)}: {w}" for n, w in wrong.items())
@@ -171,7 +171,7 @@ def compare(deployment: Deployment, file: Path, context: ActContext) -> None:
         if len(deployment.instances) == 1:  # An ensemble begins a later epoch than any before.
             context.say(STALE_CLIENTS)
     elif clients := connected(deployment)[0]:
-        context.say(f"clients are back ({listed(clients, 4)}), and write: {said}")
+        context.say(f"clients are back ({format_list(clients, 4)}), and write: {said}")
     else:
         raise OperationFailed(
             f"not the snapshot's tree after the restart: {said}",
@@ -239,7 +239,7 @@ def _leader_last(deployment: Deployment, state: ZkState) -> list[Instance]:
     return sorted(deployment.instances, key=lambda i: first is not None and i.name == first.name)
 
 
-def _post(instance: Instance, file: Path, context: ActContext) -> None:
+def _post(instance: Instance, file: Path, context: ActionContext) -> None:
     def post() -> None:
         with file.open("rb") as source:
             post_restore(endpoint_of(instance), source, file.stat().st_size, timeout_s=ANSWER_S)
@@ -247,7 +247,7 @@ def _post(instance: Instance, file: Path, context: ActContext) -> None:
     patiently(post, f"{ensemble.short(instance.name)} to take another restore", context)
 
 
-def _new_transaction(deployment: Deployment, zxid: int, context: ActContext) -> None:
+def _new_transaction(deployment: Deployment, zxid: int, context: ActionContext) -> None:
     """A transaction on all servers: what they write to their disks from now on is newer than what they had."""
     with session(deployment.instances, timeout_s=request_timeout(READ_S)):
         pass
@@ -260,7 +260,7 @@ def _new_transaction(deployment: Deployment, zxid: int, context: ActContext) -> 
         context.wait(0.2)
 
 
-def _tree(instance: Instance, context: ActContext) -> Summary:
+def _tree(instance: Instance, context: ActionContext) -> Summary:
     """The server's tree. That it writes it to its own disk for this makes the restore outlast a restart."""
 
     def read() -> Summary:

@@ -14,7 +14,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, Protocol
 
-from bdops.arguments import arguments_of
+from bdops.arguments import step_arguments
 from bdops.components.zk import ensemble
 from bdops.components.zk.advice import KEEP_TREES
 from bdops.components.zk.client.transfer import endpoint_of, patiently, snapshot_stream
@@ -26,27 +26,27 @@ from bdops.components.zk.snapshots.risks import IMPORT_NOT_SAVED, REPLAYS_LOG
 from bdops.components.zk.snapshots.server_files import replays_log, sends_snapshots, tree_of_files
 from bdops.components.zk.standing import LOST_PERCENT, znodes_missing
 from bdops.components.zk.state import Server, ZkState, Zxid
-from bdops.core.actor import DONE, Act, ActContext, Progress, pending
+from bdops.core.actor import DONE, Action, ActionContext, Progress, pending
 from bdops.core.model import Instance
 from bdops.core.plan import Step
-from bdops.core.units import format_size, listed
+from bdops.core.units import format_list, format_size
 from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
 from bdops.hosts.files import local_file
 from bdops.hosts.ssh import SshPool
-from bdops.snapshots.arguments import Creation, Dated, OfSnapshot, ServerDrill
-from bdops.snapshots.census import Census, Measure, is_refilled
-from bdops.snapshots.file_vault import FileVault
+from bdops.snapshots.arguments import CreateArgs, DatedArgs, SnapshotArgs, TempServerArgs
+from bdops.snapshots.census import Measurement, Measurements, is_refilled
+from bdops.snapshots.file_vault import FileRepository
 from bdops.snapshots.folder import FILE, SHA256
 from bdops.snapshots.record import (
     COMPARE,
     CREATE,
-    DRILL,
     NAMES_DIGEST,
     RESTORE,
+    RESTORE_TEST,
     UNNAMED,
     SnapshotRecord,
     newest_good,
-    snapshot_act,
+    snapshot_action,
 )
 from bdops.snapshots.resuming import next_name, save_again
 from bdops.snapshots.targets import is_as_planned, require_as_planned
@@ -70,7 +70,7 @@ OUR_OWN = ("DESTINATION_FULL", "DESTINATION_UNWRITABLE", "DESTINATION_UNREADABLE
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Import(OfSnapshot):
+class Import(SnapshotArgs):
     """What a step is told that creates the znodes of an `export`, a file, below the znode `under`.
 
     `saved_in` is the snapshot that the job takes first.
@@ -80,7 +80,7 @@ class Import(OfSnapshot):
     under: str
     overwrite: bool
     sha256: str | None = None
-    saved_in: Creation | None = None
+    saved_in: CreateArgs | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -92,7 +92,7 @@ class Manner:
 
 
 @dataclass(frozen=True, slots=True)
-class ZkVault(FileVault):
+class ZkVault(FileRepository):
     """The snapshots of a deployment in a folder on this machine (or mounted on it)."""
 
     # -- reading -------------------------------------------------------------------------------------------------
@@ -113,16 +113,16 @@ class ZkVault(FileVault):
                 raise OperationFailed(why, where=self.destination, code="BACKUP_DAMAGED") from None
         return found
 
-    def census_of(self, record: SnapshotRecord) -> Census:
+    def census_of(self, record: SnapshotRecord) -> Measurements:
         state = record.state
         refilled = state.get(REFILLED, ())
-        tree = Measure("the tree", "znodes", _lasting(state), refilled="/" in refilled)
+        tree = Measurement("the tree", "znodes", _lasting(state), refilled="/" in refilled)
         subtrees = (
-            Measure(f"znode {name}", "descendants", below, czxid, part=True, refilled=name in refilled)
+            Measurement(f"znode {name}", "descendants", below, czxid, part=True, refilled=name in refilled)
             for name, (czxid, below) in state.get(SUBTREES, {}).items()
         )
-        return Census(
-            (tree, Measure("the tree", "bytes", state.get("data_bytes")), *subtrees),
+        return Measurements(
+            (tree, Measurement("the tree", "bytes", state.get("data_bytes")), *subtrees),
             lists_all="znode " if SUBTREES in state else None,
         )
 
@@ -166,32 +166,32 @@ class ZkVault(FileVault):
 
     # -- acts ----------------------------------------------------------------------------------------------------
 
-    def act(self, step: Step, name: str) -> Act:
-        manner = arguments_of(step, Manner)
+    def act(self, step: Step, name: str) -> Action:
+        manner = step_arguments(step, Manner)
         imports, restores = manner.export is not None, manner.restored_zxid is not None
-        acts: Mapping[str, Act] = {
+        acts: Mapping[str, Action] = {
             CREATE: self.creation(self._create),
-            DRILL: self.testing(
-                snapshot_act(lambda s, c: self._start_drill(arguments_of(s, ServerDrill), c), _drill_serves)
+            RESTORE_TEST: self.testing(
+                snapshot_action(lambda s, c: self._start_drill(step_arguments(s, TempServerArgs), c), _drill_serves)
             ),
-            COMPARE: Act(self._compare_restored) if restores else self.testing(Act(self._compare)),
-            RESTORE: Act(self._import) if imports else Act(self._restore, abandon=self._require_whole),
+            COMPARE: Action(self._compare_restored) if restores else self.testing(Action(self._compare)),
+            RESTORE: Action(self._import) if imports else Action(self._restore, abandon=self._require_whole),
         }
-        return acts.get(name) or FileVault.act(self, step, name)
+        return acts.get(name) or FileRepository.act(self, step, name)
 
-    def _restore(self, step: Step, context: ActContext) -> None:
+    def _restore(self, step: Step, context: ActionContext) -> None:
         file = self._planned_file(step)
-        if before := context.former_step(CREATE):
-            save_again(lambda: self._keep_again(arguments_of(before, Creation), context), context)
+        if before := context.previous_step(CREATE):
+            save_again(lambda: self._keep_again(step_arguments(before, CreateArgs), context), context)
             restore.require_no_clients(self.deployment)  # The gate may be minutes old by now.
         restore.restore(self.deployment, file, context)
 
     def _planned_file(self, step: Step) -> Path:
-        planned = arguments_of(step, Dated)
+        planned = step_arguments(step, DatedArgs)
         require_as_planned(record := self.files.existing(planned.id), planned)
         return self.files.file_of(record)
 
-    def _keep_again(self, before: Creation, context: ActContext) -> SnapshotRecord:
+    def _keep_again(self, before: CreateArgs, context: ActionContext) -> SnapshotRecord:
         """Clients may have written during the pause. The leader is restored last, so it has the old tree longest."""
         again = replace(before, id=next_name(before.id, self.files.find))
         context.say(f"the job was paused: the tree is saved again, as {again.id}")
@@ -201,15 +201,15 @@ class ZkVault(FileVault):
             context.say(f"the restore had begun, so {again.id} may have the restored tree. {before.id} has the old one")
         return record
 
-    def _start_drill(self, args: ServerDrill, context: ActContext) -> None:
+    def _start_drill(self, args: TempServerArgs, context: ActionContext) -> None:
         record = self.files.existing(args.id)
         drill.start(args, self.files.file_of(record), self.verify(record), context)
 
-    def _compare_restored(self, step: Step, context: ActContext) -> None:
+    def _compare_restored(self, step: Step, context: ActionContext) -> None:
         restore.compare(self.deployment, self._planned_file(step), context)
 
-    def _compare(self, step: Step, context: ActContext) -> None:
-        args = arguments_of(step, ServerDrill)
+    def _compare(self, step: Step, context: ActionContext) -> None:
+        args = step_arguments(step, TempServerArgs)
         if not drill.serves(Path(args.folder)):
             # A machine that was started anew has ended it.
             self._start_drill(args, context)
@@ -217,7 +217,7 @@ class ZkVault(FileVault):
 
     def _require_whole(self, step: Step) -> str | None:
         """Raises OperationFailed when some servers were restored and others not: that must be finished."""
-        planned = arguments_of(step, restore.Restored)
+        planned = step_arguments(step, restore.Restored)
         if planned.before:
             self.files.discard_unfinished(next_name(planned.before, self.files.find))
         if not (record := self.files.find(planned.id)) or not is_as_planned(record, planned):
@@ -238,8 +238,8 @@ class ZkVault(FileVault):
         """The file of a snapshot. Raises OperationFailed when it is gone."""
         return self.files.file_of(self.files.existing(id))
 
-    def _import(self, step: Step, context: ActContext) -> None:
-        args = arguments_of(step, Import)
+    def _import(self, step: Step, context: ActionContext) -> None:
+        args = step_arguments(step, Import)
         if args.sha256 not in (None, local_file(Path(args.export)).sha256):
             raise OperationFailed(
                 "the file was changed after the plan was made",
@@ -247,8 +247,8 @@ class ZkVault(FileVault):
                 hint="put the old file back and resume. Or end this job with `bdops jobs abort`, and import again",
                 code="EXPORT_CHANGED",
             )
-        former = context.former_step(CREATE)
-        before = arguments_of(former, Creation) if former else args.saved_in
+        former = context.previous_step(CREATE)
+        before = step_arguments(former, CreateArgs) if former else args.saved_in
         saved = None
         if before and not context.accepts(IMPORT_NOT_SAVED):
             # The destination of this step is the directory of the export.
@@ -259,15 +259,15 @@ class ZkVault(FileVault):
         context.say(str(total))
         if total.unsaved:
             raise OperationFailed(
-                f"written after the safety snapshot, and so not overwritten: {listed(total.unsaved, 4)}",
+                f"written after the safety snapshot, and so not overwritten: {format_list(total.unsaved, 4)}",
                 where=self.deployment.name,
                 hint="Stop the clients that write there. Then run `bdops jobs resume`, which takes another snapshot.",
                 code="ZK_IMPORT_FAILED",
             )
 
-    def _saved_versions(self, before: Creation, context: ActContext) -> logical.SavedVersions | None:
+    def _saved_versions(self, before: CreateArgs, context: ActionContext) -> logical.SavedVersions | None:
         """Read the safety snapshot of an import, after a pause a new one. None if its failure was accepted."""
-        if context.former_step(CREATE):
+        if context.previous_step(CREATE):
             record = save_again(lambda: self._keep_again(before, context), context)
         else:
             record = self.files.existing(before.id)
@@ -276,8 +276,8 @@ class ZkVault(FileVault):
         with self.nodes(record) as nodes:
             return logical.SavedVersions.of(nodes, int(record.state.get("started_zxid") or "0", 16))
 
-    def _create(self, step: Step, context: ActContext) -> None:
-        record = self.files.create(arguments_of(step, Creation), lambda asked: self._of_any_server(asked, context))
+    def _create(self, step: Step, context: ActionContext) -> None:
+        record = self.files.create(step_arguments(step, CreateArgs), lambda asked: self._of_any_server(asked, context))
         state = record.state
         context.say(
             f"{record.id}: {state['znodes']:,} znodes, {format_size(record.size_bytes or 0)} of {state['server']}, "
@@ -305,7 +305,7 @@ class ZkVault(FileVault):
     def _instance(self, server: Server) -> Instance:
         return next(i for i in self.deployment.instances if i.name == server.name)
 
-    def _of_any_server(self, asked: SnapshotRecord, context: ActContext) -> SnapshotRecord:
+    def _of_any_server(self, asked: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
         """From the most advanced server; from the next one where that fails, as when it is killed meanwhile."""
         first: BdopsError | None = None
         for server in self._servers():
@@ -319,7 +319,7 @@ class ZkVault(FileVault):
         assert first is not None
         raise first
 
-    def _of_server(self, server: Server, asked: SnapshotRecord, context: ActContext) -> SnapshotRecord:
+    def _of_server(self, server: Server, asked: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
         instance = self._instance(server)
         is_risk_accepted = replays_log(server.version, instance.settings) and context.accepts(REPLAYS_LOG)
         if sends_snapshots(server.version, instance.settings) or is_risk_accepted:
@@ -339,7 +339,7 @@ class ZkVault(FileVault):
         with self.files.copies(asked.id) as copies, self._copied(instance, copies, context.waiting) as tree:
             return self._written(server, asked, tree, context)
 
-    def _written(self, server: Server, asked: SnapshotRecord, stream: Sent, context: ActContext) -> SnapshotRecord:
+    def _written(self, server: Server, asked: SnapshotRecord, stream: Sent, context: ActionContext) -> SnapshotRecord:
         """The record of a snapshot that is written to its file as it comes. Raises OperationFailed when it is none."""
         began = time.monotonic()
         previous = newest_good(self.records())
@@ -386,7 +386,7 @@ def _position(instance: Instance) -> int:
 
 
 def _drill_serves(step: Step) -> Progress:
-    folder = Path(arguments_of(step, ServerDrill).folder)
+    folder = Path(step_arguments(step, TempServerArgs).folder)
     return DONE if drill.serves(folder) else pending("the throw-away server to serve")
 
 

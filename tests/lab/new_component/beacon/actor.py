@@ -7,7 +7,7 @@ from typing import Any
 
 from bdops.components.beacon.read import read_state
 from bdops.components.beacon.state import BeaconState
-from bdops.core.actor import DONE, BaseActor, Progress, pending
+from bdops.core.actor import DONE, BaseDriver, Progress, pending
 from bdops.core.gate import Budget, GateFacts
 from bdops.core.model import Deployment
 from bdops.core.plan import Step
@@ -23,7 +23,7 @@ def gate_facts(state: BeaconState) -> GateFacts:
     return GateFacts(names=names, budgets=(budget,))
 
 
-class BeaconActor(BaseActor):
+class BeaconActor(BaseDriver):
     component = "beacon"
 
     def __init__(self, deployment: Deployment) -> None:
@@ -39,5 +39,5 @@ class BeaconActor(BaseActor):
     def down(self, state: BeaconState) -> Mapping[str, str]:
         return {name: state.unread.get(f"lit/{name}", "it is dark") for name in state.dark}
 
-    def back(self, state: BeaconState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: BeaconState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         return pending(f"{step.name} to shine") if step.instance in state.dark else DONE

@@ -26,5 +26,5 @@ COMPONENT = Component(
     gate=gate_facts,
     gate_rules=RULES,
     gate_readings=frozenset({"lit"}),
-    actor=lambda deployment, pool: BeaconActor(deployment),
+    driver=lambda deployment, pool: BeaconActor(deployment),
 )

@@ -10,7 +10,7 @@ from typing import Any
 
 from bdops.components.beacon.read import read_state
 from bdops.lab.lab import Lab
-from bdops.lab.recipe import Program, Recipe, Say
+from bdops.lab.recipe import Program, ProgressCallback, Recipe
 
 HOSTS, PORT = ("node1", "node2", "node3"), 7070
 
@@ -28,7 +28,7 @@ def programs(lab: Lab) -> Sequence[Program]:
     ]
 
 
-def start(lab: Lab, say: Say) -> None:
+def start(lab: Lab, say: ProgressCallback) -> None:
     for host in HOSTS:
         lab.start("beacon", host)
     lab.wait("the beacons to shine", partial(shine, lab), 60, of=[("beacon", host) for host in HOSTS])
