@@ -73,7 +73,7 @@ bench: setup  ## The comparisons of docs/performance.md, or some of them: make b
 
 generate: setup  ## docs/checks.md, the JSON Schemas and the protobuf code
 	$(PY) tools/generate.py
-	$(PY) -m tests.contract.captures
+	$(PY) -m tests.support.captures
 
 site: setup  ## The documentation as web pages in build/site, with every link checked
 	$(PY) -m mkdocs build --strict --quiet

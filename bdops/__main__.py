@@ -24,7 +24,7 @@ WAYS_IN = "`bdops doctor connect` tries every way into the servers, and says wha
 def main() -> None:
     """Run one command of `sys.argv` and exit with its code."""
     if shell := os.environ.get("_BDOPS_COMPLETE"):
-        from bdops.cli.completing import answer
+        from bdops.cli.completion import answer
 
         sys.stdout.write(answer(shell, sys.argv[1:]))
         return

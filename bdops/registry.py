@@ -10,8 +10,8 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 if TYPE_CHECKING:
-    from bdops.core.component import Component, ComponentSettings
-    from bdops.core.why import Causation
+    from bdops.diagnosis.causes import Causation
+    from bdops.plugin.component import Component, ComponentSettings
 
 T = TypeVar("T")
 
@@ -69,7 +69,7 @@ def commands(name: str) -> Any:
 
 def causation(subjects: Collection[str] | None = None) -> Causation:
     """What can explain what, over the components of these subjects (`prod/kafka`); None: over all, and the hosts."""
-    from bdops.core.why import merge_causation
+    from bdops.diagnosis.causes import merge_causation
 
     names = (n for n in (*COMPONENTS, "host") if subjects is None or any(s.endswith(f"/{n}") for s in subjects))
     return merge_causation(component(name).causation for name in names)

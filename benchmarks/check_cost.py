@@ -22,9 +22,9 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
+from bdops.collect.survey import Subject, survey
 from bdops.core.model import Deployment
 from bdops.lab.lab import Lab
-from bdops.readings.survey import Subject, survey
 from bdops.registry import component
 from benchmarks.timing import chosen_lab
 

@@ -20,10 +20,16 @@ from contextlib import closing, contextmanager, nullcontext
 from functools import partial
 from pathlib import Path
 
-from bdops.components.es.actor import EsActor
-from bdops.components.es.cluster_state import STATE_PARAMS, STATE_PATH, VERSION_PARAMS, VERSION_PATH, state_version
+from bdops.components.es.collect.cluster_state import (
+    STATE_PARAMS,
+    STATE_PATH,
+    VERSION_PARAMS,
+    VERSION_PATH,
+    state_version,
+)
 from bdops.components.es.lab.api import any_node, node_of
 from bdops.components.es.lab.servers import HOSTS, PROGRAM
+from bdops.components.es.operations.driver import EsActor
 from bdops.lab import operations
 from bdops.lab.lab import Lab
 from benchmarks.check_cost import counting_traffic, cpu_s_of, run_check

@@ -16,18 +16,18 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from bdops.collect.state_file import save_state
 from bdops.components.es.lab.servers import home
-from bdops.components.es.rebalance.aims import Asked
-from bdops.components.es.rebalance.moves import ShardMove
-from bdops.components.es.rebalance.plan import planned
-from bdops.components.es.rebalance.weights import BALANCE
+from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.operations.rebalance.moves import ShardMove
+from bdops.components.es.operations.rebalance.plan import planned
+from bdops.components.es.operations.rebalance.weights import BALANCE
 from bdops.components.es.state import EsState
 from bdops.lab.lab import Lab
 from bdops.lab.store import LabRecord
-from bdops.readings.state_file import save_state
 from benchmarks.timing import BDOPS, answer_with_costs
-from tests.es_clusters import after, cluster
-from tests.es_peers import Balancer, swaps
+from tests.support.es.clusters import after, cluster
+from tests.support.es.peers import Balancer, swaps
 
 MAIN = "200 nodes, 20,000 copies"
 MOST_S, MOST_GAP = 2.0, 0.05

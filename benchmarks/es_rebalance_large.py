@@ -12,7 +12,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from bdops.readings.state_file import save_state
+from bdops.collect.state_file import save_state
 from benchmarks.states import es
 from benchmarks.timing import BDOPS, answer_with_costs
 

@@ -15,7 +15,7 @@ import json
 import random
 import time
 
-from bdops.components.es.client import Node
+from bdops.components.es.client.http import Node
 from bdops.components.es.lab.api import any_node
 from bdops.components.es.lab.load import repository_dir
 from bdops.lab.lab import Lab

@@ -31,9 +31,9 @@ from bdops.__main__ import main as bdops_main
 from bdops.cli.application import Reading
 from bdops.cli.options import common_params
 from bdops.cli.session import OUTPUTS, SINKS
+from bdops.collect.state_file import save_state, state_schema
 from bdops.commands.root import root_command
 from bdops.errors import ExitCode
-from bdops.readings.state_file import save_state, state_schema
 from bdops.registry import component
 from benchmarks import states
 from benchmarks.forked import Usage, run_forked

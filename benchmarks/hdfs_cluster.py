@@ -19,18 +19,18 @@ from typing import Any
 
 import yaml
 
-from bdops import folders
-from bdops.components.hdfs import beans
+from bdops.components.hdfs.client.namenode import NameNode
+from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.lab.config import USER
 from bdops.components.hdfs.lab.releases import RELEASES
 from bdops.components.hdfs.lab.servers import ENV
-from bdops.components.hdfs.namenode import NameNode
 from bdops.errors import BdopsError
-from bdops.hadoop.http import HttpServer
-from bdops.hadoop.rpc import Connection
-from bdops.hadoop.server_files import WEBAPPS, log4j, xml
 from bdops.lab import hosts, jars, java
 from bdops.lab.network import SSH_PORT
+from bdops.storage import directories
+from bdops.transport.hadoop.http import HttpServer
+from bdops.transport.hadoop.rpc import Connection
+from bdops.transport.hadoop.server_files import WEBAPPS, log4j, xml
 
 ADDRESS, RPC_PORT, HTTP_PORT = "127.78.1.1", 8020, 9870
 DATANODES = {f"dn{n}": f"127.78.2.{n}" for n in range(1, 7)}
@@ -56,7 +56,7 @@ class Cluster:
         self.namenode_pid = 0
         self._heap_mb = 512 + files // 400
         self._conf = directory / "conf"
-        cache = folders.cache_dir()
+        cache = directories.cache_dir()
         resolved = (("hdfs", RELEASES[0].artifacts), ("hdfs-tests", TEST_JARS))
         paths = (jars.class_path(jars.resolve(name, wanted, cache=cache, say=print)) for name, wanted in resolved)
         self._class_path = ":".join([str(self._conf), *paths])
@@ -148,7 +148,7 @@ class Cluster:
             )
             ranges = self._block_ranges()
             specs = [f"{DATANODES[name]}:{blocks[0]}:{blocks[-1]}" for name, blocks in ranges.items()]
-            pool = self.bean(beans.NAMENODE_INFO)["BlockPoolId"]
+            pool = self.bean(parse.NAMENODE_INFO)["BlockPoolId"]
             argv = self.argv("SimulatedDataNodes", str(self.directory / "data"), pool, *specs, heap_mb=self._heap_mb)
             datanodes = stack.enter_context(self._process("datanodes", argv))
             replicas = sum(map(len, ranges.values()))

@@ -14,13 +14,13 @@ import subprocess
 import sys
 import time
 
-from bdops.components.hdfs.balancing.balancer import argv
-from bdops.components.hdfs.balancing.uneven import Aim, uneven
 from bdops.components.hdfs.lab import config
 from bdops.components.hdfs.lab import servers as hdfs
+from bdops.components.hdfs.operations.rebalance.balancer import argv
+from bdops.components.hdfs.operations.rebalance.imbalance import Aim, uneven
 from bdops.lab.lab import Lab
 from benchmarks.timing import BDOPS, arguments, chosen_lab
-from tests import hdfs_disks as disks
+from tests.support.hdfs import disks
 
 AIM = Aim(threshold=5)
 FILES = 20

@@ -18,11 +18,11 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from bdops.components.hdfs.blocks import walk
+from bdops.components.hdfs.client.blocks import walk
+from bdops.components.hdfs.client.namenode import NameNode
 from bdops.components.hdfs.lab import config as hdfs_config
-from bdops.components.hdfs.namenode import NameNode
 from bdops.components.hdfs.snapshots import calls
-from bdops.hadoop.rpc import Connection
+from bdops.transport.hadoop.rpc import Connection
 from benchmarks.hdfs_cluster import ADDRESS, RPC_PORT, Cluster
 from benchmarks.timing import BDOPS
 

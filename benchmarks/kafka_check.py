@@ -19,9 +19,9 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-from bdops.components.kafka.connection import Connection
+from bdops.components.kafka.client.connection import Connection
+from bdops.components.kafka.collect.collector import read_state
 from bdops.components.kafka.lab import servers
-from bdops.components.kafka.read import read_state
 from bdops.lab import operations
 from bdops.lab.lab import Lab
 from benchmarks.kafka_load import fill

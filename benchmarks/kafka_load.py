@@ -12,9 +12,9 @@ from kafka.protocol.consumer import JoinGroupRequest, OffsetCommitRequest, SyncG
 from kafka.protocol.consumer.metadata import ConsumerProtocolAssignment, ConsumerProtocolSubscription
 from kafka.protocol.metadata import FindCoordinatorRequest
 
-from bdops.components.kafka.connection import Connection, raise_for
+from bdops.components.kafka.client.connection import Connection, raise_for
+from bdops.components.kafka.collect.collector import connected
 from bdops.components.kafka.lab import client, load, servers
-from bdops.components.kafka.read import connected
 from bdops.lab.lab import Lab
 
 TOPICS = 200

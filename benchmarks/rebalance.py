@@ -18,7 +18,7 @@ from typing import Any
 
 import numpy as np
 
-from bdops.components.kafka.planner.compact import write_compact
+from bdops.components.kafka.operations.planner.compact import write_compact
 from bdops.placement.model import Layout
 from benchmarks import rebalance_generator as generator
 from benchmarks.timing import BDOPS, answer_with_costs
@@ -139,7 +139,7 @@ def run(case: Case, folder: Path) -> dict[str, Any]:
 
 def checked(folder: Path, command: Sequence[str]) -> list[str]:
     """What the checker says of the plan; brokers that a command adds are added to the layout first."""
-    from tests.plans.checker import matching, problems
+    from tests.support.plan_checker import matching, problems
 
     layout = json.loads((folder / "layout.json").read_bytes())
     if command[0] == "add":

@@ -21,9 +21,9 @@ from pathlib import Path
 import numpy as np
 
 from bdops.components.kafka.lab.releases import RELEASES
-from bdops.folders import cache_dir
 from bdops.lab.jars import resolve
 from bdops.placement.model import Layout
+from bdops.storage.directories import cache_dir
 from benchmarks.rebalance import CASES, Case, layout_of, run
 
 KAFKA_UTILS = "kafka-utils==4.1.0"

@@ -14,10 +14,10 @@ import sys
 import time
 from pathlib import Path
 
+from bdops.collect.state_file import load_state, state_schema
+from bdops.collect.survey import state_locations
 from bdops.core.gate import Permission, evaluate
 from bdops.core.waves import Candidate, plan_waves
-from bdops.readings.state_file import load_state, state_schema
-from bdops.readings.survey import state_locations
 from bdops.registry import component
 from benchmarks import states
 from benchmarks.growth import ALLOWED_EXCESS, add_state_options, saved_state, start_up_s

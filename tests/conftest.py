@@ -31,9 +31,9 @@ from bdops.core.redaction import known
 from bdops.lab import recipes, status
 from bdops.lab.lab import Lab
 from bdops.registry import COMPONENTS
-from tests.contract.cli import Ran
-from tests.labs import UP_TIMEOUT_S, against, own_lab
-from tests.sampling import is_alone, is_slow
+from tests.support.cli import Ran
+from tests.support.labs import UP_TIMEOUT_S, against, own_lab
+from tests.support.sampling import is_alone, is_slow
 
 if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
     # Begun in the background of a shell, which has its children ignore it: some tests are about it.

@@ -46,102 +46,102 @@ Gates:
   new: |
     hit = budget.members & chosen - set(in_flight)
   test: tests/unit/core/test_waves.py::test_what_is_being_restarted_may_be_silent_without_being_in_the_way_and_still_counts_as_down
-- file: bdops/components/kafka/gate_partitions.py
+- file: bdops/components/kafka/gates/partitions.py
   function: _limits
   change: one replica less than min.insync.replicas is enough
   old: _with_silent(rule, r, r.minimum, harm, verdict=
   new: _with_silent(rule, r, r.minimum - 1, harm, verdict=
-  test: tests/unit/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
-- file: bdops/components/kafka/gates.py
+  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+- file: bdops/components/kafka/gates/stop.py
   function: _restless
   change: a server may go while the controller keeps changing
   old: new_controllers(cluster.state) < RESTLESS
   new: new_controllers(cluster.state) < 10 * RESTLESS
-  test: tests/unit/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
-- file: bdops/components/hdfs/gates.py
+  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+- file: bdops/components/hdfs/gates/stop.py
   function: _drains
   change: a DataNode may go before its blocks are copied
   old: d.live and d.blocks and d.admin_state in
   new: d.live and not d.blocks and d.admin_state in
-  test: tests/unit/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
-- file: bdops/components/kafka/gate_partitions.py
+  test: tests/unit/components/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
+- file: bdops/components/kafka/gates/partitions.py
   function: _classify
   change: a silent broker counts as in sync
   old: "if usable and in_isr and not broker.silent:"
   new: "if usable and in_isr:"
-  test: tests/unit/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
-- file: bdops/components/kafka/gates.py
+  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+- file: bdops/components/kafka/gates/stop.py
   function: _no_way_back
   change: a broker may go whose disk is full
   old: if volume.usable_bytes < min(
   new: if volume.usable_bytes < 0 * min(
-  test: tests/unit/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
-- file: bdops/components/zk/gates.py
+  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+- file: bdops/components/zk/gates/rules.py
   function: _full_disk
   change: a server may go whose disk is full
   old: folder.available_bytes < needed
   new: folder.available_bytes < 0
-  test: tests/unit/zk/test_gates.py::test_a_state_is_judged_as_expected
-- file: bdops/components/kafka/gates.py
+  test: tests/unit/components/zk/test_gates.py::test_a_state_is_judged_as_expected
+- file: bdops/components/kafka/gates/stop.py
   function: _quorum
   change: a controller that lags counts
   old: if cluster.follows(n)} - cluster.voteless
   new: '} - cluster.voteless'
-  test: tests/unit/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
-- file: bdops/components/zk/gate_budgets.py
+  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+- file: bdops/components/zk/gates/budgets.py
   function: quorum
   change: a server that still synchronizes counts
   old: now = votes.voters & ask.those(Standing.IN_STEP)
   new: now = votes.voters & ask.those(Standing.IN_STEP, Standing.JOINING)
-  test: tests/unit/zk/test_gates.py::test_a_state_is_judged_as_expected
-- file: bdops/components/es/copies.py
+  test: tests/unit/components/zk/test_gates.py::test_a_state_is_judged_as_expected
+- file: bdops/components/es/facts/shard_copies.py
   function: _Copies._left
   change: the last started copy of a shard may go
   old: members, spare = self.nodes.named(there), len(there) - 1
   new: members, spare = self.nodes.named(there), len(there)
-  test: tests/unit/es/test_es_gates.py::test_both_copies_of_a_shard_never_go_together
+  test: tests/unit/components/es/test_es_gates.py::test_both_copies_of_a_shard_never_go_together
 - file: bdops/components/es/gates.py
   function: _quorum
   change: one voter more may go than the majority can spare
   old: spare=quorum.spare,
   new: spare=quorum.spare + 1,
-  test: tests/unit/es/test_es_gates.py::test_one_node_of_a_whole_cluster_may_go_and_two_masters_of_three_may_not
-- file: bdops/components/hdfs/gates.py
+  test: tests/unit/components/es/test_es_gates.py::test_one_node_of_a_whole_cluster_may_go_and_two_masters_of_three_may_not
+- file: bdops/components/hdfs/gates/stop.py
   function: _standby
   change: both NameNodes may go
   old: able, len(able) - 1,
   new: able, len(able),
-  test: tests/unit/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
-- file: bdops/components/hdfs/standing.py
+  test: tests/unit/components/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
+- file: bdops/components/hdfs/facts/status.py
   function: HdfsView.why_not_ready
   change: a standby that reads no edits may take over
   old: if stuck := self.why_reads_nothing(namenode)
   new: if stuck := None
   test: tests/field/test_hdfs_observers.py::test_a_standby_that_reads_no_edits
-- file: bdops/components/hdfs/gates.py
+- file: bdops/components/hdfs/gates/stop.py
   function: _journal
   change: two JournalNodes go at a time
   old: min(1, quorum.spare)
   new: min(2, quorum.spare + 1)
-  test: tests/unit/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
-- file: bdops/components/hdfs/gates.py
+  test: tests/unit/components/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
+- file: bdops/components/hdfs/gates/stop.py
   function: _racks
   change: DataNodes of two racks go together
   old: domains=(*_failover_pairs(view), *_racks(view))
   new: domains=(*_failover_pairs(view),)
-  test: tests/unit/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
-- file: bdops/components/es/drain/proof.py
+  test: tests/unit/components/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
+- file: bdops/components/es/operations/drain/feasibility.py
   function: obstacles
   change: a node that is down is taken for an empty one
   old: if gone := away(state, nodes)
   new: if gone := []
-  test: tests/unit/es/test_es_drain.py::test_a_drain_that_cannot_end_is_refused_with_the_rule
-- file: bdops/components/es/movement.py
+  test: tests/unit/components/es/test_es_drain.py::test_a_drain_that_cannot_end_is_refused_with_the_rule
+- file: bdops/components/es/facts/movement.py
   function: Movement.__init__
   change: a shard that is leaving already is refused a place
   old: 'settled_copies(state)'
   new: 'tuple(state.shards or ()), by_shard(state.shards or ())'
-  test: tests/unit/es/test_es_drain.py::test_what_is_on_its_way_to_another_node_has_a_place
+  test: tests/unit/components/es/test_es_drain.py::test_what_is_on_its_way_to_another_node_has_a_place
 
 What is not told is not taken for none:
 - file: bdops/core/gate.py
@@ -150,7 +150,7 @@ What is not told is not taken for none:
   old: sorted(chosen - facts.names)
   new: sorted(chosen - chosen)
   test: tests/unit/core/test_waves.py::test_an_instance_that_the_state_does_not_know_is_unknown
-- file: bdops/core/checks.py
+- file: bdops/checks/engine.py
   function: _run_one
   change: a check whose reading is missing is OK
   old: |-
@@ -168,25 +168,25 @@ What is not told is not taken for none:
   old: '"refuse": 2, "unknown": 3'
   new: '"refuse": 2, "unknown": 0'
   test: tests/unit/core/test_waves.py::test_what_is_not_known_is_worse_than_a_refusal_and_never_ok
-- file: bdops/components/kafka/gates.py
+- file: bdops/components/kafka/gates/stop.py
   function: _unread
   change: reassignments that were not read are none
   old: '"topic_configs", "reassignments"]'
   new: '"topic_configs"]'
-  test: tests/unit/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
-- file: bdops/components/kafka/gates.py
+  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+- file: bdops/components/kafka/gates/stop.py
   function: _minimums
   change: a min.insync.replicas that was not read is 1
   old: if topic.partitions and min_isr(cluster.state, topic.name) is None
   new: if False
-  test: tests/unit/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
-- file: bdops/components/zk/gates.py
+  test: tests/unit/components/kafka/test_gates.py::test_a_state_is_judged_by_its_rules
+- file: bdops/components/zk/gates/rules.py
   function: _leaders_counts
   change: pending syncs that are not told are none
   old: for k in ("synced_followers", "pending_syncs")
   new: for k in ("synced_followers",)
-  test: tests/unit/zk/test_gates.py::test_a_state_is_judged_as_expected
-- file: bdops/components/zk/gates.py
+  test: tests/unit/components/zk/test_gates.py::test_a_state_is_judged_as_expected
+- file: bdops/components/zk/gates/rules.py
   function: _unread
   change: a silent server is no reason to wait
   old: |-
@@ -195,19 +195,19 @@ What is not told is not taken for none:
   new: |-
     frozenset()):
             yield from
-  test: tests/unit/zk/test_gates.py::test_a_state_is_judged_as_expected
+  test: tests/unit/components/zk/test_gates.py::test_a_state_is_judged_as_expected
 - file: bdops/components/es/gates.py
   function: NEEDED
   change: snapshots that were not read are none
   old: '"coordination", "running_snapshots"'
   new: '"coordination"'
-  test: tests/unit/es/test_es_gates.py::test_a_missing_reading_is_unknown_for_whoever_is_not_known_to_be_down
-- file: bdops/components/hdfs/gates.py
+  test: tests/unit/components/es/test_es_gates.py::test_a_missing_reading_is_unknown_for_whoever_is_not_known_to_be_down
+- file: bdops/components/hdfs/gates/stop.py
   function: NEEDED_OF_ACTIVE
   change: a walk through the files that was not made found nothing
   old: '"rolling_upgrade", "survey",'
   new: '"rolling_upgrade",'
-  test: tests/unit/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
+  test: tests/unit/components/hdfs/test_gates.py::test_a_stop_is_judged_as_it_should_be
 
 Plans and their waves:
 - file: bdops/core/waves.py
@@ -351,44 +351,44 @@ The order of a restart:
   old: 'if run.actors[step.component].leads(state, step.instance):'
   new: 'if False:'
   test: tests/unit/jobs/test_engine.py::test_who_leads_by_now_goes_last
-- file: bdops/components/kafka/restart.py
+- file: bdops/components/kafka/operations/restart.py
   function: targets
   change: the active controller goes with the others
   old: _RANK_LEADER if leads else
   new: _RANK_FOLLOWER if leads else
-  test: tests/unit/kafka/test_restart.py::test_the_active_controller_goes_last_and_what_is_down_first
-- file: bdops/components/zk/restart.py
+  test: tests/unit/components/kafka/test_restart.py::test_the_active_controller_goes_last_and_what_is_down_first
+- file: bdops/components/zk/operations/restart.py
   function: _rank
   change: the leader goes with the followers
   old: return _LEADER if leads(state, name) else _FOLLOWER
   new: return _FOLLOWER
-  test: tests/unit/zk/test_restart.py::TestOrder::test_the_unready_go_first_then_observers_followers_and_the_leader_last
-- file: bdops/components/es/restart.py
+  test: tests/unit/components/zk/test_restart.py::TestOrder::test_the_unready_go_first_then_observers_followers_and_the_leader_last
+- file: bdops/components/es/operations/restart.py
   function: _target
   change: the elected master goes with the others
   old: |2
         elif elected:
             rank = _RANK_ELECTED
   new: ''
-  test: tests/unit/es/test_es_restart.py::test_tiers_go_first_then_nodes_without_data_then_masters_and_the_elected_one_last
-- file: bdops/components/hdfs/restart.py
+  test: tests/unit/components/es/test_es_restart.py::test_tiers_go_first_then_nodes_without_data_then_masters_and_the_elected_one_last
+- file: bdops/components/hdfs/operations/restart.py
   function: _rank
   change: the controller of the active NameNode goes before the failover
   old: return 40 if leads_now(view, name) else 20
   new: return 20
-  test: tests/unit/hdfs/test_restart.py::TestOrder::test_journals_standby_failover_former_active_datanodes_by_rack
-- file: bdops/components/hdfs/restart.py
+  test: tests/unit/components/hdfs/test_restart.py::TestOrder::test_journals_standby_failover_former_active_datanodes_by_rack
+- file: bdops/components/hdfs/operations/restart.py
   function: ACTS
   change: the active NameNode stops without a failover
   old: '("namenode", "restart"): ("failover", "restart")'
   new: '("namenode", "restart"): ("restart",)'
-  test: tests/unit/hdfs/test_restart.py::TestOrder::test_a_namenode_and_a_controller_fail_over_before_they_go
-- file: bdops/components/kafka/restart.py
+  test: tests/unit/components/hdfs/test_restart.py::TestOrder::test_a_namenode_and_a_controller_fail_over_before_they_go
+- file: bdops/components/kafka/operations/restart.py
   function: _acts
   change: a broker stops with its leaderships
   old: before = (MOVE_LEADERS,) if broker and move_leaders and verb in ("restart", "stop") else ()
   new: before = ()
-  test: tests/unit/kafka/test_restart.py::test_a_stop_moves_leaders_away_and_a_start_lets_them_come_back
+  test: tests/unit/components/kafka/test_restart.py::test_a_stop_moves_leaders_away_and_a_start_lets_them_come_back
 
 The journal:
 - file: bdops/jobs/journal.py
@@ -414,7 +414,7 @@ The journal:
                     os.fsync(self._file)
   new: ''
   test: tests/unit/jobs/test_journal.py::test_an_event_is_on_the_disk_before_anybody_goes_on
-- file: bdops/jobs/fold.py
+- file: bdops/jobs/state.py
   function: JobState
   change: a step that was begun counts as done
   old: |
@@ -422,7 +422,7 @@ The journal:
   new: |
     step.started = step.done = True
   test: tests/unit/jobs/test_journal.py::test_a_step_is_done_only_when_the_journal_says_so
-- file: bdops/jobs/fold.py
+- file: bdops/jobs/state.py
   function: JobState._restore
   change: after a pause a setting is not borrowed again
   old: step.verified.discard(loan.acts.get(holder, ""))
@@ -436,7 +436,7 @@ Settings that a job borrows:
   old: left = _give_everything_back(run)
   new: left = _give_everything_back(run) if error is None else []
   test: tests/unit/jobs/test_engine.py::test_a_process_that_ends_at_once_is_told_when_its_service_manager_says_so
-- file: bdops/jobs/fold.py
+- file: bdops/jobs/state.py
   function: JobState._borrow
   change: the second borrower's value is taken for the former one
   old: 'if loan and not loan.restored:'
@@ -464,7 +464,7 @@ Settings that a job borrows:
   old: 'if loan.holders & self.acting:'
   new: 'if False:'
   test: tests/unit/jobs/test_engine.py::test_told_to_leave_between_the_ledgers_entry_and_the_change_it_leaves_nothing_set
-- file: bdops/components/es/actor.py
+- file: bdops/components/es/operations/driver.py
   function: EsActor._restrict_allocation
   change: allocation is changed before the ledger knows
   old: |2
@@ -473,13 +473,13 @@ Settings that a job borrows:
   new: |2
             self._set(level, ENABLE, PRIMARIES, context.timeout_s, but=instance)
             context.borrow(CLUSTER, key, previous=previous, value=PRIMARIES)
-  test: tests/unit/es/test_es_changes.py::test_the_ledger_has_the_former_value_before_allocation_is_changed
-- file: bdops/components/es/actor.py
+  test: tests/unit/components/es/test_es_changes.py::test_the_ledger_has_the_former_value_before_allocation_is_changed
+- file: bdops/components/es/operations/driver.py
   function: EsActor.restore
   change: what somebody else has set since is written over
   old: 'if current != borrowed.previous and current == borrowed.value:'
   new: 'if current != borrowed.previous:'
-  test: tests/unit/es/test_es_changes.py::test_a_setting_is_put_back_unless_somebody_else_has_changed_it
+  test: tests/unit/components/es/test_es_changes.py::test_a_setting_is_put_back_unless_somebody_else_has_changed_it
 
 One job at a time for each cluster:
 - file: bdops/jobs/lease.py
@@ -559,13 +559,13 @@ Snapshots that stay:
   test: tests/unit/snapshots/test_retention.py::test_what_is_not_good_never_counts_and_goes_when_a_good_one_is_newer
 
 Plans of moves:
-- file: bdops/placement/room.py
+- file: bdops/placement/capacity.py
   function: room_under
   change: disks are filled to the brim
   old: total_bytes * watermark
   new: total_bytes * 1.0
-  test: tests/unit/kafka/planner/test_disks.py::test_a_directory_takes_no_more_than_the_watermark_allows
-- file: bdops/placement/room.py
+  test: tests/unit/components/kafka/planner/test_disks.py::test_a_directory_takes_no_more_than_the_watermark_allows
+- file: bdops/placement/capacity.py
   function: disk_rooms
   change: brokers are filled over the watermark
   old: list(room_under(request.watermark, nodes

@@ -17,11 +17,11 @@ from generate_man import man_pages
 from generate_proto import generate_proto
 from mutate import mutations
 
-from bdops.core.checks import Check, Threshold
-from bdops.core.said import field_docstrings
+from bdops.checks.engine import Check, Threshold
+from bdops.collect.state_file import state_schema
+from bdops.core.field_docs import field_docstrings
 from bdops.errors import ExitCode
 from bdops.lab.recipes import default_components, recipe
-from bdops.readings.state_file import state_schema
 from bdops.registry import COMPONENTS, component, settings
 
 ROOT = Path(__file__).parent.parent

@@ -7,10 +7,10 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from bdops.core.component import ComponentSettings
-from bdops.core.said import field_docstrings
-from bdops.inventory.edge import ComponentDoc, InstanceDoc, PlacedDoc, RoleDoc
+from bdops.core.field_docs import field_docstrings
+from bdops.inventory.documents import ComponentDoc, InstanceDoc, PlacedDoc, RoleDoc
 from bdops.inventory.schema import inventory_schema
+from bdops.plugin.component import ComponentSettings
 from bdops.registry import COMPONENTS, settings
 
 HEAD = """

@@ -9,7 +9,7 @@ from typing import Any
 
 from generate_commands import leaves, metavar
 
-from bdops.core.said import field_docstrings
+from bdops.core.field_docs import field_docstrings
 from bdops.errors import ExitCode
 
 FILES = (

@@ -15,10 +15,10 @@ TEST_TOOLS = ("pytest", "pytest-timeout", "pytest-xdist", "hypothesis")
 TESTS = (
     "tests/contract/test_libraries.py",
     "tests/unit/cli/test_plain_values.py",
-    "tests/unit/hosts/test_known_hosts.py",
+    "tests/unit/transport/test_known_hosts.py",
     "tests/unit/inventory/test_yaml_source.py",
-    "tests/unit/net/test_http.py",
-    "tests/unit/net/test_tls.py",
+    "tests/unit/transport/test_http.py",
+    "tests/unit/transport/test_tls.py",
     "tests/unit/render/test_sinks.py",
 )
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from bdops.core.gate import GateFacts, GateResult, Permission, Reason, evaluate
 from bdops.core.indexes import group_by
-from bdops.core.result import Column, Report, Table
+from bdops.core.report import Column, Report, Table
 from bdops.core.units import format_list
 from bdops.core.waves import largest_safe_set
 from bdops.errors import UsageError

@@ -7,16 +7,16 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
-from bdops.core.checks import Severity
+from bdops.checks.engine import Severity
 from bdops.core.model import SecretRef
-from bdops.core.moments import ACCEPTED, parse_moment
+from bdops.core.times import ACCEPTED, parse_moment
 from bdops.errors import BdopsError, OperationFailed, UsageError
 
 if TYPE_CHECKING:
-    from bdops.core.component import Observation
-    from bdops.core.conclusion import Survey
-    from bdops.core.past import HistorySummary
+    from bdops.checks.survey import Survey
+    from bdops.diagnosis.history_summary import HistorySummary
     from bdops.history.store import History
+    from bdops.plugin.component import Observation
 
 TREND_WINDOW = timedelta(days=7)
 """A trend is made of at least so much of the past, where there is so much, whatever `--since` says."""
@@ -34,8 +34,8 @@ class Recording:
 
 def opened_history() -> History:
     """The history of this user; its folder is made, and nobody else's."""
-    from bdops.folders import private_folder, state_dir
     from bdops.history.store import History
+    from bdops.storage.directories import private_folder, state_dir
 
     return History(private_folder(state_dir() / "history") / "checks.sqlite3")
 
@@ -54,7 +54,7 @@ def require_whole(whole: Collection[str]) -> None:
 
 def past_of(survey: Survey, whole: Collection[str], since: datetime) -> HistorySummary:
     """Look back from a run, at the subjects that were checked whole."""
-    from bdops.core.past import summarize_history
+    from bdops.diagnosis.history_summary import summarize_history
 
     history = opened_history()
     samples = history.series(whole, since)
@@ -65,8 +65,8 @@ def past_of(survey: Survey, whole: Collection[str], since: datetime) -> HistoryS
 
 def news_of(survey: Survey, whole: Collection[str]) -> HistorySummary | None:
     """What is new since the last recorded run; None when nothing is. Without such a run all that is not ok is new."""
-    from bdops.core.changes import is_news
-    from bdops.core.past import first_occurrences, summarize_history
+    from bdops.diagnosis.changes import is_news
+    from bdops.diagnosis.history_summary import first_occurrences, summarize_history
 
     series = opened_history().series(whole, survey.taken_at)
     mine = replace(survey, results=tuple(r for r in survey.results if r.subject in whole))
@@ -99,8 +99,8 @@ def parse_reference(text: str) -> SecretRef:
 
 def notify(references: Sequence[SecretRef], survey: Survey, news: HistorySummary) -> list[BdopsError]:
     """Send what is new to each of the URLs, whatever becomes of the others. Returns why those that failed did."""
-    from bdops.hosts.secrets import reveal
     from bdops.render.notification import news_text, send
+    from bdops.transport.secrets import reveal
 
     title, body = news_text(survey, news)
     failed = []

@@ -12,11 +12,11 @@ from bdops.core.units import format_list
 from bdops.errors import ConfigError, UsageError
 
 if TYPE_CHECKING:
+    from bdops.checks.planned_work import PlannedWork
     from bdops.cli.check_history import Recording
-    from bdops.core.component import Observation
-    from bdops.core.in_hand import PlannedWork
+    from bdops.collect.survey import Subject
     from bdops.inventory.origins import LoadedInventory
-    from bdops.readings.survey import Subject
+    from bdops.plugin.component import Observation
 
 PAST_OUTPUTS = ("table", "json", "yaml")
 
@@ -40,7 +40,7 @@ def check_and_show(
         require_taken,
         require_whole,
     )  # fmt: skip
-    from bdops.readings.survey import observe
+    from bdops.collect.survey import observe
     from bdops.render.checks import show_survey
 
     session.monitoring = True
@@ -82,7 +82,7 @@ def check_and_show(
     else:
         show_survey(result, session.output, command=session.command, verbose=session.verbose)
     if session.html:
-        from bdops.cli.pages import write_check_page
+        from bdops.cli.html_output import write_check_page
 
         write_check_page(session, result, whole, since=since)
     if textfile:
@@ -99,9 +99,9 @@ def check_and_show(
 
 def saved_observation(files: Sequence[Path], component: str | None = None) -> Observation:
     """Saved states and their checks, of one component or (None) of any. Raises what `load_state` does."""
-    from bdops.core.component import Observation
-    from bdops.readings.state_file import load_state
-    from bdops.readings.survey import check_states
+    from bdops.collect.state_file import load_state
+    from bdops.collect.survey import check_states
+    from bdops.plugin.component import Observation
     from bdops.registry import COMPONENTS, OnDemand
     from bdops.registry import component as component_of
 
@@ -112,9 +112,9 @@ def saved_observation(files: Sequence[Path], component: str | None = None) -> Ob
 
 def in_hand() -> tuple[PlannedWork, ...]:
     """What running jobs of this user have in hand: that is no alarm."""
-    from bdops.folders import state_dir
-    from bdops.jobs.in_hand import running_jobs
+    from bdops.jobs.expected_alerts import running_jobs
     from bdops.jobs.store import JobStore
+    from bdops.storage.directories import state_dir
 
     return running_jobs(JobStore(state_dir()))
 
@@ -161,7 +161,7 @@ def subjects_of(session: Session, component: str | None, selector: str | None) -
 
     Raises what the inventory and the selector do, and ConfigError where there is nothing to check.
     """
-    from bdops.readings.survey import Subject
+    from bdops.collect.survey import Subject
     from bdops.registry import component as component_of
 
     require_checks_exist(session.inventory(), component)

@@ -59,8 +59,8 @@ def component_app(component: str) -> App:
         file: Annotated[Path, typer.Argument(metavar="FILE", help="Where to write the state (JSON).")],
         selector: SelectorArgument = None,
     ) -> None:
-        from bdops.core.result import Report
-        from bdops.readings.state_file import save_state
+        from bdops.collect.state_file import save_state
+        from bdops.core.report import Report
 
         current = get_session(ctx)
         found = current.state(component, selector, None)
@@ -87,7 +87,7 @@ def component_app(component: str) -> App:
             typer.Argument(metavar="[FILE]", help="The log of one server, plain or gzip; `-` is standard input."),
         ] = "-",  # type: ignore[assignment]
     ) -> None:
-        from bdops.readings.log_file import read_log_lines
+        from bdops.logs.files import read_log_lines
         from bdops.registry import component as component_of
         from bdops.render.logs import log_report
 

@@ -15,9 +15,9 @@ from hashlib import sha256
 from pathlib import Path
 
 from bdops.errors import BdopsError
-from bdops.folders import private_folder, state_dir
 from bdops.inventory.files import inventory_files
 from bdops.inventory.origins import LoadedInventory
+from bdops.storage.directories import private_folder, state_dir
 
 FOLDER = "inventories"
 KEPT = 20
@@ -97,7 +97,7 @@ def _kept(file: Path, digest: str) -> LoadedInventory | None:
 
 
 def _keep(file: Path, digest: str, loaded: LoadedInventory) -> None:
-    from bdops.files import atomic_replace
+    from bdops.storage.atomic import atomic_replace
 
     modules = [module for name, module in list(sys.modules.items()) if name.partition(".")[0] == "bdops"]
     with suppress(OSError, pickle.PicklingError, TypeError):

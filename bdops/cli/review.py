@@ -13,7 +13,7 @@ from bdops.render.figures import save_report
 if TYPE_CHECKING:
     from bdops.cli.session import Session
     from bdops.core.plan import Plan
-    from bdops.core.result import Report
+    from bdops.core.report import Report
     from bdops.jobs.launch import Site
     from bdops.jobs.planning import Planned
 
@@ -60,12 +60,12 @@ def present_plan(
 
 def add_review(session: Session, planned: Planned, site: Site) -> Plan:
     """The plan with all in it that a person is told of it."""
-    from bdops.folders import state_dir
     from bdops.jobs import forecast
-    from bdops.jobs.fold import JobState
     from bdops.jobs.launch import earlier_measurements
     from bdops.jobs.saved import with_review
+    from bdops.jobs.state import JobState
     from bdops.jobs.store import JobStore
+    from bdops.storage.directories import state_dir
 
     plan = planned.plan
     before = earlier_measurements(JobStore(state_dir()), plan)
@@ -113,6 +113,6 @@ def write_plan_files(session: Session, plan: Plan) -> None:
         session.written.add("plan")
         session.say(f"to carry it out: {session.start_command(plan.digest[:LEAST_DIGITS])}")
     if session.html:
-        from bdops.cli.pages import write_plan_page
+        from bdops.cli.html_output import write_plan_page
 
         write_plan_page(session, plan)

@@ -18,10 +18,10 @@ from bdops.errors import UsageError
 if TYPE_CHECKING:
     from bdops.cli.application import App
     from bdops.cli.session import Session
-    from bdops.core.actor import Driver
     from bdops.core.plan import Target
     from bdops.jobs.executor import Limits
     from bdops.jobs.launch import Site
+    from bdops.plugin.driver import Driver
 
 WAVES = ("auto", "serial", "rack")
 
@@ -198,7 +198,7 @@ def window_seconds(session: Session, within_s: float | None, between: str | None
     """
     if between is None:
         return within_s
-    from bdops.core.moments import parse_window
+    from bdops.core.times import parse_window
     from bdops.core.units import format_duration
     from bdops.errors import Refused
 
@@ -263,9 +263,9 @@ def plan_and_run(
     """
     from contextlib import nullcontext
 
-    from bdops.cli.changes import build_plan, run_planned
-    from bdops.cli.only import narrowed
-    from bdops.cli.paused import resume_if_paused
+    from bdops.cli.job_runner import build_plan, run_planned
+    from bdops.cli.restart_filter import narrowed
+    from bdops.cli.resume import resume_if_paused
     from bdops.cli.site import open_site
     from bdops.jobs.executor import Limits
     from bdops.jobs.planning import Part

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bdops.core.gate import Permission, Reason, describe, gate_result
 from bdops.core.plan import Target
-from bdops.core.result import Column, Report, Table
+from bdops.core.report import Column, Report, Table
 from bdops.jobs.planning import refusal
 
 if TYPE_CHECKING:

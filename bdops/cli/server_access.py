@@ -7,17 +7,17 @@ import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 
-from bdops.cli.on_hosts import folded, require_logins
+from bdops.cli.host_batches import folded, require_logins
 from bdops.cli.session import Session
 from bdops.core.model import Instance
+from bdops.core.sanitize import sanitize
 from bdops.core.shell import quote
-from bdops.core.shown import sanitize
 from bdops.errors import BdopsError, ConfigError, UsageError
-from bdops.hosts.login import login_argv
-from bdops.hosts.logs import LogSource, follow_log, log_source, service_source
-from bdops.hosts.ssh import SshPool
-from bdops.hosts.ssh_command import command_line
 from bdops.inventory.selectors import select_cluster_hosts
+from bdops.transport.remote_logs import LogSource, follow_log, log_source, service_source
+from bdops.transport.ssh.command import command_line
+from bdops.transport.ssh.interactive import login_argv
+from bdops.transport.ssh.pool import SshPool
 
 
 def ssh_pool(session: Session, instance: Instance) -> SshPool:

@@ -16,7 +16,7 @@ from bdops.errors import BdopsError, ConfigError, ExitCode, UsageError
 
 if TYPE_CHECKING:
     from bdops.core.model import Deployment
-    from bdops.core.result import Report
+    from bdops.core.report import Report
     from bdops.core.review import Review, SavedReport
     from bdops.inventory.origins import LoadedInventory
     from bdops.inventory.selectors import Selection
@@ -84,7 +84,7 @@ class Session:
 
     def _remember_names(self, inventory: LoadedInventory) -> None:
         """For TAB, which has no time to read an inventory."""
-        from bdops.cli.completing import remember_inventory
+        from bdops.cli.completion import remember_inventory
 
         clusters = {
             c.name: {
@@ -139,7 +139,7 @@ class Session:
 
         known = component_of(component)
         if file:
-            from bdops.readings.state_file import load_state
+            from bdops.collect.state_file import load_state
 
             return load_state(file, {component: known.state})
         named = self.selection(component, selector)
@@ -149,7 +149,7 @@ class Session:
         self.doing(f"reading {deployment.name}")
         state = known.read_state(deployment, timeout_s=self.timeout_s, readings=readings)
         if topics := getattr(state, "topics", None):
-            from bdops.cli.completing import remember_topics
+            from bdops.cli.completion import remember_topics
 
             remember_topics(self.named_inventory, deployment.cluster, (topic.name for topic in topics))
         return state
@@ -165,7 +165,7 @@ class Session:
             status = self.first.status if report.status == "ok" else report.status
             report, self.first = replace(report, status=status, facts=facts, tables=tables), None
         if self.html and "html" not in self.written:
-            from bdops.cli.pages import kept
+            from bdops.cli.html_output import kept
 
             report = kept(self, report)
         with self._noting(report) as noted:
@@ -175,8 +175,8 @@ class Session:
     def _noting(self, report: Report) -> AbstractContextManager[Report]:
         """What a person has seen in a table is offered by TAB from then on."""
         if report.tables and sys.stdout.isatty():
-            from bdops.cli.completing import seen_file
-            from bdops.cli.seen import noting
+            from bdops.cli.completion import seen_file
+            from bdops.cli.completion_cache import noting
 
             if file := seen_file(self.named_inventory):
                 return noting(report, self.command, file)
@@ -192,7 +192,7 @@ class Session:
 
     def leave_out(self, reasons: dict[str, str]) -> None:
         """Name what the command cannot do, and why. It does the rest, and exits with 1, so that cron tells of it."""
-        from bdops.core.result import Report
+        from bdops.core.report import Report
 
         for name, why in reasons.items():
             self.say(f"{name} is left out: {why}")
@@ -221,14 +221,14 @@ class Session:
         if self.plan_path and "plan" not in self.written and not error:
             self.say("no plan was saved for `bdops jobs start`: this command planned no new job")
         if self.html and "html" not in self.written:
-            from bdops.cli.pages import write_last_page
+            from bdops.cli.html_output import write_last_page
 
             write_last_page(self, error)
 
     def say(self, text: str) -> None:
         """Talk: one line on stderr."""
-        from bdops.core.shown import sanitize
-        from bdops.render.page import TextWriter
+        from bdops.core.sanitize import sanitize
+        from bdops.render.text import TextWriter
 
         TextWriter(sys.stderr).line(sanitize(text, lines=True))
         sys.stderr.flush()

@@ -10,15 +10,15 @@ from typing import TYPE_CHECKING, Any
 
 from bdops.core.timeouts import using_timeout
 from bdops.errors import UsageError
-from bdops.hosts.ssh import SshPool
 from bdops.jobs.launch import Site
 from bdops.jobs.lease import lease_hosts
 from bdops.jobs.planning import READ_TIMEOUT_S
+from bdops.transport.ssh.pool import SshPool
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
-    from bdops.core.actor import AccessFile, Driver
     from bdops.core.model import Cluster, Deployment
+    from bdops.plugin.driver import AccessFile, Driver
 
     MakeActor = Callable[[Session, Cluster], Driver[Any]]
 

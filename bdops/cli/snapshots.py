@@ -22,7 +22,7 @@ from bdops.errors import ExitCode, UsageError
 if TYPE_CHECKING:
     from bdops.core.model import Deployment
     from bdops.core.plan import Target
-    from bdops.core.result import Report
+    from bdops.core.report import Report
     from bdops.jobs.launch import Site
     from bdops.snapshots.planning import Proposal, RequestInfo
     from bdops.snapshots.record import Repository
@@ -144,7 +144,7 @@ def type_name(session: Session, cluster: str, what: str) -> None:
     """Before something is replaced: have the cluster's name typed, unless `--yes`. Raises UsageError when it is not."""
     import sys
 
-    from bdops.cli.changes import confirm_by_name
+    from bdops.cli.job_runner import confirm_by_name
 
     session.loss = f"This replaces {what}."
     if not session.dry_run and sys.stdin.isatty():

@@ -9,10 +9,11 @@ from datetime import datetime
 from bdops.cli.check_history import opened_history
 from bdops.cli.checking import in_hand, subjects_of
 from bdops.cli.session import Session
-from bdops.core.changes import Series, sample_of
-from bdops.core.component import Observation
+from bdops.collect.survey import Subject, observe
 from bdops.core.model import Cluster, Deployment, Instance
-from bdops.core.timeline import (
+from bdops.core.units import format_list
+from bdops.diagnosis.changes import Series, sample_of
+from bdops.diagnosis.timeline import (
     Timeline,
     TimelineEvent,
     check_events,
@@ -21,18 +22,17 @@ from bdops.core.timeline import (
     longest_gap,
     merge_events,
 )
-from bdops.core.traces import PROCESS, StartTime, differences
-from bdops.core.units import format_list
 from bdops.errors import BdopsError, ConfigError
-from bdops.folders import state_dir
 from bdops.history.store import History
-from bdops.hosts.processes import ServiceProcess
-from bdops.hosts.service_acts import read_all_processes, service_of
-from bdops.hosts.ssh import SshPool
-from bdops.jobs.happenings import job_events
 from bdops.jobs.journal import read_journal
 from bdops.jobs.store import Job, JobStore
-from bdops.readings.survey import Subject, observe
+from bdops.jobs.timeline import job_events
+from bdops.plugin.changes import PROCESS, StartTime, differences
+from bdops.plugin.component import Observation
+from bdops.storage.directories import state_dir
+from bdops.transport.processes import ServiceProcess
+from bdops.transport.services.actions import read_all_processes, service_of
+from bdops.transport.ssh.pool import SshPool
 
 Unknown = dict[str, list[str]]
 """Sentences about what is not known, each with the subjects or instances that it is true of."""

@@ -8,16 +8,12 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
+from bdops.checks.engine import STEP, CheckResult, Severity
+from bdops.checks.survey import Survey
 from bdops.cli.session import Session
 from bdops.cli.why_logs import BY_HAND, by_hand, from_hosts, is_called
-from bdops.core.changes import Series
-from bdops.core.checks import STEP, CheckResult, Severity
-from bdops.core.component import Observation
-from bdops.core.conclusion import Survey
-from bdops.core.log_evidence import LogEvidence
 from bdops.core.shell import command
-from bdops.core.uses import unread_notes, used_by
-from bdops.core.why import (
+from bdops.diagnosis.causes import (
     CauseGraph,
     Explanation,
     Problem,
@@ -28,7 +24,11 @@ from bdops.core.why import (
     unseen_notes,
     with_logs,
 )
+from bdops.diagnosis.changes import Series
+from bdops.diagnosis.dependencies import unread_notes, used_by
 from bdops.errors import BdopsError, UsageError
+from bdops.logs.evidence import LogEvidence
+from bdops.plugin.component import Observation
 from bdops.registry import causation
 from bdops.render.summary import cause_words
 from bdops.render.why import LOOK, unknown_notes, worth_a_look
@@ -235,7 +235,7 @@ def _live(session: Session, target: str | None) -> tuple[Observation, list[str]]
     """Everything of the clusters is checked, and of those that they use; these are named too."""
 
     from bdops.cli.checking import subjects_of
-    from bdops.readings.survey import observe
+    from bdops.collect.survey import observe
 
     cluster = (target or "").partition("/")[0]
     clusters = {c.name: c for c in session.inventory().clusters}

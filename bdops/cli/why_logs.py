@@ -9,10 +9,14 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 
+from bdops.checks.common_cause import BY_LOG
 from bdops.cli.session import Session
-from bdops.core.cause import BY_LOG
-from bdops.core.component import Observation
-from bdops.core.log_evidence import (
+from bdops.core.model import Instance
+from bdops.core.shell import command
+from bdops.core.units import format_duration, format_list, plural
+from bdops.diagnosis.causes import Explanation, Problem, blamed_in, host_of
+from bdops.errors import UsageError
+from bdops.logs.evidence import (
     RECENT_S,
     LogEvidence,
     LogTail,
@@ -22,15 +26,11 @@ from bdops.core.log_evidence import (
     was_stopped,
     without_error,
 )
-from bdops.core.log_messages import LogRules, as_written
-from bdops.core.log_search import Tail, blocks
-from bdops.core.model import Instance
-from bdops.core.native_stacks import describe_no_stall, parse_native_threads
-from bdops.core.shell import command
-from bdops.core.units import format_duration, format_list, plural
-from bdops.core.why import Explanation, Problem, blamed_in, host_of
-from bdops.errors import UsageError
-from bdops.readings.log_file import read_log_lines
+from bdops.logs.files import read_log_lines
+from bdops.logs.matcher import LogRules, as_written
+from bdops.logs.native_stacks import describe_no_stall, parse_native_threads
+from bdops.logs.search import Tail, blocks
+from bdops.plugin.component import Observation
 from bdops.registry import component
 
 BLAMED_FIRST = 16
@@ -89,7 +89,7 @@ def from_hosts(
 
     `problems` are all that the checks have found. The logs of `but` are at hand already.
     """
-    from bdops.readings.recent_logs import SERVERS, read_log_tails
+    from bdops.collect.recent_logs import SERVERS, read_log_tails
 
     clusters = session.inventory().clusters
     blamed = blamed_in(explained)

@@ -81,7 +81,7 @@ def print_(
     Example: bdops cron print --every 10m -- check prod/kafka --record --only-changes
     """
     from bdops.core.crontab import block
-    from bdops.core.result import Report
+    from bdops.core.report import Report
 
     session = get_session(ctx)
     job = _job(session, command, name, every, at, limit, jitter)
@@ -108,7 +108,7 @@ def install(
     Example: bdops cron install --name snapshot --at 03:10 -- zk snapshot create prod/zk --yes
     """
     from bdops.core.crontab import free_name, with_block
-    from bdops.hosts.crontab import read_crontab
+    from bdops.transport.crontab import read_crontab
 
     session = get_session(ctx)
     job = _job(session, command, name, every, at, limit, jitter)
@@ -127,7 +127,7 @@ def remove(ctx: typer.Context, name: NameOption = "check") -> None:
     Example: bdops cron remove --name snapshot
     """
     from bdops.core.crontab import blocks, without_block
-    from bdops.hosts.crontab import read_crontab
+    from bdops.transport.crontab import read_crontab
 
     before = read_crontab()
     with _readable_blocks():
@@ -155,9 +155,9 @@ def _readable_blocks() -> Iterator[None]:
 def _change(session: Session, before: str, after: str, word: str, facts: dict[str, object]) -> None:
     from difflib import unified_diff
 
-    from bdops.cli.changes import confirm
-    from bdops.core.result import Report
-    from bdops.hosts.crontab import write_crontab
+    from bdops.cli.job_runner import confirm
+    from bdops.core.report import Report
+    from bdops.transport.crontab import write_crontab
 
     if after == before:
         session.show(Report(summary="it is there already: nothing to do", facts={**facts, "_changed": False}))
@@ -177,7 +177,7 @@ def _change(session: Session, before: str, after: str, word: str, facts: dict[st
 def _shown(text: str) -> list[str]:
     """Return the lines for a diff: other people's lines may have secrets, control characters and any encoding."""
     from bdops.core.redaction import redact
-    from bdops.core.shown import sanitize
+    from bdops.core.sanitize import sanitize
 
     return [sanitize(redact(line)) for line in text.removesuffix("\n").split("\n")] if text else []
 
@@ -200,7 +200,7 @@ def _job(
 
     from bdops.commands.root import require_command
     from bdops.core.crontab import NAME, BadCrontab, CronJob, daily, default_name, delay, every
-    from bdops.folders import private_folder, state_dir
+    from bdops.storage.directories import private_folder, state_dir
 
     words = tuple(command or CHECK)
     name = default_name(words) if name is None else name

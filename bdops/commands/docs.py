@@ -11,9 +11,9 @@ import typer
 
 from bdops.cli.application import App
 from bdops.cli.session import get_session
-from bdops.core.result import Column, Report, Table
+from bdops.core.report import Column, Report, Table
 from bdops.errors import UsageError
-from bdops.shipped import shipped_examples, shipped_pages
+from bdops.storage.resources import shipped_examples, shipped_pages
 
 app = App(help="Read the documentation; print an example.")
 
@@ -30,7 +30,7 @@ def docs(
 
     Example: bdops docs recipes
     """
-    from bdops.render.pages import show_page
+    from bdops.render.doc_pages import show_page
 
     pages, examples = shipped_pages(), shipped_examples()
     if topic is None:

@@ -14,9 +14,9 @@ from bdops.core.shell import quote
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
-    from bdops.core.result import Report
+    from bdops.core.report import Report
     from bdops.jobs.launch import Site
-    from bdops.jobs.remains import StaleState
+    from bdops.jobs.stale import StaleState
 
 app = App(cls=OwnCommandGroup, help="Find and remove what jobs, or anyone, left behind.")
 
@@ -39,10 +39,10 @@ def doctor(
 
     Example: bdops doctor --fix --dry-run
     """
-    from bdops.cli.changes import store
+    from bdops.cli.job_runner import store
     from bdops.cli.site import open_site
     from bdops.errors import ExitCode, UsageError
-    from bdops.jobs.remains import FOREIGN_SETTING, find_stale_state
+    from bdops.jobs.stale import FOREIGN_SETTING, find_stale_state
     from bdops.registry import READ_ONLY
 
     session = get_session(ctx)
@@ -66,10 +66,10 @@ def doctor(
 
 def _fix(session: Session, site: Site, shown: StaleState, *, accepted: bool) -> StaleState:
     """Ask, remove what was shown and is still unused, and return what is left. Raises BdopsError."""
-    from bdops.cli.changes import confirm, store
+    from bdops.cli.job_runner import confirm, store
     from bdops.errors import BdopsError, Refused
-    from bdops.folders import private_folder, state_dir
-    from bdops.jobs.remains import FOREIGN_SETTING, find_stale_state, remove, save_settings
+    from bdops.jobs.stale import FOREIGN_SETTING, find_stale_state, remove, save_settings
+    from bdops.storage.directories import private_folder, state_dir
 
     _require_no_job(shown)
     # A person at the prompt consents to these very settings. `--yes` was typed without seeing them.
@@ -123,10 +123,10 @@ def connect(ctx: typer.Context, selector: SelectorArgument = None) -> None:
 
     Example: bdops doctor connect prod/kafka
     """
-    from bdops.cli.doors import visits
-    from bdops.core.result import Column, Report, Table
+    from bdops.cli.endpoints import visits
+    from bdops.core.report import Column, Report, Table
     from bdops.errors import ExitCode
-    from bdops.render.doors import show_doors, summary
+    from bdops.render.endpoints import show_doors, summary
 
     session = get_session(ctx)
     found = visits(session, selector)
@@ -143,7 +143,7 @@ def connect(ctx: typer.Context, selector: SelectorArgument = None) -> None:
 
 def report(remains: StaleState, cluster: str) -> Report:
     """One row per thing that was found, with the way to put it right."""
-    from bdops.core.result import Column, Report, Table
+    from bdops.core.report import Column, Report, Table
 
     rows: list[dict[str, Any]] = []
     for x in (*remains.stale_settings, *remains.tunings):

@@ -8,15 +8,15 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from bdops.cli import on_hosts
+from bdops.cli import host_batches
 from bdops.cli.application import App
 from bdops.cli.options import parse_time
 from bdops.cli.session import Session, get_session
 
 if TYPE_CHECKING:
-    from bdops.hosts.fanout import FanOutTarget, HostResult, Interrupted
-    from bdops.hosts.outcomes import Completed
-    from bdops.hosts.ssh import SshPool
+    from bdops.transport.fanout import FanOutTarget, HostResult, Interrupted
+    from bdops.transport.ssh.pool import SshPool
+    from bdops.transport.ssh.results import Completed
 
 app = App(help="Run a command on hosts.")
 
@@ -29,12 +29,12 @@ _OUTPUT_BYTES = (64 << 10, 8 << 20)
 @app.command()
 def exec_(
     ctx: typer.Context,
-    selector: on_hosts.HOSTS,
+    selector: host_batches.HOSTS,
     command: Annotated[list[str], typer.Argument(metavar="-- COMMAND...", help="The program and its arguments.")],
-    parallel: on_hosts.ParallelOption = 32,
-    serial: on_hosts.SerialOption = False,
-    batch: on_hosts.BatchOption = None,
-    keep_going: on_hosts.KeepGoingOption = False,
+    parallel: host_batches.ParallelOption = 32,
+    serial: host_batches.SerialOption = False,
+    batch: host_batches.BatchOption = None,
+    keep_going: host_batches.KeepGoingOption = False,
     sudo: Annotated[bool, typer.Option("--sudo", help="Run it as root, with sudo -n.")] = False,
     raw: Annotated[bool, typer.Option("--raw", help="Print the output unchanged, with any secrets in it.")] = False,
     own_timeout_s: Annotated[
@@ -51,10 +51,10 @@ def exec_(
     Example: bdops exec prod/kafka --batch 1,10%,50% -- systemctl is-active kafka
     """
     from bdops.core.redaction import Verbatim, redact_config
-    from bdops.hosts.fanout import Interrupted, exit_code
+    from bdops.transport.fanout import Interrupted, exit_code
 
     session = get_session(ctx)
-    batches = on_hosts.batches_of(session, selector, serial=serial, batch=batch)
+    batches = host_batches.batches_of(session, selector, serial=serial, batch=batch)
     count = sum(len(each) for each in batches)
     argv = ["sudo", "-n", "--", *command] if sudo else command
     if session.dry_run:
@@ -62,7 +62,7 @@ def exec_(
         return
     least, most = _OUTPUT_BYTES
     limit = min(most, max(least, _ALL_OUTPUT_BYTES // count))
-    timeout_s = on_hosts.deadline_s(session, own_timeout_s, DEFAULT_TIMEOUT_S)
+    timeout_s = host_batches.deadline_s(session, own_timeout_s, DEFAULT_TIMEOUT_S)
 
     def work(pool: SshPool, target: FanOutTarget) -> Completed:
         done = pool.run(target.host, argv, timeout_s=timeout_s, max_output_bytes=limit)
@@ -70,7 +70,7 @@ def exec_(
         return replace(done, stdout=output(done.stdout), stderr=output(done.stderr))
 
     try:
-        results = on_hosts.run_on_hosts(
+        results = host_batches.run_on_hosts(
             session, batches, work, parallel=parallel, keep_going=keep_going, failed=lambda done: done.exit_status != 0
         )
     except Interrupted as e:
@@ -78,7 +78,7 @@ def exec_(
         raise
     if session.output == "table":
         _show_folded(results)
-        session.say(on_hosts.summary(results))
+        session.say(host_batches.summary(results))
     else:
         _show_data(session, results, argv)
     session.exit_code = exit_code(results)
@@ -89,16 +89,17 @@ def _tell_interrupted(session: Session, e: Interrupted) -> None:
     if session.output == "table":
         _show_folded(e.results)
     if e.running:
-        e.message = f"interrupted; the command may still run on {on_hosts.folded(e.running)}"
+        e.message = f"interrupted; the command may still run on {host_batches.folded(e.running)}"
     e.data = {"hosts": [_row(result) for result in e.results], "running": list(e.running)}
 
 
 def _show_batches(session: Session, batches: Sequence[Sequence[FanOutTarget]], argv: Sequence[str]) -> None:
-    from bdops.core.result import Column, Report, Table
+    from bdops.core.report import Column, Report, Table
     from bdops.core.shell import command
 
     rows = [
-        {"batch": n, "hosts": on_hosts.folded([t.name for t in b]), "count": len(b)} for n, b in enumerate(batches, 1)
+        {"batch": n, "hosts": host_batches.folded([t.name for t in b]), "count": len(b)}
+        for n, b in enumerate(batches, 1)
     ]
     session.show(
         Report(
@@ -117,19 +118,19 @@ def _show_folded(results: Sequence[HostResult[Completed]]) -> None:
             key = (done.exit_status, done.stdout, done.stderr, done.truncated)
             groups.setdefault(key, []).append(result.target.name)
     for (exit_status, stdout, stderr, truncated), names in groups.items():
-        print(f"{on_hosts.folded(names)}{f' (exit {exit_status})' if exit_status else ''}:")
+        print(f"{host_batches.folded(names)}{f' (exit {exit_status})' if exit_status else ''}:")
         for text in (stdout, stderr):
             if text:
                 print(text, end="" if text.endswith("\n") else "\n")
         if truncated:
             print("(and more, which was dropped)")
-    on_hosts.tell_errors(results)
+    host_batches.tell_errors(results)
 
 
 def _row(result: HostResult[Completed]) -> dict[str, Any]:
     done = result.value
     return {
-        **on_hosts.result_row(result),
+        **host_batches.result_row(result),
         "exit_status": done and done.exit_status,
         "stdout": done and done.stdout,
         "stderr": done and done.stderr,
@@ -138,14 +139,14 @@ def _row(result: HostResult[Completed]) -> dict[str, Any]:
 
 
 def _show_data(session: Session, results: Sequence[HostResult[Completed]], argv: Sequence[str]) -> None:
-    from bdops.core.result import Column, Report, Table
-    from bdops.hosts.fanout import counts
+    from bdops.core.report import Column, Report, Table
+    from bdops.transport.fanout import counts
 
     bad = any(result.outcome != "ok" for result in results)
     session.show(
         Report(
             status="failed" if bad else "ok",
-            summary=on_hosts.summary(results),
+            summary=host_batches.summary(results),
             facts={"argv": list(argv), "counts": counts(results)},
             tables=(Table(name="hosts", columns=(Column("host"),), rows=(_row(result) for result in results)),),
         )

@@ -14,8 +14,8 @@ from bdops.cli.session import get_session
 from bdops.registry import COMPONENTS
 
 if TYPE_CHECKING:
-    from bdops.core.discovery import Discovery
     from bdops.inventory.discovered import SeedAddress
+    from bdops.plugin.discovery import Discovery
 
 app = App(help="Validate and explain the inventory.")
 
@@ -125,8 +125,8 @@ def init(
     Example: bdops inventory init --kafka kafka1:9092 --zk zk1:2181 > inventory.yaml
     """
     from bdops.errors import UsageError
+    from bdops.inventory.cli_settings import parse_cli_settings
     from bdops.inventory.discovered import SeedAddress, inventory_text, require_valid
-    from bdops.inventory.given import parse_cli_settings
     from bdops.inventory.ranges import NAME
 
     session = get_session(ctx)
@@ -148,7 +148,7 @@ def init(
 
 def _asked(named: SeedAddress, given: dict[str, Any], *, timeout_s: float) -> Discovery:
     """The cluster of a server. Raises what asking it does, with the words that would be right where that is known."""
-    from bdops.cli.first_contact import advice, from_here
+    from bdops.cli.init_diagnostics import advice, from_here
     from bdops.errors import Unreachable
     from bdops.inventory.discovered import discover_from_seed, entrance_of, seed_instance
 

@@ -21,8 +21,8 @@ from bdops.errors import BdopsError
 if TYPE_CHECKING:
     from bdops.cli.session import Session
     from bdops.core.plan import Plan, Target
-    from bdops.core.result import Table
-    from bdops.jobs.fold import JobState
+    from bdops.core.report import Table
+    from bdops.jobs.state import JobState
     from bdops.jobs.store import Job
 
 app = App(help="Jobs: list, show, follow, start, resume, abort, undo.")
@@ -51,8 +51,8 @@ def list_jobs(
 
     Example: bdops jobs list --open
     """
-    from bdops.cli.changes import store
-    from bdops.core.result import Column, Report, Table
+    from bdops.cli.job_runner import store
+    from bdops.core.report import Column, Report, Table
 
     rows = (_row(job) for job in store().jobs() if not (open_only and job.is_over()))
     columns = (
@@ -89,15 +89,15 @@ def show(ctx: typer.Context, job: JobArgument = None) -> None:
 
     Example: bdops jobs show
     """
-    from bdops.cli.changes import store
-    from bdops.core.result import Report
+    from bdops.cli.job_runner import store
+    from bdops.core.report import Report
 
     found = store().look_up(job)
     status, state = _status(found)
     plan = found.plan()
     session = get_session(ctx)
     if session.html:
-        from bdops.cli.pages import write_job_page
+        from bdops.cli.html_output import write_job_page
 
         write_job_page(session, found, status)
     facts = {"job": found.id, "status": status, "command": plan.command, "cluster": plan.cluster, "why": state.why}
@@ -106,7 +106,7 @@ def show(ctx: typer.Context, job: JobArgument = None) -> None:
 
 def _tables(plan: Plan, state: JobState) -> tuple[Table, ...]:
     """How far each step is, and what the job has borrowed."""
-    from bdops.core.result import Column, Table
+    from bdops.core.report import Column, Table
 
     rows = [
         {
@@ -143,7 +143,7 @@ def follow(ctx: typer.Context, job: JobArgument = None) -> None:
 
     Example: bdops jobs follow
     """
-    from bdops.cli.changes import store
+    from bdops.cli.job_runner import store
     from bdops.jobs.journal import read_journal
     from bdops.render.jobs import Indented, JobProgress
 
@@ -189,7 +189,7 @@ def start(
 
     Example: bdops jobs start plan.json --digest 3f9a1c07be52
     """
-    from bdops.cli.changes import confirm_by_name, run_planned, store
+    from bdops.cli.job_runner import confirm_by_name, run_planned, store
     from bdops.commands.playbook import playbook_site
     from bdops.errors import UsageError
     from bdops.jobs.executor import Limits
@@ -225,7 +225,7 @@ def resume(
 
     Example: bdops jobs resume
     """
-    from bdops.cli.changes import run_and_report, store, warn_expiring_tickets
+    from bdops.cli.job_runner import run_and_report, store, warn_expiring_tickets
     from bdops.commands.playbook import playbook_site
     from bdops.core.loss import LOSS_RULES
     from bdops.errors import UsageError
@@ -261,8 +261,8 @@ def throttle(
 
     Example: bdops jobs throttle kafka-rebalance 80MB/s
     """
-    from bdops.cli.changes import store
-    from bdops.core.result import Report
+    from bdops.cli.job_runner import store
+    from bdops.core.report import Report
     from bdops.errors import UsageError
 
     found = store().find(job, "throttle")
@@ -295,13 +295,13 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
 
     A restart has nothing else to take back. Example: bdops jobs undo 20261201-180000-kafka-stop
     """
-    from bdops.cli.changes import build_plan, confirm, run_planned, store
+    from bdops.cli.job_runner import build_plan, confirm, run_planned, store
     from bdops.commands.playbook import playbook_site
-    from bdops.core.result import Report
+    from bdops.core.report import Report
     from bdops.errors import Refused, UsageError
     from bdops.jobs.executor import Limits
     from bdops.jobs.store import UNDOES
-    from bdops.jobs.undoing import undoing_parts
+    from bdops.jobs.undo import undoing_parts
 
     session = get_session(ctx)
     found = store().find(job, "undo")
@@ -365,7 +365,7 @@ def _with_inventory_of(session: Session, plan: Plan) -> Plan:
 
 
 def _close_job(session: Session, name: str | None, *, quiet: bool = False) -> None:
-    from bdops.cli.changes import report_outcome, store
+    from bdops.cli.job_runner import report_outcome, store
     from bdops.commands.playbook import playbook_site
     from bdops.errors import UsageError
     from bdops.jobs.launch import Listener, abort_job

@@ -84,8 +84,8 @@ def _show(session: Session, instances: Sequence[Instance], count: int, of_servic
     from concurrent.futures import ThreadPoolExecutor
 
     from bdops.cli.server_access import open_log_source, safe_line, ssh_pool
-    from bdops.core.result import Column, Report, Table
-    from bdops.hosts.logs import last_lines
+    from bdops.core.report import Column, Report, Table
+    from bdops.transport.remote_logs import last_lines
 
     def read(instance: Instance) -> dict[str, Any]:
         with ssh_pool(session, instance) as pool:

@@ -21,7 +21,7 @@ from bdops.playbooks.model import Operation, OperationKind, Option, OptionType
 from bdops.registry import COMPONENTS, commands
 
 if TYPE_CHECKING:
-    from bdops.core.result import Report
+    from bdops.core.report import Report
     from bdops.jobs.launch import Site
     from bdops.jobs.planning import Planned
 
@@ -216,7 +216,7 @@ def surveyed(parent: Session, component: str | None, selector: str | None) -> An
     from datetime import UTC, datetime
 
     from bdops.cli.checking import subjects_of
-    from bdops.readings.survey import survey
+    from bdops.collect.survey import survey
 
     return survey(subjects_of(parent, component, selector), timeout_s=parent.timeout_s, now=datetime.now(UTC))
 
@@ -225,7 +225,7 @@ def check_data(result: Any, codes: Sequence[str] = ()) -> tuple[Any, dict[str, A
     """The worst severity of a survey (of those checks), and what the checks that are not ok say."""
     from fnmatch import fnmatchcase
 
-    from bdops.core.checks import Severity, worst
+    from bdops.checks.engine import Severity, worst
     from bdops.render.values import plain
 
     found = [r for r in result.results if not codes or any(fnmatchcase(r.code, c) for c in codes)]

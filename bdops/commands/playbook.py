@@ -16,18 +16,18 @@ from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from bdops.checks.engine import Severity
 from bdops.cli.site import open_site
 from bdops.commands import operations
-from bdops.core.checks import Severity
 from bdops.core.playbook_step import PlaybookArguments, Wait
 from bdops.core.redaction import redact, redact_config, redact_data
 from bdops.errors import BdopsError, ExitCode, OperationFailed
-from bdops.files import atomic_replace
 from bdops.jobs.launch import Listener, Site
 from bdops.jobs.planning import Planned
 from bdops.jobs.playbook import Found, PlaybookDriver
 from bdops.playbooks.planning import readable, ready
 from bdops.render.jobs import Indented, JobProgress
+from bdops.storage.atomic import atomic_replace
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session

@@ -7,15 +7,15 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from bdops.cli import on_hosts
+from bdops.cli import host_batches
 from bdops.cli.application import App
 from bdops.cli.session import get_session
 from bdops.commands.push import DEFAULT_TIMEOUT_S, DeadlineOption
 
 if TYPE_CHECKING:
-    from bdops.hosts.fanout import FanOutTarget
-    from bdops.hosts.files import Copied
-    from bdops.hosts.ssh import SshPool
+    from bdops.transport.fanout import FanOutTarget
+    from bdops.transport.file_transfer import Copied
+    from bdops.transport.ssh.pool import SshPool
 
 app = App(help="Copy a file from hosts.")
 
@@ -23,24 +23,24 @@ app = App(help="Copy a file from hosts.")
 @app.command(reads=True)
 def pull(
     ctx: typer.Context,
-    selector: on_hosts.HOSTS,
+    selector: host_batches.HOSTS,
     remote: Annotated[str, typer.Argument(metavar="PATH", help="The file on the hosts, an absolute path.")],
     folder: Annotated[Path, typer.Argument(metavar="FOLDER", help="Where to put the copies: FOLDER/HOST/NAME.")],
-    parallel: on_hosts.ParallelOption = 32,
+    parallel: host_batches.ParallelOption = 32,
     own_timeout_s: DeadlineOption = None,
 ) -> None:
     """Copy a file from hosts to FOLDER/HOST/NAME; exits 1 if that failed anywhere, else 4 if a host was not reached.
 
     Example: bdops pull prod/kafka /var/log/kafka/server.log logs
     """
-    from bdops.hosts.files import pull as pull_file
+    from bdops.transport.file_transfer import pull as pull_file
 
     session = get_session(ctx)
-    batches = on_hosts.batches_of(session, selector)
-    timeout_s = on_hosts.deadline_s(session, own_timeout_s, DEFAULT_TIMEOUT_S)
+    batches = host_batches.batches_of(session, selector)
+    timeout_s = host_batches.deadline_s(session, own_timeout_s, DEFAULT_TIMEOUT_S)
 
     def work(pool: SshPool, target: FanOutTarget) -> Copied:
         return pull_file(pool, target.host, remote, folder / target.name, timeout_s=timeout_s)
 
-    results = on_hosts.run_on_hosts(session, batches, work, parallel=parallel)
-    on_hosts.show_copies(session, results, "changed")
+    results = host_batches.run_on_hosts(session, batches, work, parallel=parallel)
+    host_batches.show_copies(session, results, "changed")

@@ -8,16 +8,16 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from bdops.cli import on_hosts
+from bdops.cli import host_batches
 from bdops.cli.application import App
 from bdops.cli.options import parse_time
 from bdops.cli.session import get_session
 from bdops.errors import UsageError
 
 if TYPE_CHECKING:
-    from bdops.hosts.fanout import FanOutTarget
-    from bdops.hosts.files import Copied
-    from bdops.hosts.ssh import SshPool
+    from bdops.transport.fanout import FanOutTarget
+    from bdops.transport.file_transfer import Copied
+    from bdops.transport.ssh.pool import SshPool
 
 app = App(help="Copy a file to hosts.")
 
@@ -32,7 +32,7 @@ DeadlineOption = Annotated[
 def push(
     ctx: typer.Context,
     local: Annotated[Path, typer.Argument(metavar="FILE", help="The file on this machine.")],
-    selector: on_hosts.HOSTS,
+    selector: host_batches.HOSTS,
     remote: Annotated[str, typer.Argument(metavar="PATH", help="The file or folder on the hosts, an absolute path.")],
     mode: Annotated[
         str | None,
@@ -40,10 +40,10 @@ def push(
             "--mode", metavar="MODE", help="Its permissions, octal (default: those of the file that it replaces)."
         ),
     ] = None,
-    parallel: on_hosts.ParallelOption = 32,
-    serial: on_hosts.SerialOption = False,
-    batch: on_hosts.BatchOption = None,
-    keep_going: on_hosts.KeepGoingOption = False,
+    parallel: host_batches.ParallelOption = 32,
+    serial: host_batches.SerialOption = False,
+    batch: host_batches.BatchOption = None,
+    keep_going: host_batches.KeepGoingOption = False,
     own_timeout_s: DeadlineOption = None,
 ) -> None:
     """Copy a file to hosts where it differs; exits 1 if that failed anywhere, else 4 if a host was not reached.
@@ -52,31 +52,31 @@ def push(
 
     Example: bdops push server.properties prod/kafka /etc/kafka/server.properties --mode 0640
     """
-    from bdops.cli.changes import confirm
+    from bdops.cli.job_runner import confirm
     from bdops.core.units import plural
-    from bdops.hosts.files import local_file
-    from bdops.hosts.files import push as push_file
+    from bdops.transport.file_transfer import local_file
+    from bdops.transport.file_transfer import push as push_file
 
     session = get_session(ctx)
     bits = _mode(mode)
     if not remote.startswith("/"):
         raise UsageError(f"the target {remote!r} is not an absolute path")
     source = local_file(local)
-    batches = on_hosts.batches_of(session, selector, serial=serial, batch=batch)
-    timeout_s = on_hosts.deadline_s(session, own_timeout_s, DEFAULT_TIMEOUT_S)
+    batches = host_batches.batches_of(session, selector, serial=serial, batch=batch)
+    timeout_s = host_batches.deadline_s(session, own_timeout_s, DEFAULT_TIMEOUT_S)
 
     copy = partial(push_file, source=source, target=remote, mode=bits, timeout_s=timeout_s)
 
     def compare(pool: SshPool, target: FanOutTarget) -> Copied:
         return copy(pool, target.host, dry_run=True)
 
-    compared = on_hosts.run_on_hosts(session, batches, compare, parallel=parallel, keep_going=True)
+    compared = host_batches.run_on_hosts(session, batches, compare, parallel=parallel, keep_going=True)
     planned = {result.target.name: result for result in compared}
     changes = sum(result.value.change == "changed" for result in compared if result.value)
     if session.dry_run or not changes:
-        on_hosts.show_copies(session, compared, "would change" if session.dry_run else "changed")
+        host_batches.show_copies(session, compared, "would change" if session.dry_run else "changed")
         return
-    for line in on_hosts.copy_lines(compared, "will change"):
+    for line in host_batches.copy_lines(compared, "will change"):
         session.say(line)
     confirm(session, f"Change the file on {plural(changes, 'host')}?")
 
@@ -86,8 +86,8 @@ def push(
             raise result.error
         return copy(pool, target.host, planned=result.value)
 
-    results = on_hosts.run_on_hosts(session, batches, work, parallel=parallel, keep_going=keep_going)
-    on_hosts.show_copies(session, results, "changed")
+    results = host_batches.run_on_hosts(session, batches, work, parallel=parallel, keep_going=keep_going)
+    host_batches.show_copies(session, results, "changed")
 
 
 def _mode(text: str | None) -> int | None:

@@ -16,11 +16,11 @@ from bdops.errors import BdopsError, ExitCode, Refused, UsageError
 if TYPE_CHECKING:
     from bdops.cli.session import Session
     from bdops.commands.playbook import Commands
-    from bdops.commands.rehearsal import Trial
+    from bdops.commands.playbook_preflight import Trial
     from bdops.core.model import Cluster
     from bdops.core.plan import Step, Target
     from bdops.core.playbook_step import PlaybookArguments
-    from bdops.core.result import Report
+    from bdops.core.report import Report
     from bdops.jobs.launch import Site
     from bdops.jobs.planning import Planned
     from bdops.playbooks.model import Playbook
@@ -42,7 +42,7 @@ class PlaybookCommand(Command):
             given, _, _ = self.make_parser(ctx).parse_args(words)
             word = str(given.get("playbook") or "")
             from bdops.playbooks.planning import help_of
-            from bdops.shipped import shipped_playbooks
+            from bdops.storage.resources import shipped_playbooks
 
             if word.endswith(_SUFFIXES) or word in shipped_playbooks():
                 print(help_of(_loaded(Path(word))), end="")
@@ -83,7 +83,7 @@ def run(
             raise UsageError("which playbook?", hint="`bdops run` alone lists them")
         session.show(_catalogue())
         return
-    from bdops.cli.changes import confirm, run_and_report, store
+    from bdops.cli.job_runner import confirm, run_and_report, store
     from bdops.cli.site import open_site
     from bdops.commands.operations import operations
     from bdops.commands.playbook import playbook_driver
@@ -132,7 +132,7 @@ def _planned(
     session: Session, site: Site, book: Playbook, targets: tuple[Target, ...]
 ) -> tuple[Planned, list[tuple[Step, Planned]]]:
     """The playbook's plan, and those of its operations as they would be now."""
-    from bdops.cli.changes import build_plan
+    from bdops.cli.job_runner import build_plan
     from bdops.jobs.planning import Part
 
     actor: Any = site.drivers["playbook"]
@@ -166,7 +166,7 @@ def _rehearse(
 ) -> None:
     """The dry run: try the logins and rights, show all, and set the exit code."""
     from bdops.cli.review import write_plan_files
-    from bdops.commands.rehearsal import trials
+    from bdops.commands.playbook_preflight import trials
 
     write_plan_files(session, planned.plan)
     tried = trials(session, site.cluster, planned.plan, site.pool)
@@ -178,9 +178,9 @@ def _rehearse(
 
 def _catalogue() -> Report:
     """A line for each playbook: those that come with bdops, and those in the folder `playbooks` here."""
-    from bdops.core.result import Column, Report, Table
+    from bdops.core.report import Column, Report, Table
     from bdops.playbooks.load import purpose_of
-    from bdops.shipped import shipped_playbooks
+    from bdops.storage.resources import shipped_playbooks
 
     files = shipped_playbooks()
     known = {file.resolve() for file in files.values()}
@@ -204,8 +204,8 @@ def _found_again(target: Target) -> Target:
     """The step with its folder of this machine as it is from anywhere: a resume may come from another one."""
     from dataclasses import replace
 
-    from bdops.arguments import step_arguments
     from bdops.core.playbook_step import PlaybookArguments
+    from bdops.core.step_arguments import step_arguments
 
     told = step_arguments(target, PlaybookArguments)
     if not told.archive or "archive" in told.left:
@@ -216,7 +216,7 @@ def _found_again(target: Target) -> Target:
 def _loaded(path: Path) -> Playbook:
     from bdops.commands.operations import operations
     from bdops.playbooks.load import load_playbook
-    from bdops.shipped import shipped_playbooks
+    from bdops.storage.resources import shipped_playbooks
 
     return load_playbook(shipped_playbooks().get(str(path), path), operations())
 
@@ -262,8 +262,8 @@ def _require_known_checks(planned: Planned, cluster: Cluster) -> None:
     """Raise ConfigError for a wait for checks that the cluster does not have: it would wait in vain."""
     from fnmatch import fnmatchcase
 
-    from bdops.arguments import step_arguments
     from bdops.core.playbook_step import PlaybookArguments
+    from bdops.core.step_arguments import step_arguments
     from bdops.errors import ConfigError
     from bdops.registry import component
 
@@ -287,7 +287,7 @@ def _require_something(session: Session, told: PlaybookArguments) -> None:
 
     Raises Unreachable where a step that must not fail needs hosts that take no logins: steps before it change things.
     """
-    from bdops.cli.on_hosts import require_logins
+    from bdops.cli.host_batches import require_logins
     from bdops.inventory.selectors import select_cluster_hosts
 
     of_wait = told.wait.selector if told.wait and "wait" not in told.left else None
@@ -303,8 +303,8 @@ def _require_something(session: Session, told: PlaybookArguments) -> None:
 
 def _previews(session: Session, commands: Commands, planned: Planned) -> list[tuple[Step, Planned]]:
     """The plan of every operation as it is now. Raises what speaks against one, with the step it is of."""
-    from bdops.arguments import step_arguments
     from bdops.core.playbook_step import PlaybookArguments
+    from bdops.core.step_arguments import step_arguments
 
     found: list[tuple[Step, Planned]] = []
     for step in planned.plan.steps:
@@ -330,7 +330,7 @@ def _show(session: Session, planned: Planned, previews: list[tuple[Step, Planned
     """The steps, the plan of each as it is now, and the logins that were tried; for a program one answer with all."""
     from dataclasses import asdict, replace
 
-    from bdops.cli.changes import paused_jobs
+    from bdops.cli.job_runner import paused_jobs
     from bdops.render.jobs import plan_report
 
     whole = plan_report(planned.plan, paused=paused_jobs(planned.plan.cluster))
@@ -355,6 +355,6 @@ def _show(session: Session, planned: Planned, previews: list[tuple[Step, Planned
         print(f"\nstep {step.id}, {step.name}, as it is now:")
         session.show(report)
     if tried:
-        from bdops.commands.rehearsal import lines_of
+        from bdops.commands.playbook_preflight import lines_of
 
         print("", *lines_of(tried), sep="\n")

@@ -22,10 +22,10 @@ from bdops.cli.session import Session, get_session
 from bdops.errors import BdopsError, Unreachable, UsageError
 
 if TYPE_CHECKING:
-    from bdops.core.changes import Change
-    from bdops.core.component import Observation
-    from bdops.core.conclusion import Survey
-    from bdops.jobs.outlook import OpenJobs
+    from bdops.checks.survey import Survey
+    from bdops.diagnosis.changes import Change
+    from bdops.jobs.estimate import OpenJobs
+    from bdops.plugin.component import Observation
     from bdops.render.watch import JobLine, View
 
 app = App(help="Watch clusters and jobs live, and go into what is wrong.")
@@ -56,7 +56,7 @@ def watch(
     Example: bdops watch prod --every 5s
     """
     from bdops.cli.checking import in_hand, saved_observation, subjects_of
-    from bdops.readings.survey import observe
+    from bdops.collect.survey import observe
 
     session = get_session(ctx)
     if session.output != "table":
@@ -201,7 +201,7 @@ def _in_lines(watcher: _Watcher, count: int | None) -> None:
 
 
 def _changes(before: Survey | None, now: Survey | None) -> tuple[Change, ...]:
-    from bdops.core.changes import Series, changes, is_news, sample_of
+    from bdops.diagnosis.changes import Series, changes, is_news, sample_of
 
     if before is None or now is None:
         return ()
@@ -215,9 +215,9 @@ def _changes(before: Survey | None, now: Survey | None) -> tuple[Change, ...]:
 
 
 def _open_jobs() -> OpenJobs:
-    from bdops.folders import state_dir
-    from bdops.jobs.outlook import OpenJobs
+    from bdops.jobs.estimate import OpenJobs
     from bdops.jobs.store import JobStore
+    from bdops.storage.directories import state_dir
 
     return OpenJobs(JobStore(state_dir()))
 

@@ -55,7 +55,7 @@ def why(
     found = answer(session, target, states=states or (), logs=logs or (), no_logs=no_logs)
     explained, notes, logged = found.explained, found.notes, found.logged
     if session.html:
-        from bdops.cli.pages import write_check_page
+        from bdops.cli.html_output import write_check_page
 
         subjects = {r.subject for r in found.survey.results}
         write_check_page(session, found.survey, subjects, explained=explained, target=target, logged=logged)

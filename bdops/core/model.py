@@ -19,7 +19,7 @@ WORK_DIR = "/var/tmp/bdops"
 
 @dataclass(frozen=True, slots=True)
 class SecretRef:
-    """Where a secret is to be had; its value is read at use by `bdops.hosts.secrets.reveal`, never kept.
+    """Where a secret is to be had; its value is read at use by `bdops.transport.secrets.reveal`, never kept.
 
     Exactly one of the fields is set. One newline at the end is no part of the secret.
     """

@@ -61,7 +61,7 @@ class Target:
     `acts` are carried out in their order. `leader_last`: while the instance leads when its turn comes, it is
     put behind the others of its `role` and rank. `instance` is None for an act on the cluster as a whole;
     `name` must be unique in a plan all the same. `args` are for the component's own acts: JSON values, made by
-    `bdops.arguments`. `phase`: see Phase.
+    `bdops.core.step_arguments`. `phase`: see Phase.
     """
 
     name: str

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from bdops.core.gate import Reason
-from bdops.core.result import Column
+from bdops.core.report import Column
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

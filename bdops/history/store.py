@@ -15,13 +15,13 @@ from contextlib import closing, contextmanager
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from bdops.core.changes import Sample, Series, sample_of
-from bdops.core.checks import CheckResult, Severity
+from bdops.checks.engine import CheckResult, Severity
 from bdops.core.redaction import redact_data
 from bdops.core.shell import command
-from bdops.core.traces import Attributes, Difference, RecordedAttributes, differences
-from bdops.core.trend import Recorded, thinned
+from bdops.diagnosis.changes import Sample, Series, sample_of
+from bdops.diagnosis.trends import Recorded, thinned
 from bdops.errors import ConfigError, OperationFailed
+from bdops.plugin.changes import Attributes, Difference, RecordedAttributes, differences
 
 KEPT_FOR = timedelta(days=35)
 DAY_S = 86400.0

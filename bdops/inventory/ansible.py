@@ -11,7 +11,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from bdops.core.shown import escaped
+from bdops.core.sanitize import escaped
 from bdops.errors import ConfigError
 from bdops.inventory.ansible_connection import connection_of
 from bdops.inventory.ansible_ini import Group, Groups, add_hosts, ansible_error, parse_ini

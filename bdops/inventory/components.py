@@ -5,22 +5,27 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from bdops.core.component import ComponentSettings, Role
 from bdops.core.model import Host, Instance, Service
 from bdops.core.units import format_list
-from bdops.inventory import edge
+from bdops.inventory import documents
 from bdops.inventory.levels import Level, cluster_level, default_values, filler, host_level, over
 from bdops.inventory.origins import Layer, Origins
 from bdops.inventory.placement import Path, Scope, hosts_of_roles, known_role
 from bdops.inventory.problems import spelling_hint
-from bdops.inventory.shape import SettingsReader
+from bdops.inventory.validation import SettingsReader
+from bdops.plugin.component import ComponentSettings, Role
 
 
 class ComponentResolver:
     """Resolves one component of a cluster; errors go to the scope's problems."""
 
     def __init__(
-        self, scope: Scope, component: str, doc: edge.ComponentDoc, settings: ComponentSettings, reader: SettingsReader
+        self,
+        scope: Scope,
+        component: str,
+        doc: documents.ComponentDoc,
+        settings: ComponentSettings,
+        reader: SettingsReader,
     ) -> None:
         self._scope, self._component, self._doc = scope, component, doc
         self._settings, self._reader, self._problems = settings, reader, scope.problems
@@ -65,7 +70,9 @@ class ComponentResolver:
         }
         return tuple(instances), component_settings
 
-    def _level(self, name: str, path: Path, section: edge.ComponentDoc | edge.RoleDoc | edge.InstanceDoc) -> Level:
+    def _level(
+        self, name: str, path: Path, section: documents.ComponentDoc | documents.RoleDoc | documents.InstanceDoc
+    ) -> Level:
         settings = self._reader.level(section.model_extra or {}, path, type(section), self._problems)
         return Level(name, path, settings, section.service, section.vars)
 

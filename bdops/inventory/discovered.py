@@ -13,13 +13,13 @@ from urllib.parse import urlsplit
 
 import yaml
 
-from bdops.core.discovery import DiscoveredServer, Discoverer, Discovery
 from bdops.core.model import Instance, is_ip
 from bdops.core.shell import command
 from bdops.errors import BdopsError, ConfigError, StateUnknown, Unreachable, UsageError
 from bdops.inventory.load import load_inventory
 from bdops.inventory.origins import LoadedInventory
 from bdops.inventory.ranges import fold
+from bdops.plugin.discovery import DiscoveredServer, Discoverer, Discovery
 from bdops.registry import COMPONENTS, component, settings
 
 HEAD = """\

@@ -11,7 +11,7 @@ from typing import Any
 from pydantic import BaseModel
 
 from bdops.core.model import Host
-from bdops.inventory import edge
+from bdops.inventory import documents
 from bdops.inventory.origins import Layer
 from bdops.inventory.placement import Path, Scope
 from bdops.inventory.problems import spelling_hint
@@ -29,7 +29,7 @@ class Level:
     name: str
     path: Path
     settings: Mapping[str, Any]
-    service: edge.ServiceDoc
+    service: documents.ServiceDoc
     vars: Mapping[str, Any]
 
     def settings_layer(self) -> Layer:

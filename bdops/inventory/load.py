@@ -6,14 +6,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 
-from bdops.core.component import ComponentSettings
 from bdops.core.model import Cluster
 from bdops.errors import ConfigError
 from bdops.inventory.files import inventory_files
 from bdops.inventory.origins import LoadedInventory, Origins
 from bdops.inventory.problems import Problems, position, raise_all, spelling_hint
 from bdops.inventory.resolve import port_clashes, resolve_cluster, with_neighbours
-from bdops.inventory.shape import SettingsReader, checked_file
+from bdops.inventory.validation import SettingsReader, checked_file
+from bdops.plugin.component import ComponentSettings
 from bdops.user_files.yaml_data import origin_of
 from bdops.user_files.yaml_source import parse_yaml, read_text
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from bdops.core.component import ComponentSettings
 from bdops.core.model import Host
 from bdops.core.units import format_list
-from bdops.inventory import edge
+from bdops.inventory import documents
 from bdops.inventory.problems import Problems, spelling_hint
 from bdops.inventory.ranges import BadRange
-from bdops.inventory.terms import UnknownHost, hosts_matching
+from bdops.inventory.selector_terms import UnknownHost, hosts_matching
+from bdops.plugin.component import ComponentSettings
 
 Path = tuple[str, ...]
 
@@ -25,9 +25,9 @@ class Scope:
     """
 
     name: str
-    doc: edge.ClusterDoc
+    doc: documents.ClusterDoc
     hosts: tuple[Host, ...]
-    sections: Mapping[str, tuple[str, edge.HostDoc]]
+    sections: Mapping[str, tuple[str, documents.HostDoc]]
     complete: bool
     problems: Problems
 
@@ -60,7 +60,7 @@ def known_role(name: str, component: str, settings: ComponentSettings, path: Pat
 
 
 def hosts_of_roles(
-    scope: Scope, component: str, doc: edge.ComponentDoc, settings: ComponentSettings
+    scope: Scope, component: str, doc: documents.ComponentDoc, settings: ComponentSettings
 ) -> dict[str, frozenset[str]]:
     """The hosts of each role.
 
@@ -100,7 +100,7 @@ def hosts_of_roles(
 
 
 def _own_hosts(
-    scope: Scope, component: str, doc: edge.ComponentDoc, settings: ComponentSettings
+    scope: Scope, component: str, doc: documents.ComponentDoc, settings: ComponentSettings
 ) -> tuple[frozenset[str], dict[str, tuple[str, ...]]]:
     """The hosts under the component's own `hosts`, and the roles of those that are told some."""
     path = (*scope.path, "components", component, "hosts")

@@ -9,7 +9,7 @@ from typing import Any
 
 from bdops.core.model import CheckOverride, Cluster, Deployment, Host, Instance, Inventory, Mute, SecretRef, Ssh
 from bdops.core.redaction import may_name_secret
-from bdops.core.result import Column, Report, Table
+from bdops.core.report import Column, Report, Table
 from bdops.core.units import plural
 from bdops.errors import UsageError
 from bdops.inventory.origins import Explanation, Origins, Said

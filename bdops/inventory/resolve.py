@@ -12,18 +12,18 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from bdops.core.component import ComponentSettings
 from bdops.core.model import WORK_DIR, CheckOverride, Cluster, Deployment, Host, Instance, Mute, Ssh
 from bdops.errors import ConfigError
-from bdops.hosts.ssh_config import settings_of
-from bdops.inventory import edge
+from bdops.inventory import documents
 from bdops.inventory.components import ComponentResolver
 from bdops.inventory.levels import default_values, said_in
 from bdops.inventory.origins import Layer, Origins
 from bdops.inventory.placement import Scope
 from bdops.inventory.problems import Problems, spelling_hint
 from bdops.inventory.ranges import MAX_HOSTS, NAME, BadRange, expand
-from bdops.inventory.shape import SettingsReader, bad_ssh_secrets
+from bdops.inventory.validation import SettingsReader, bad_ssh_secrets
+from bdops.plugin.component import ComponentSettings
+from bdops.transport.ssh.config import settings_of
 
 _OF_HOSTS = ("work_dir",)
 """What a cluster may say of its hosts themselves."""
@@ -33,7 +33,7 @@ _WORK_DIR = re.compile(r"(/[^/{}\x00-\x1f]+)+")
 
 def resolve_cluster(
     name: str,
-    doc: edge.ClusterDoc,
+    doc: documents.ClusterDoc,
     settings: Mapping[str, ComponentSettings],
     reader_of: Callable[[str], SettingsReader],
     problems: Problems,
@@ -86,11 +86,11 @@ def resolve_cluster(
 
 
 def _hosts(
-    cluster: str, doc: edge.ClusterDoc, problems: Problems, origins: Origins
-) -> tuple[tuple[Host, ...], dict[str, tuple[str, edge.HostDoc]], bool]:
+    cluster: str, doc: documents.ClusterDoc, problems: Problems, origins: Origins
+) -> tuple[tuple[Host, ...], dict[str, tuple[str, documents.HostDoc]], bool]:
     """The hosts in the file's order, each one's section, and whether none is missing for an error."""
     hosts: list[Host] = []
-    sections: dict[str, tuple[str, edge.HostDoc]] = {}
+    sections: dict[str, tuple[str, documents.HostDoc]] = {}
     complete = True
     path = ("clusters", cluster, "hosts")
     defaults = default_values(Ssh())
@@ -151,8 +151,8 @@ def _hosts(
 
 def _host(
     name: str,
-    section: edge.HostDoc,
-    doc: edge.ClusterDoc,
+    section: documents.HostDoc,
+    doc: documents.ClusterDoc,
     configured: Mapping[str, Any],
     at: Sequence[str],
     problems: Problems,
@@ -189,7 +189,7 @@ def _host(
 
 
 def _of_ssh_config(
-    name: str, section: edge.HostDoc, doc: edge.ClusterDoc, at: Sequence[str], problems: Problems
+    name: str, section: documents.HostDoc, doc: documents.ClusterDoc, at: Sequence[str], problems: Problems
 ) -> dict[str, Any]:
     """What the ssh_config file, where the inventory names one, says of `ssh ADDRESS`."""
     path = section.ssh.config or doc.ssh.config
@@ -207,7 +207,7 @@ def _of_host(work_dir: str, name: str) -> str:
     return work_dir.replace("{host}", name).rstrip("/")
 
 
-def check_overrides(docs: Mapping[str, edge.CheckDoc]) -> dict[str, CheckOverride]:
+def check_overrides(docs: Mapping[str, documents.CheckDoc]) -> dict[str, CheckOverride]:
     """What the inventory says of checks. A pair of limits given directly is stored under the name ""."""
     result = {}
     for code, doc in docs.items():
@@ -225,7 +225,7 @@ def check_overrides(docs: Mapping[str, edge.CheckDoc]) -> dict[str, CheckOverrid
     return result
 
 
-def _mute(doc: edge.MuteDoc) -> Mute:
+def _mute(doc: documents.MuteDoc) -> Mute:
     return Mute(check=doc.check, reason=doc.reason, until=doc.until, object=doc.object)
 
 

@@ -13,11 +13,10 @@ from typing import Any
 
 from pydantic import BaseModel, TypeAdapter
 
-from bdops.core.component import ComponentSettings
+from bdops.core.field_docs import field_docstrings
 from bdops.core.model import WORK_DIR, Service, Ssh
-from bdops.core.said import field_docstrings
-from bdops.inventory import edge
-from bdops.inventory.edge import (
+from bdops.inventory import documents
+from bdops.inventory.documents import (
     ClusterDoc,
     ComponentDoc,
     FileDoc,
@@ -28,6 +27,7 @@ from bdops.inventory.edge import (
     ServiceDoc,
     SshDoc,
 )
+from bdops.plugin.component import ComponentSettings
 
 _REF = "#/$defs/{model}"
 _RESULTS: Mapping[type[BaseModel], type] = {SshDoc: Ssh, ServiceDoc: Service}
@@ -70,7 +70,7 @@ def inventory_schema(settings: Mapping[str, ComponentSettings]) -> dict[str, Any
         }
         components[name] = _or_null(component)
     for name, definition in defs.items():
-        if isinstance(kind := getattr(edge, name, None), type):
+        if isinstance(kind := getattr(documents, name, None), type):
             _describe(definition, kind)
     _describe(schema, FileDoc)
     defs[ClusterDoc.__name__]["properties"]["components"] |= {

@@ -16,7 +16,7 @@ from bdops.core.units import format_list
 from bdops.errors import UsageError
 from bdops.inventory.problems import closest_match
 from bdops.inventory.ranges import NAME, BadRange, expand, fold
-from bdops.inventory.terms import combine, is_glob, names_matching, parse_terms
+from bdops.inventory.selector_terms import combine, is_glob, names_matching, parse_terms
 
 T = TypeVar("T", bound=Hashable)
 

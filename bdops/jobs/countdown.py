@@ -8,8 +8,8 @@ from collections.abc import Callable, Mapping
 
 from bdops.core.plan import Plan, Step
 from bdops.jobs import forecast
-from bdops.jobs.fold import JobState
 from bdops.jobs.journal import Event
+from bdops.jobs.state import JobState
 
 FAR_OFF, FAR_OFF_S = 1.5, 60.0
 """A forecast of this many times what was told, and so much more, replaces it: to hold the old one would be a lie."""

@@ -8,7 +8,6 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 
-from bdops.core.actor import Override
 from bdops.core.gate import Permission, evaluate
 from bdops.core.plan import Phase, Step
 from bdops.core.shell import quote
@@ -20,6 +19,7 @@ from bdops.jobs.control import Deadline, LeaveNow, Paused
 from bdops.jobs.independent import Streak, first_failure
 from bdops.jobs.run import Run
 from bdops.jobs.steps import GateRefused, LossRefused, abandon, carry_out_step
+from bdops.plugin.driver import Override
 
 RESTORE_TIMEOUT_S = 30.0
 STOPPED = frozenset({"PAUSED_ON_REQUEST", "NOT_APPROVED", "LEASE_LOST", "JOURNAL_UNWRITABLE"})

@@ -6,9 +6,9 @@ import threading
 import time
 from typing import Any
 
-from bdops.core.actor import Driver
 from bdops.core.timeouts import collection_timeout
 from bdops.errors import NotAuthorised
+from bdops.plugin.driver import Driver
 
 READ_TIMEOUT_S = 15.0
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from statistics import median
 
 from bdops.core.plan import Plan, Step
-from bdops.jobs.fold import JobState
+from bdops.jobs.state import JobState
 
 UNMEASURED_S = 120.0
 """For a step of a kind that was never carried out."""

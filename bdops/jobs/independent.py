@@ -7,11 +7,11 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from bdops.core.actor import Driver
 from bdops.core.gate import GateResult, Permission, gate_result
 from bdops.core.plan import GATE, Step
 from bdops.errors import BdopsError
-from bdops.jobs.fold import JobState
+from bdops.jobs.state import JobState
+from bdops.plugin.driver import Driver
 
 MOST_OF_GROUP = 3
 """After so many failures in a row, the rest of a group is not tried in this run."""

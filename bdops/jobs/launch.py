@@ -10,25 +10,25 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import Any
 
-from bdops.core.actor import Driver
-from bdops.core.board import JobMarker, LeaseOwner
 from bdops.core.model import Cluster, Deployment, Instance
 from bdops.core.plan import Plan, Step
 from bdops.core.shell import quote
 from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ExitCode, OperationFailed, Refused, StateUnknown, Unreachable
-from bdops.hosts.ssh import SshPool
 from bdops.jobs import forecast
 from bdops.jobs.control import Control, ControlWithin
 from bdops.jobs.executor import Limits, Outcome, execute
-from bdops.jobs.fold import JobState, replay
 from bdops.jobs.journal import JOURNAL_VERSION, Event, Journal
 from bdops.jobs.lease import Lease, LentLease, NoLease, by_this_process
 from bdops.jobs.planning import READ_TIMEOUT_S, stale_differences
 from bdops.jobs.run import Run
+from bdops.jobs.state import JobState, replay
 from bdops.jobs.steps import abandon, settle
 from bdops.jobs.store import Job, JobStore
+from bdops.plugin.driver import Driver
+from bdops.plugin.job_marker import JobMarker, LeaseOwner
+from bdops.transport.ssh.pool import SshPool
 
 
 class StalePlan(Refused):

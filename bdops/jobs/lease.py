@@ -21,12 +21,12 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass
 
-from bdops.core.board import JobMarker, LeaseOwner
 from bdops.core.model import Host
 from bdops.core.quorum import majority
 from bdops.core.units import format_duration, plural
 from bdops.errors import BdopsError, ExitCode, OperationFailed, StateUnknown, Unreachable
-from bdops.hosts.ssh import SshPool
+from bdops.plugin.job_marker import JobMarker, LeaseOwner
+from bdops.transport.ssh.pool import SshPool
 
 TTL_S = 60
 RENEW_EVERY_S = 15.0

@@ -6,10 +6,10 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from bdops.core.actor import Driver
 from bdops.core.gate import GateResult, Permission, Reason, gate_result
 from bdops.core.loss import LOSS_GREW, Destroys, Loss, LossQuery, PlannedLoss, describe_amount, describe_loss
 from bdops.core.plan import GATE, SERVICE_ACTIONS, Plan, Step
+from bdops.plugin.driver import Driver
 
 
 def measure(driver: Driver[Any], action: str, query: LossQuery) -> tuple[Loss, ...]:

@@ -6,10 +6,10 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from graphlib import TopologicalSorter
 from typing import Any
 
-from bdops.core.actor import Driver
 from bdops.core.model import Cluster, Deployment
 from bdops.core.plan import GATE, Target
 from bdops.jobs.planning import Part, Targets
+from bdops.plugin.driver import Driver
 
 
 def on_host(cluster: Cluster, host: str, depends_on: Callable[[str], Collection[str]]) -> list[Deployment]:

@@ -10,7 +10,6 @@ from dataclasses import dataclass, fields, is_dataclass, replace
 from datetime import UTC, datetime
 from typing import Any
 
-from bdops.core.actor import Driver, StartupCheck
 from bdops.core.gate import GateFacts, GateResult, Permission, Reason, describe, evaluate
 from bdops.core.model import Deployment, Instance, SecretRef
 from bdops.core.plan import EMPTY, SERVICE_ACTIONS, Plan, Step, Target, steps_in_waves
@@ -20,14 +19,15 @@ from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_list, plural
 from bdops.core.waves import WaveMode
 from bdops.errors import BdopsError, Refused, StateUnknown
-from bdops.hosts.processes import ProcessIdentity, ServiceProcess
-from bdops.hosts.service_acts import process_to_data, read_all_processes, service_of
-from bdops.hosts.ssh import SshPool
-from bdops.hosts.stop_timeouts import stop_timeout
 from bdops.jobs.control import Deadline
 from bdops.jobs.independent import first_answers
 from bdops.jobs.losses import judge_plan, measure_plan
-from bdops.jobs.stopping import running_answer, start_answer, start_words, stop_answer, untold_words
+from bdops.jobs.stop_checks import running_answer, start_answer, start_words, stop_answer, untold_words
+from bdops.plugin.driver import Driver, StartupCheck
+from bdops.transport.processes import ProcessIdentity, ServiceProcess
+from bdops.transport.services.actions import process_to_data, read_all_processes, service_of
+from bdops.transport.services.stop_timeouts import stop_timeout
+from bdops.transport.ssh.pool import SshPool
 
 READ_TIMEOUT_S = 30.0
 MORE_READINGS, MORE_READINGS_WITHIN_S = 2, 20.0

@@ -15,15 +15,13 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Protocol
 
-from bdops.arguments import step_arguments
-from bdops.core.actor import Action, ActionContext, ActionTable, RestartRules, StatelessDriver
 from bdops.core.loss import Effect, NoLoss, describe_loss
 from bdops.core.plan import Plan, Step
 from bdops.core.playbook_step import PlaybookArguments, Wait
 from bdops.core.redaction import redact_data
+from bdops.core.step_arguments import step_arguments
 from bdops.core.units import format_duration, plural
 from bdops.errors import BdopsError, OperationFailed
-from bdops.files import atomic_replace
 from bdops.jobs.control import Deadline
 from bdops.jobs.executor import STOPPED
 from bdops.jobs.launch import Listener, Site, abort_within, expiring_tickets, run_within
@@ -31,6 +29,8 @@ from bdops.jobs.losses import limit_to_preview
 from bdops.jobs.planning import Planned
 from bdops.jobs.run import Run
 from bdops.jobs.store import Job, JobStore
+from bdops.plugin.driver import Action, ActionContext, ActionTable, RestartRules, StatelessDriver
+from bdops.storage.atomic import atomic_replace
 
 ACT_TIMEOUT_S = 30 * 86400.0
 SIGNAL_SLICE_S = 0.3

@@ -9,16 +9,16 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any, Protocol, runtime_checkable
 
-from bdops.core.actor import Driver, Override
 from bdops.core.model import Instance
 from bdops.core.plan import Plan, Step
 from bdops.errors import BdopsError, OperationFailed
-from bdops.hosts.ssh import SshPool
 from bdops.jobs.control import Control, Deadline, Paused
 from bdops.jobs.feed import Feed
-from bdops.jobs.fold import JobState, OverrideEntry
 from bdops.jobs.journal import Event, Journal
 from bdops.jobs.lease import Lease
+from bdops.jobs.state import JobState, OverrideEntry
+from bdops.plugin.driver import Driver, Override
+from bdops.transport.ssh.pool import SshPool
 
 Waiting = Callable[[Step, str], None]
 """Told what a step is waiting for, again and again; nothing of it is in the journal."""

@@ -9,23 +9,23 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from bdops.arguments import as_json, from_json
-from bdops.core.actor import Driver
 from bdops.core.gate import Permission, Reason, describe, evaluate
 from bdops.core.plan import EMPTY, GATE, Plan, Step, dump_plan, load_plan
 from bdops.core.redaction import redact_data
 from bdops.core.review import Review
 from bdops.core.shell import quote
+from bdops.core.step_arguments import as_json, from_json
 from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_duration, format_list, plural
 from bdops.errors import BdopsError, ConfigError, Refused, UsageError
-from bdops.files import write_output_file
-from bdops.hosts.service_acts import is_new_process, read_all_processes
 from bdops.jobs.independent import first_answers
 from bdops.jobs.launch import Site, StalePlan, process_identity, require_same_clusters
 from bdops.jobs.planning import READ_TIMEOUT_S, stale_differences
-from bdops.jobs.stopping import start_answer
+from bdops.jobs.stop_checks import start_answer
 from bdops.jobs.store import JobStore
+from bdops.plugin.driver import Driver
+from bdops.storage.atomic import write_output_file
+from bdops.transport.services.actions import is_new_process, read_all_processes
 from bdops.user_files.reading import parse_json, read_file
 
 UNCHECKED = "PLAN_UNCHECKED"

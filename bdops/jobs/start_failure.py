@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from bdops.core.java_traces import parse_trace
+from bdops.logs.stack_traces import parse_trace
 
 _ERROR = re.compile(r"\b(ERROR|FATAL|SEVERE|error:)|^Error: |^Exception in thread ")
 _FRAME = re.compile(r"\s*(at \S+\(|\.\.\. \d+ )")

@@ -8,21 +8,21 @@ from dataclasses import replace
 from typing import Any
 
 from bdops.core import gate
-from bdops.core.actor import DONE, Progress, RestartRules, pending
 from bdops.core.gate import GateResult, Permission, describe, evaluate
 from bdops.core.loss import LOSS_GREW, LossQuery
 from bdops.core.plan import EMPTY, GATE, SERVICE_ACTIONS, TAKES_DOWN, Step
 from bdops.core.shell import quote
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ExitCode, OperationFailed, Refused
-from bdops.hosts import service_acts as services
-from bdops.hosts.processes import ProcessIdentity
-from bdops.hosts.stop_timeouts import stop_timeout
 from bdops.jobs import losses
 from bdops.jobs.control import Deadline
 from bdops.jobs.run import Context, Run
 from bdops.jobs.start_failure import cause_of_failure, lines_since
-from bdops.jobs.stopping import start_answer, start_words, stop_answer
+from bdops.jobs.stop_checks import start_answer, start_words, stop_answer
+from bdops.plugin.driver import DONE, Progress, RestartRules, pending
+from bdops.transport.processes import ProcessIdentity
+from bdops.transport.services import actions as services
+from bdops.transport.services.stop_timeouts import stop_timeout
 
 DOWN_READINGS = 2
 """An instance that should serve is taken for down after so many readings in a row; one alone may be a hiccup."""

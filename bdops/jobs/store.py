@@ -19,9 +19,9 @@ from bdops.core.plan import Plan, dump_plan, load_plan
 from bdops.core.shell import quote
 from bdops.core.units import format_list
 from bdops.errors import BdopsError, ConfigError, ExitCode, OperationFailed, UsageError
-from bdops.files import atomic_replace
-from bdops.jobs.fold import JobState, replay
 from bdops.jobs.journal import last_kind, read_journal
+from bdops.jobs.state import JobState, replay
+from bdops.storage.atomic import atomic_replace
 
 
 class JobRunning(BdopsError):

@@ -9,11 +9,11 @@ from dataclasses import dataclass, replace
 from bdops.core.plan import Plan
 from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError
-from bdops.hosts.service_acts import read_all_stale
-from bdops.jobs.fold import JobState
 from bdops.jobs.journal import Journal
 from bdops.jobs.launch import Site, StalePlan, require_fresh, require_same_clusters
+from bdops.jobs.state import JobState
 from bdops.jobs.store import Job, JobStore
+from bdops.transport.services.actions import read_all_stale
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -12,9 +12,9 @@ import subprocess
 from collections.abc import Iterable
 from pathlib import Path
 
-from bdops.files import atomic_replace
-from bdops.folders import private_folder
 from bdops.lab import java
+from bdops.storage.atomic import atomic_replace
+from bdops.storage.directories import private_folder
 
 RECORD = "-XX:+RecordDynamicDumpInfo\n"
 """What a server is started with whose classes may be archived."""

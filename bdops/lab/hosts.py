@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from bdops.errors import ConfigError, OperationFailed
-from bdops.folders import private_folder
 from bdops.lab.network import SSH_PORT
 from bdops.lab.processes import MARKER
+from bdops.storage.directories import private_folder
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -13,8 +13,8 @@ from pathlib import Path
 from xml.sax.saxutils import escape
 
 from bdops.errors import ConfigError, OperationFailed
-from bdops.folders import private_folder
 from bdops.lab.recipe import ProgressCallback
+from bdops.storage.directories import private_folder
 
 COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies"
 RESOLVE_TIMEOUT_S = 1800

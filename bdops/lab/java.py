@@ -11,7 +11,7 @@ from functools import cache
 from pathlib import Path
 
 from bdops.errors import ConfigError
-from bdops.folders import cache_dir
+from bdops.storage.directories import cache_dir
 
 MINIMUM = 17
 LEGACY = 8

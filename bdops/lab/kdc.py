@@ -15,9 +15,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from bdops.errors import ConfigError, OperationFailed
-from bdops.folders import private_folder
 from bdops.lab.recipe import Program
 from bdops.lab.security import OPERATOR
+from bdops.storage.directories import private_folder
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab

@@ -13,7 +13,6 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from bdops import folders
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ConfigError, OperationFailed, UsageError
 from bdops.lab import class_data, jars, java, kdc, processes, recipes, store, volumes
@@ -21,6 +20,7 @@ from bdops.lab.hosts import LabHost
 from bdops.lab.network import address
 from bdops.lab.recipe import Program, ProgressCallback, Release
 from bdops.lab.store import RunningLab, running_labs
+from bdops.storage import directories
 
 if TYPE_CHECKING:
     from bdops.core.model import Deployment
@@ -45,8 +45,8 @@ class Lab:
         self.kerberos = record.kerberos
         self._releases = record.releases
         self.folder = store.lab_folder(record.name)
-        self.runtime = folders.runtime_dir(self.folder)
-        self.cache = folders.cache_dir()
+        self.runtime = directories.runtime_dir(self.folder)
+        self.cache = directories.cache_dir()
         self.say: ProgressCallback = say or (lambda line: None)
         self.hosts = tuple(
             LabHost(
@@ -84,7 +84,7 @@ class Lab:
 
     def folder_of(self, component: str, host: str) -> Path:
         """Where a component keeps its data, configuration and logs on a host."""
-        return folders.private_folder(self.host(host).folder / component)
+        return directories.private_folder(self.host(host).folder / component)
 
     def release(self, component: str) -> Release:
         """Which version of a component this lab runs."""
@@ -115,7 +115,7 @@ class Lab:
         version: int | None = None,
     ) -> list[str]:
         """The argv of a small Java server or tool (see `java.command`). Its temporary folder goes with the lab."""
-        temporary = f"-Djava.io.tmpdir={folders.private_folder(self.folder / 'tmp')}"
+        temporary = f"-Djava.io.tmpdir={directories.private_folder(self.folder / 'tmp')}"
         return java.command(
             heap_mb=heap_mb, class_path=class_path, main=main, args=args, options=(temporary, *options), version=version
         )
@@ -392,7 +392,7 @@ class Lab:
         from bdops.lab.supervision import clean_environment
 
         self.stop_helper(name)
-        environment = clean_environment(self.folder) | {"BDOPS_STATE_DIR": str(folders.state_dir())}
+        environment = clean_environment(self.folder) | {"BDOPS_STATE_DIR": str(directories.state_dir())}
         with (self.folder / f"{name}.log").open("wb") as log:
             started = subprocess.Popen(
                 [sys.executable, "-m", module, str(self.folder), *args],

@@ -13,7 +13,6 @@ from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
-from bdops import folders
 from bdops.core.units import format_duration
 from bdops.errors import ConfigError, OperationFailed, Unreachable, UsageError
 from bdops.lab import class_data, kdc, preflight, processes, recipes, security, store, supervision, volumes
@@ -22,6 +21,7 @@ from bdops.lab.inventory import write_inventory
 from bdops.lab.lab import Lab
 from bdops.lab.network import choose_network
 from bdops.lab.recipe import Program, ProgressCallback, Recipe, Release
+from bdops.storage import directories
 
 SUPERVISORD_STOP_S = 15.0
 SERVE_TIMEOUT_S = 120.0
@@ -74,7 +74,7 @@ def up(
         fresh = [h.name for h in lab.hosts if supervision.supervisord_process(h) is None]
         if new:
             preflight.check(lab, new, fresh_hosts=fresh)
-        folders.private_folder(lab.runtime)
+        directories.private_folder(lab.runtime)
         record = store.change(
             name,
             components=tuple(dict.fromkeys([*lab.components, *wanted])),

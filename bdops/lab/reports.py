@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from bdops.core.result import Column, Report, Table
+from bdops.core.report import Column, Report, Table
 from bdops.core.units import format_duration, plural
 from bdops.lab.faults import KnownFault
 from bdops.lab.operations import DownResult, ProgramChange, UpResult

@@ -14,8 +14,8 @@ from ipaddress import ip_address
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from bdops.files import atomic_replace
-from bdops.folders import private_folder
+from bdops.storage.atomic import atomic_replace
+from bdops.storage.directories import private_folder
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab

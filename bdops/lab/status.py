@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
+from bdops.collect.parallel import read_all
 from bdops.lab import processes, store, supervision
 from bdops.lab.lab import Lab
-from bdops.readings.reading import read_all
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,10 +9,10 @@ from contextlib import contextmanager
 from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 
-from bdops import folders
 from bdops.errors import ConfigError, OperationFailed, UsageError
-from bdops.files import atomic_replace
 from bdops.lab.processes import from_pid_file
+from bdops.storage import directories
+from bdops.storage.atomic import atomic_replace
 
 FORMAT = 1
 HOST_RACKS = {"node1": "r1", "node2": "r1", "node3": "r2", "node4": "r2"}
@@ -53,7 +53,7 @@ def lab_folder(name: str) -> Path:
         raise UsageError(
             f"{name!r} is not a lab's name", hint="use at most 31 small letters, digits, - and _, such as: lab"
         )
-    return folders.labs_dir() / name
+    return directories.labs_dir() / name
 
 
 def read(name: str) -> LabRecord | None:
@@ -85,7 +85,7 @@ def read(name: str) -> LabRecord | None:
 
 def write(record: LabRecord) -> None:
     """Replace the record in one step."""
-    folder = folders.private_folder(lab_folder(record.name))
+    folder = directories.private_folder(lab_folder(record.name))
     with atomic_replace(folder / "lab.json") as file:
         file.write(json.dumps({"format": FORMAT, **asdict(record)}, indent=2).encode() + b"\n")
 
@@ -102,7 +102,7 @@ def change(name: str, **changes: object) -> LabRecord:
 
 def names() -> list[str]:
     """All labs of this state folder, running or not."""
-    folder = folders.labs_dir()
+    folder = directories.labs_dir()
     if not folder.is_dir():
         return []
     return sorted(entry.name for entry in folder.iterdir() if (entry / "lab.json").is_file())
@@ -121,7 +121,7 @@ def locked(name: str) -> Iterator[None]:
     """Only one process at a time brings a lab up or down. Raises OperationFailed after ten minutes of waiting."""
     from filelock import FileLock, Timeout
 
-    labs = folders.private_folder(folders.labs_dir())
+    labs = directories.private_folder(directories.labs_dir())
     try:
         with FileLock(labs / f".{lab_folder(name).name}.lock", timeout=LOCK_WAIT_S):
             yield
@@ -143,7 +143,7 @@ def running_labs() -> list[RunningLab]:
     for name in names():
         record, folder = read(name), lab_folder(name)
         if record and record.up and (folder / "inventory.yaml").is_file():
-            runtime = folders.runtime_dir(folder)
+            runtime = directories.runtime_dir(folder)
             if any(from_pid_file(runtime / f"{host}.pid", folder / host / "supervisord.conf") for host in HOST_RACKS):
                 found.append(RunningLab(name, folder / "inventory.yaml"))
     return found

@@ -22,7 +22,7 @@ from bdops.placement.quotas import quotas
 from bdops.placement.repair import repair, take_back
 from bdops.placement.rows import any_in, count_in, moved_bytes
 from bdops.placement.sampling import sample_all
-from bdops.placement.work import Work, name_nodes
+from bdops.placement.workspace import Work, name_nodes
 
 _STEPS = 3000
 _PASSES = 3

@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 
 from bdops.placement.model import Bound
 from bdops.placement.rows import any_in, count_in
-from bdops.placement.work import Aim, Work
+from bdops.placement.workspace import Aim, Work
 from bdops.placement.zones import zone_flow, zone_limits
 
 _SOLVER_TOLERANCE = 1e-6

@@ -15,15 +15,15 @@ from numpy.typing import NDArray
 
 from bdops.placement import domains as rules
 from bdops.placement import load_prices
-from bdops.placement.alone import place_alone
+from bdops.placement.capacity import disk_room
 from bdops.placement.cycle_canceling import domain_counts, settle, total_cost
 from bdops.placement.evenness import Even, most_even
 from bdops.placement.groups import MOST_PAIRS, GroupBands, group_bands
 from bdops.placement.levels import levels_of, places
 from bdops.placement.model import Bound, Layout, Request, Solution, Terms
 from bdops.placement.placement import LIMIT, Placed, Placement, Slots, solve
-from bdops.placement.room import disk_room
 from bdops.placement.rows import scattered
+from bdops.placement.single_rows import place_alone
 from bdops.placement.task import Task, arranged, task_of
 
 MOST_ARCS = 250_000

@@ -13,7 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from bdops.placement.rows import moved_bytes
-from bdops.placement.work import Work
+from bdops.placement.workspace import Work
 
 Slots = NDArray[np.int64]
 

@@ -18,7 +18,7 @@ from numpy.typing import NDArray
 from bdops.placement.greedy import place, place_anywhere
 from bdops.placement.linear import LinearProgram, minimize
 from bdops.placement.sampling import systematic
-from bdops.placement.work import Work
+from bdops.placement.workspace import Work
 
 MOST_ZONES = 12
 """With more zones there are too many sets of closed zones, and no zone has to hold a copy of nearly everything."""

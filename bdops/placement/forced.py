@@ -7,7 +7,7 @@ from numpy.typing import NDArray
 
 from bdops.placement.domains import violations
 from bdops.placement.rows import count_in
-from bdops.placement.work import Work
+from bdops.placement.workspace import Work
 
 _LEADER_STAYS = 0.02
 """How much fuller (in parts of its share) the node of another copy must be before the leader is the one to go."""

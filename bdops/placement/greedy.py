@@ -10,7 +10,7 @@ import heapq
 import numpy as np
 from numpy.typing import NDArray
 
-from bdops.placement.work import Work
+from bdops.placement.workspace import Work
 
 _BLOCK = 256
 """So many copies without a place are looked at together."""

@@ -12,7 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from bdops.placement.domains import pour
-from bdops.placement.work import Work
+from bdops.placement.workspace import Work
 from bdops.placement.zones import ZoneFlow, zone_flow, zone_limits
 
 _MARGIN = 1e-4

@@ -12,7 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from bdops.placement.rows import added, any_in
-from bdops.placement.work import Work
+from bdops.placement.workspace import Work
 
 _NEAR, _SMALL, _SPACED, _FRESH = 16, 6, 12, 16
 """How many of a node's copies are tried: nearest to what is amiss, smallest, at even distances, just placed."""

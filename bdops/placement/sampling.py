@@ -9,7 +9,7 @@ from __future__ import annotations
 import numpy as np
 from numpy.typing import NDArray
 
-from bdops.placement.work import Work
+from bdops.placement.workspace import Work
 
 _MOST_OF_FOLLOWERS = 0.9
 """Followers alone are sampled (one that moves is no leader change) unless more than this part of them would go."""

@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 from bdops.placement.domains import domain_cap
 from bdops.placement.linear import LinearProgram, minimize
 from bdops.placement.rows import any_in
-from bdops.placement.work import Work
+from bdops.placement.workspace import Work
 
 _MOST_ZONES = 400
 """Above this many zones (nodes without one count as one) the program is not worth its time: no cap is near."""

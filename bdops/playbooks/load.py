@@ -13,9 +13,9 @@ from bdops.core.redaction import may_name_secret
 from bdops.core.units import parse_duration, parse_size
 from bdops.errors import ConfigError
 from bdops.inventory.problems import Problems, position, raise_all, spelling_hint
-from bdops.inventory.shape import validate_model
-from bdops.playbooks import values
-from bdops.playbooks.edge import ForEachDoc, ParameterDoc, PlaybookDoc, StepDoc, WaitDoc
+from bdops.inventory.validation import validate_model
+from bdops.playbooks import templates
+from bdops.playbooks.file_format import ForEachDoc, ParameterDoc, PlaybookDoc, StepDoc, WaitDoc
 from bdops.playbooks.model import (
     RESERVED,
     ForEach,
@@ -82,8 +82,8 @@ def parse_value(parameter: Parameter, value: Any) -> Any:
 
 def _text(value: Any) -> str:
     text = str(value).lower() if isinstance(value, bool) else str(value)
-    if len(text) > values.MAX_TEMPLATE_CHARS or "\0" in text:
-        raise ValueError(f"expected text of at most {values.MAX_TEMPLATE_CHARS} characters")
+    if len(text) > templates.MAX_TEMPLATE_CHARS or "\0" in text:
+        raise ValueError(f"expected text of at most {templates.MAX_TEMPLATE_CHARS} characters")
     return text
 
 
@@ -176,7 +176,7 @@ class _Reader:
         for key, value in (("name", doc.name), ("approve", doc.approve), ("say", doc.say), ("archive", doc.archive)):
             self._templates((*path, key), value, item)
         if doc.when:
-            self._names((*path, "when"), lambda: values.names_in_condition(doc.when or ""), item)
+            self._names((*path, "when"), lambda: templates.names_in_condition(doc.when or ""), item)
         wait = self._wait(path, doc.wait_for, item) if doc.wait_for else None
         reads = operation is not None and operation.kind == "reads"
         if not reads and ("exit_codes" in doc.model_fields_set or doc.go_on):
@@ -252,7 +252,7 @@ class _Reader:
         return operation
 
     def _templates(self, path: tuple[Key, ...], value: Any, item: set[str]) -> frozenset[str]:
-        return self._names(path, lambda: values.names_in(value), item)
+        return self._names(path, lambda: templates.names_in(value), item)
 
     def _names(self, path: tuple[Key, ...], find: Callable[[], frozenset[str]], item: set[str]) -> frozenset[str]:
         try:
@@ -271,7 +271,7 @@ def _mismatch(option: Option, value: Any) -> str | None:
     if isinstance(value, list) and option.many:
         wrong = [each for each in value if isinstance(each, list | dict) or each is None]
         return "expected a list of words" if wrong or not value else None
-    if values.is_template(value):
+    if templates.is_template(value):
         return None
     if isinstance(value, list | dict) or value is None:
         return "expected a list of words" if option.many else "expected one value"

@@ -10,14 +10,14 @@ from dataclasses import asdict, dataclass, replace
 from itertools import chain, count
 from typing import Any
 
-from bdops.arguments import as_json, step_arguments
 from bdops.core.plan import Step, Target
 from bdops.core.playbook_step import PlaybookArguments, Wait
+from bdops.core.sanitize import sanitize
 from bdops.core.shell import quote
-from bdops.core.shown import sanitize
+from bdops.core.step_arguments import as_json, step_arguments
 from bdops.errors import ConfigError, UsageError
 from bdops.inventory.problems import spelling_hint
-from bdops.playbooks import values
+from bdops.playbooks import templates
 from bdops.playbooks.load import INVALID, parse_value
 from bdops.playbooks.model import ForEach, Operation, Parameter, Phase, Playbook, PlaybookStep
 
@@ -104,7 +104,7 @@ def ready(args: PlaybookArguments, results: Mapping[str, Any]) -> PlaybookArgume
     """
     context = {**args.context, RESULTS: results}
     try:
-        if args.when is not None and not values.holds(args.when, context):
+        if args.when is not None and not templates.holds(args.when, context):
             return None
         return replace(_filled(args, args.left, context), when=None, left=())
     except ValueError as e:
@@ -128,7 +128,7 @@ def first_questions(steps: Iterable[Step]) -> list[str]:
 
 def _filled(args: PlaybookArguments, fields: Iterable[str], context: Mapping[str, Any]) -> PlaybookArguments:
     """With the templates in these fields filled in."""
-    found = {name: values.render(_templates(args, name), context) for name in fields}
+    found = {name: templates.render(_templates(args, name), context) for name in fields}
     if wait := found.get("wait"):
         found["wait"] = Wait(**{**wait, "selector": _text(wait["selector"]), "codes": tuple(map(str, wait["codes"]))})
     # What is one expression alone has that one's type, such as a number.
@@ -166,16 +166,16 @@ def _items(step: PlaybookStep, context: Mapping[str, Any], around: Surroundings)
 
     One None without a for_each, and where the condition says no without an item.
     """
-    if step.for_each is None or (_decided(step.when, {"item"}) and not values.holds(step.when or "", context)):
+    if step.for_each is None or (_decided(step.when, {"item"}) and not templates.holds(step.when or "", context)):
         return (None,)
     items = _all_items(step.for_each, context, around)
     if not _decided(step.when, set()):
         return items
-    return [item for item in items if values.holds(step.when or "", {**context, "item": item})]
+    return [item for item in items if templates.holds(step.when or "", {**context, "item": item})]
 
 
 def _all_items(each: ForEach, context: Mapping[str, Any], around: Surroundings) -> Sequence[Any]:
-    value = values.render(each.value, context)
+    value = templates.render(each.value, context)
     if each.over == "hosts":
         return around.hosts(str(value))
     if each.over == "instances":
@@ -187,7 +187,7 @@ def _all_items(each: ForEach, context: Mapping[str, Any], around: Surroundings) 
 
 def _decided(condition: str | None, without: set[str]) -> bool:
     """Whether there is a condition that can be told now, without these names."""
-    return condition is not None and not values.names_in_condition(condition) & ({RESULTS} | without)
+    return condition is not None and not templates.names_in_condition(condition) & ({RESULTS} | without)
 
 
 def _target(
@@ -198,7 +198,7 @@ def _target(
     key = None if item is None else str(item.get("name", item) if isinstance(item, Mapping) else item)
     when, skipped = step.when, False
     if _decided(step.when, set()):
-        when, skipped = None, not values.holds(step.when or "", context)
+        when, skipped = None, not templates.holds(step.when or "", context)
     args = PlaybookArguments(
         do=step.do,
         reads=operation is not None and operation.kind == "reads",
@@ -219,15 +219,15 @@ def _target(
     name = step.name
     if not skipped:
         # What is filled in now is not filled in again: a parameter's value is no template.
-        left = tuple(f for f in _FILLED if RESULTS in values.names_in(_templates(args, f)))
+        left = tuple(f for f in _FILLED if RESULTS in templates.names_in(_templates(args, f)))
         late = step.late
         if left or when is not None:
             late = late or "it depends on what earlier steps find"
         elif phase:
             late = late or "it depends on how the steps before it went"
         args = replace(_filled(args, set(_FILLED) - set(left), context), left=left, late=late)
-        if RESULTS not in values.names_in(name):
-            name = str(values.render(name, context))
+        if RESULTS not in templates.names_in(name):
+            name = str(templates.render(name, context))
     return Target(
         name=readable(" ".join(name.split())[:80] + (f" ({key})" if key else "")),
         acts=(SKIP if skipped else step.kind,),

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from bdops.core.said import field_docstrings
-from bdops.playbooks import edge
-from bdops.playbooks.edge import PlaybookDoc, StepDoc
+from bdops.core.field_docs import field_docstrings
+from bdops.playbooks import file_format
+from bdops.playbooks.file_format import PlaybookDoc, StepDoc
 from bdops.playbooks.model import Operation, Option
 
 _TEMPLATE = {"type": "string", "pattern": r"\{\{"}
@@ -18,7 +18,7 @@ def playbook_schema(operations: Mapping[str, Operation]) -> dict[str, Any]:
     """The schema of a playbook; `with` is that of the step's operation."""
     schema = PlaybookDoc.model_json_schema(ref_template="#/$defs/{model}")
     for name, definition in ((PlaybookDoc.__name__, schema), *schema["$defs"].items()):
-        for field, text in field_docstrings(getattr(edge, name)).items():
+        for field, text in field_docstrings(getattr(file_format, name)).items():
             # A field whose key is a word of Python has an underscore: `with_`.
             definition["properties"][field.rstrip("_")]["description"] = text
     step = schema["$defs"][StepDoc.__name__]

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from bdops.core.shown import sanitize
+from bdops.core.sanitize import sanitize
 from bdops.core.units import format_duration, format_size
 
 BAR_WIDTH = 16

@@ -9,16 +9,16 @@ from dataclasses import replace
 from itertools import groupby
 from typing import TextIO
 
-from bdops.core.checks import CheckResult, Finding, Severity, worst
-from bdops.core.conclusion import Survey
+from bdops.checks.engine import CheckResult, Finding, Severity, worst
+from bdops.checks.survey import Survey
 from bdops.core.redaction import Verbatim
+from bdops.core.sanitize import sanitize, sanitize_all
 from bdops.core.shell import quote
-from bdops.core.shown import sanitize, sanitize_all
 from bdops.core.units import format_list, plural
 from bdops.render.cells import folded_names
 from bdops.render.envelope import envelope, write_envelope
-from bdops.render.page import DIM, GREEN, MAGENTA, RED, YELLOW, TextWriter
 from bdops.render.summary import cause_words, summary_line
+from bdops.render.text import DIM, GREEN, MAGENTA, RED, YELLOW, TextWriter
 from bdops.render.values import plain
 
 SHOWN_LINES = 8

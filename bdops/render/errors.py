@@ -11,15 +11,15 @@ def show_traceback(error: BaseException) -> None:
     """Print the traceback of a bug. Users paste it into reports, so it is redacted like all other output."""
     from traceback import format_exception
 
-    from bdops.core.shown import sanitize
+    from bdops.core.sanitize import sanitize
 
     sys.stderr.write(sanitize("".join(format_exception(error)), lines=True))
 
 
 def show_error(error: BdopsError, output: str, command: str) -> None:
     """Print one error, or each of several: what, where, and the next command."""
-    from bdops.core.shown import sanitize
-    from bdops.render.page import TextWriter
+    from bdops.core.sanitize import sanitize
+    from bdops.render.text import TextWriter
 
     errors = error.errors if isinstance(error, ConfigErrors) else [error]
     page = TextWriter(sys.stderr)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import islice
 
-from bdops.core.result import Report
+from bdops.core.report import Report
 from bdops.core.review import SavedReport, SavedTable
 from bdops.render.report import format_cell
 from bdops.render.values import plain

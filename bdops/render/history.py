@@ -8,16 +8,16 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any, TextIO
 
-from bdops.core.changes import Change, Episode, Flap
-from bdops.core.conclusion import Survey
-from bdops.core.past import HistorySummary
-from bdops.core.shown import sanitize_all
-from bdops.core.trend import Forecast
+from bdops.checks.survey import Survey
+from bdops.core.sanitize import sanitize_all
 from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.diagnosis.changes import Change, Episode, Flap
+from bdops.diagnosis.history_summary import HistorySummary
+from bdops.diagnosis.trends import Forecast
 from bdops.render.checks import SHOWN_LINES, painted
 from bdops.render.envelope import envelope, write_envelope
-from bdops.render.page import TextWriter
 from bdops.render.summary import summary_line
+from bdops.render.text import TextWriter
 from bdops.render.values import plain
 
 

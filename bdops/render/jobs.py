@@ -14,11 +14,11 @@ from typing import Any, TextIO
 from bdops.core.gate import Reason, describe
 from bdops.core.loss import describe_amount
 from bdops.core.plan import Plan, Step
-from bdops.core.result import Column, Report, Table
-from bdops.core.shown import sanitize
+from bdops.core.report import Column, Report, Table
+from bdops.core.sanitize import sanitize
 from bdops.core.units import format_duration, plural
-from bdops.render.page import TextWriter
 from bdops.render.status import get_status_line, progress_text
+from bdops.render.text import TextWriter
 
 MAX_VALUE = 160
 """Characters of a setting that are shown in a line of progress."""

@@ -7,9 +7,12 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import chain, islice, pairwise, repeat, takewhile
 
-from bdops.core.java_traces import parse_trace
-from bdops.core.log_entries import FATAL, Entry, bare_error, longest_pause, parse_time
-from bdops.core.log_messages import (
+from bdops.core.report import Column, Report, Table
+from bdops.core.shell import command
+from bdops.core.units import format_duration, plural
+from bdops.errors import UsageError
+from bdops.logs.entries import FATAL, Entry, bare_error, longest_pause, parse_time
+from bdops.logs.matcher import (
     LAST_WORDS,
     NOT_THE_CAUSE,
     UNKNOWN,
@@ -28,14 +31,11 @@ from bdops.core.log_messages import (
     resolve_wrapped_error,
     split_runs,
 )
-from bdops.core.log_search import Tail, blocks
-from bdops.core.log_text import plain, searchable, shorten_line
-from bdops.core.native_stacks import AGAIN, FIRST_FRAME, describe_no_stall, parse_native_threads
-from bdops.core.result import Column, Report, Table
-from bdops.core.shell import command
-from bdops.core.thread_dumps import STATE, Thread, find_thread_problems, most_frequent, parse_threads, without_margin
-from bdops.core.units import format_duration, plural
-from bdops.errors import UsageError
+from bdops.logs.native_stacks import AGAIN, FIRST_FRAME, describe_no_stall, parse_native_threads
+from bdops.logs.search import Tail, blocks
+from bdops.logs.stack_traces import parse_trace
+from bdops.logs.text import plain, searchable, shorten_line
+from bdops.logs.thread_dumps import STATE, Thread, find_thread_problems, most_frequent, parse_threads, without_margin
 
 _THRIFT_MESSAGE = re.compile(r"""\berrorMessage=u?(['"])((?:\\.|(?!\1)[^\\])+)""")
 """In a status as Python prints it. The server's whole stack is in the same line."""

@@ -5,8 +5,8 @@ The format is the Monitoring Plugins Development Guidelines': `text | 'label'=va
 
 from __future__ import annotations
 
-from bdops.core.checks import LowIsBad, Metric, Severity
-from bdops.core.conclusion import Survey
+from bdops.checks.engine import LowIsBad, Metric, Severity
+from bdops.checks.survey import Survey
 
 _UNITS = {"": "", "%": "%", "s": "s", "ms": "ms", "bytes": "B"}
 

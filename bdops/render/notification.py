@@ -6,10 +6,10 @@ import io
 import logging
 import platform
 
-from bdops.core.conclusion import Survey
+from bdops.checks.survey import Survey
 from bdops.core.extras import install_hint
-from bdops.core.past import HistorySummary
 from bdops.core.redaction import redact
+from bdops.diagnosis.history_summary import HistorySummary
 from bdops.errors import ConfigError, OperationFailed
 from bdops.render.checks import show_survey
 from bdops.render.history import show_past

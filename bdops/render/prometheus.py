@@ -7,10 +7,10 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from bdops.core.checks import Severity
-from bdops.core.conclusion import Survey
+from bdops.checks.engine import Severity
+from bdops.checks.survey import Survey
 from bdops.core.redaction import Verbatim, redact
-from bdops.core.result import Series
+from bdops.core.report import Series
 from bdops.errors import OperationFailed
 
 if TYPE_CHECKING:

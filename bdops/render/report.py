@@ -8,13 +8,13 @@ from datetime import UTC, datetime
 from typing import Any, TextIO
 
 from bdops.core.redaction import redact_data
-from bdops.core.result import Column, Report, Table
-from bdops.core.shown import sanitize
+from bdops.core.report import Column, Report, Table
+from bdops.core.sanitize import sanitize
 from bdops.errors import UsageError
 from bdops.render.cells import format_cell
 from bdops.render.envelope import envelope, write_envelope
-from bdops.render.page import TextWriter
 from bdops.render.table import spaced, write_table
+from bdops.render.text import TextWriter
 
 __all__ = ["format_cell", "show_report"]
 

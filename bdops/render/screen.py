@@ -18,7 +18,7 @@ from textual.binding import Binding, BindingType
 from textual.widget import Widget
 from textual.widgets import DataTable, RichLog, Static
 
-from bdops.core.why import Causation
+from bdops.diagnosis.causes import Causation
 from bdops.errors import BdopsError, Terminated
 from bdops.render import screen_texts as texts
 from bdops.render.screen_pages import (

@@ -12,12 +12,12 @@ from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Any, Literal
 
-from bdops.core.checks import CheckResult, Finding, Severity, worst
-from bdops.core.listing import Listing, Values
-from bdops.core.result import Table
+from bdops.checks.engine import CheckResult, Finding, Severity, worst
+from bdops.core.report import Table
 from bdops.core.shell import quote
-from bdops.core.why import Causation, CauseGraph, Explanation, find_problems
+from bdops.diagnosis.causes import Causation, CauseGraph, Explanation, find_problems
 from bdops.errors import BdopsError
+from bdops.plugin.listing import Listing, Values
 from bdops.render.cells import format_cell
 from bdops.render.watch import View
 

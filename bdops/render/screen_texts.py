@@ -7,8 +7,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from rich.cells import cell_len
 from rich.text import Text
 
-from bdops.core.checks import Severity
-from bdops.core.shown import sanitize
+from bdops.checks.engine import Severity
+from bdops.core.sanitize import sanitize
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError
 from bdops.render.screen_pages import MAX_ROWS, Page, Place, Row, log_of

@@ -12,9 +12,9 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from typing import Any, TextIO, cast
 
-from bdops.core.shown import sanitize
+from bdops.core.sanitize import sanitize
 from bdops.core.units import format_duration
-from bdops.render.page import USUAL_COLUMNS, display_width, terminal_columns
+from bdops.render.text import USUAL_COLUMNS, display_width, terminal_columns
 
 TICK_S = 0.2
 """The line is first drawn after this time, so a quick command shows none."""

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections import Counter
 
-from bdops.core.cause import Cause
-from bdops.core.checks import Severity
-from bdops.core.conclusion import Survey
+from bdops.checks.common_cause import Cause
+from bdops.checks.engine import Severity
+from bdops.checks.survey import Survey
 from bdops.core.units import plural
 
 

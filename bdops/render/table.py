@@ -10,10 +10,10 @@ from itertools import chain, groupby, islice, zip_longest
 from typing import Any
 
 from bdops.core.redaction import Verbatim, redact_data
-from bdops.core.result import Column, Table
-from bdops.core.shown import sanitize
+from bdops.core.report import Column, Table
+from bdops.core.sanitize import sanitize
 from bdops.render.cells import folded_names, format_cell
-from bdops.render.page import BOLD, DIM, GREEN, RED, YELLOW, TextWriter, display_width, wrapped
+from bdops.render.text import BOLD, DIM, GREEN, RED, YELLOW, TextWriter, display_width, wrapped
 
 STREAM_AFTER_ROWS = 500
 """A table is laid out by its first rows; those that follow are printed as they come, at the same widths."""

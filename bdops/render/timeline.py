@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from dataclasses import asdict
 from itertools import groupby
 
-from bdops.core.result import Column, Report, Table
-from bdops.core.shown import sanitize_all
-from bdops.core.timeline import Timeline, TimelineEvent
+from bdops.core.report import Column, Report, Table
+from bdops.core.sanitize import sanitize_all
 from bdops.core.units import format_duration, format_list, plural
+from bdops.diagnosis.timeline import Timeline, TimelineEvent
 
 SHOWN_OBJECTS = 4
 LONGEST_VALUE = 200

@@ -7,10 +7,10 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any, TextIO
 
-from bdops.core.changes import Change
-from bdops.core.component import Component
-from bdops.core.conclusion import Survey
-from bdops.core.shown import sanitize_all
+from bdops.checks.survey import Survey
+from bdops.core.sanitize import sanitize_all
+from bdops.diagnosis.changes import Change
+from bdops.plugin.component import Component
 from bdops.render.summary import summary_line
 
 

@@ -6,15 +6,15 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, TextIO
 
-from bdops.core.checks import WORTH_A_LOOK, CheckResult, Severity, worst
-from bdops.core.log_evidence import LogEvidence
-from bdops.core.result import Report
+from bdops.checks.engine import WORTH_A_LOOK, CheckResult, Severity, worst
+from bdops.core.report import Report
+from bdops.core.sanitize import sanitize, sanitize_all
 from bdops.core.shell import command
-from bdops.core.shown import sanitize, sanitize_all
 from bdops.core.units import format_duration, format_list, plural
-from bdops.core.why import Explanation
+from bdops.diagnosis.causes import Explanation
+from bdops.logs.evidence import LogEvidence
 from bdops.render.checks import painted
-from bdops.render.page import TextWriter
+from bdops.render.text import TextWriter
 
 SHOWN_OBJECTS = 5
 SHOWN_LOGGED = 5

@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 from pathlib import Path
 
-from bdops.files import PARTIAL, PRIVATE, RANDOM_BYTES, partial_file_target
+from bdops.storage.atomic import PARTIAL, PRIVATE, RANDOM_BYTES, partial_file_target
 
 HEAD_BYTES = 1 << 20
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 import time
 from collections.abc import Collection, Iterable, Sequence
 
-from bdops.core.actor import ActionContext
 from bdops.errors import BdopsError, OperationFailed, Refused
+from bdops.plugin.driver import ActionContext
 from bdops.snapshots.arguments import DeleteArgs
-from bdops.snapshots.census import Drop
 from bdops.snapshots.holds import drops_of, reason_of
+from bdops.snapshots.loss_detection import Drop
 from bdops.snapshots.record import SOME_OF, Reliance, Repository, SnapshotRecord, oldest_first
 from bdops.snapshots.targets import require_unneeded
 

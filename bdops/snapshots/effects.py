@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from bdops.arguments import step_arguments
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
+from bdops.core.step_arguments import step_arguments
 from bdops.snapshots.arguments import DeleteArgs
 from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, MARK, RESTORE_TEST
 

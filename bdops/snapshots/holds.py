@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 from bdops.errors import BdopsError
-from bdops.snapshots.census import EVERY_LOSS, Drop, Measurements, drops
+from bdops.snapshots.loss_detection import EVERY_LOSS, Drop, Measurements, drops
 from bdops.snapshots.record import BEFORE_RESTORE, Repository, SnapshotRecord, oldest_first
 
 BEFORE_LOSS = "the last snapshot before a loss"

@@ -12,9 +12,9 @@ from bdops.core.plan import Target
 from bdops.errors import BdopsError, UsageError
 from bdops.snapshots import holds
 from bdops.snapshots.arguments import CreateArgs
-from bdops.snapshots.census import Drop, Measurements
 from bdops.snapshots.confirmation import GONE, problem_of, reliances, replacements, require_confirmed
-from bdops.snapshots.file_vault import FileRepository
+from bdops.snapshots.file_repository import FileRepository
+from bdops.snapshots.loss_detection import Drop, Measurements
 from bdops.snapshots.record import Repository, SnapshotRecord, corrected_times, for_retention, oldest_first
 from bdops.snapshots.retention import DELETED, Fate, Keep, decide, either, oldest_alone
 from bdops.snapshots.targets import (

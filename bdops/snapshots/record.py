@@ -12,9 +12,9 @@ from datetime import datetime, timedelta
 from itertools import pairwise
 from typing import Any, Literal, Protocol
 
-from bdops.core.actor import DONE, Action, ActionContext, Progress, pending
 from bdops.core.plan import Step, Target
-from bdops.snapshots.census import Measurements
+from bdops.plugin.driver import DONE, Action, ActionContext, Progress, pending
+from bdops.snapshots.loss_detection import Measurements
 from bdops.snapshots.retention import Candidate
 
 Status = Literal["complete", "partial", "failed", "running", "unknown"]

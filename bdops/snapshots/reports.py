@@ -7,10 +7,10 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from bdops.core.result import Column, Report, Table
+from bdops.core.report import Column, Report, Table
 from bdops.core.units import format_duration, plural
 from bdops.errors import BdopsError, ConfigError
-from bdops.snapshots.folder import SnapshotDirectory
+from bdops.snapshots.directory import SnapshotDirectory
 from bdops.snapshots.planning import PrunePlan
 from bdops.snapshots.record import SnapshotRecord, newest_tested, newest_trusted, oldest_first
 from bdops.snapshots.retention import DELETED

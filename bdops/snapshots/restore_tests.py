@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from bdops.arguments import step_arguments
-from bdops.core.actor import Action, ActionContext
 from bdops.core.plan import Step
 from bdops.core.redaction import redact
+from bdops.core.step_arguments import step_arguments
 from bdops.errors import BdopsError, FailedCleanly, OperationFailed
+from bdops.plugin.driver import Action, ActionContext
 from bdops.snapshots.arguments import RestoreTestArgs
 from bdops.snapshots.confirmation import UNCONFIRMED
 from bdops.snapshots.record import LIMITS, SnapshotRecord, covers_failure, oldest_first

@@ -6,12 +6,12 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 from types import MappingProxyType
 
-from bdops.arguments import as_json
 from bdops.core.plan import Target
+from bdops.core.step_arguments import as_json
 from bdops.core.units import format_list
 from bdops.errors import OperationFailed, Refused, UsageError
 from bdops.snapshots.arguments import DatedArgs, DeleteArgs, MarkArgs, SnapshotArgs
-from bdops.snapshots.census import short_digest
+from bdops.snapshots.loss_detection import short_digest
 from bdops.snapshots.record import (
     CLEAN_UP,
     COMPARE,

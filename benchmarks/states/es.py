@@ -13,7 +13,7 @@ from functools import partial
 from random import Random
 from typing import Any
 
-from bdops.components.es.rebalance.moves import ShardMove
+from bdops.components.es.operations.rebalance.moves import ShardMove
 from bdops.components.es.state import (
     ClusterSettings,
     Coordination,
@@ -32,7 +32,7 @@ from bdops.components.es.state import (
     Unassigned,
 )
 from benchmarks.states import NOW, scaled
-from tests.es_clusters import DEFAULTS, after, cluster
+from tests.support.es.clusters import DEFAULTS, after, cluster
 
 SHAPES = (
     *("usual", "random", "skew", "new-nodes", "mixed-disks", "many-small", "one-huge", "many-racks"),

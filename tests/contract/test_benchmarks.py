@@ -9,12 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.checks import run_checks
-from bdops.net.http import Http
+from bdops.checks.engine import run_checks
 from bdops.registry import component
+from bdops.transport.http import Http
 from benchmarks import growth, states
 from benchmarks.check_cost import counting_traffic
-from tests.servers import http, serving
+from tests.support.servers import http, serving
 
 ROOT = Path(__file__).parents[2]
 TINY = 0.02

@@ -12,15 +12,15 @@ import pytest
 
 from bdops.__main__ import run
 from bdops.cli.session import Session
+from bdops.collect.state_file import load_state, save_state
 from bdops.commands.root import root_command
 from bdops.core.model import SecretRef
-from bdops.hosts.secrets import reveal
-from bdops.readings.state_file import load_state, save_state
 from bdops.registry import COMPONENTS, component
 from bdops.render.notification import send
-from tests.canaries import CANARY
+from bdops.transport.secrets import reveal
 from tests.contract.test_odd_names import states
-from tests.servers import serving
+from tests.support.canaries import CANARY
+from tests.support.servers import serving
 
 SETTINGS = {"settings", "conf", "persistent", "transient"}
 ERRORS = {"error", "diagnostics", "message", "reason", "sql"}

@@ -14,17 +14,17 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.survey import Survey
 from bdops.cli.check_history import parse_since
-from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.conclusion import Survey
+from bdops.collect.state_file import load_state
+from bdops.collect.survey import check_states
 from bdops.errors import UsageError
 from bdops.history.store import History
-from bdops.readings.state_file import load_state
-from bdops.readings.survey import check_states
 from bdops.registry import component
-from tests.contract.cli import Ran, bdops
+from tests.support.cli import Ran, bdops
 
-STATE = Path(__file__).parents[1] / "unit/kafka/data/disk_nearly_full.json"
+STATE = Path(__file__).parents[1] / "unit/components/kafka/data/disk_nearly_full.json"
 TAKEN = datetime(2026, 11, 23, 12, tzinfo=UTC)
 INVENTORY = """\
 version: 1

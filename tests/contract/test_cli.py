@@ -13,7 +13,7 @@ import pytest
 import typer
 
 from bdops.commands.root import COMMANDS, app_of
-from tests.contract.cli import bdops, environment
+from tests.support.cli import bdops, environment
 
 INVENTORY = """\
 version: 1

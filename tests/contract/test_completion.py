@@ -11,8 +11,8 @@ from pathlib import Path
 import pexpect
 import pytest
 
-from tests import needs
-from tests.contract.cli import bdops
+from tests.support import requirements
+from tests.support.cli import bdops
 
 ROOT = Path(__file__).parents[2]
 LIGHT = "import dataclasses, json, pathlib, re, subprocess"
@@ -76,7 +76,7 @@ SHELLS = {
 @pytest.fixture(scope="module", params=SHELLS)
 def shell(request: pytest.FixtureRequest, home: Path):
     """A shell on a terminal, the script of completions/ loaded."""
-    program = needs.program(request.param)
+    program = requirements.program(request.param)
     argv, load = SHELLS[request.param]
     env = environment(home)
     if request.param == "fish":

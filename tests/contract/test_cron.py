@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from bdops.core.crontab import blocks
-from tests import needs
-from tests.contract.cli import bdops
+from tests.support import requirements
+from tests.support.cli import bdops
 
 INVENTORY = """\
 version: 1
@@ -64,8 +64,8 @@ step damaged; echo '# BEGIN bdops check' | crontab -; bdops cron install -i "$IN
 
 
 def test_the_life_of_two_blocks_in_a_real_crontab(tmp_path: Path, inventory: str) -> None:
-    needs.root("a folder of crontabs of its own")
-    needs.program("crontab")
+    requirements.root("a folder of crontabs of its own")
+    requirements.program("crontab")
     (tmp_path / "others").write_bytes(OTHERS)
     clean = {k: v for k, v in os.environ.items() if not k.startswith(("BDOPS_", "XDG_"))}
     env = {

@@ -6,10 +6,10 @@ import pytest
 
 from bdops.core.loss import Destroys, NoLoss
 from bdops.core.plan import SERVICE_ACTIONS, Step
-from bdops.hosts.ssh import SshPool
 from bdops.inventory.load import load_inventory
 from bdops.jobs.playbook import PlaybookDriver
 from bdops.registry import COMPONENTS, READ_ONLY, component, settings
+from bdops.transport.ssh.pool import SshPool
 
 SYSTEMS = [name for name in COMPONENTS if name not in READ_ONLY]
 INVENTORY = """\

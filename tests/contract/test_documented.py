@@ -18,9 +18,9 @@ from pydantic import BaseModel
 import bdops
 from bdops.commands.operations import operations
 from bdops.commands.root import COMMANDS, root_command
-from bdops.inventory import edge
-from bdops.inventory.edge import FileDoc
-from bdops.playbooks.edge import PlaybookDoc
+from bdops.inventory import documents
+from bdops.inventory.documents import FileDoc
+from bdops.playbooks.file_format import PlaybookDoc
 from bdops.playbooks.schema import playbook_schema
 from bdops.registry import COMPONENTS, component, settings
 
@@ -120,7 +120,7 @@ def keys(kind: Any, seen: set[type]) -> Iterator[str]:
             for name, found in one.model_fields.items():
                 yield found.alias or name
                 yield from keys(found.annotation, seen)
-        elif dataclasses.is_dataclass(one) and one is not edge.Amount:
+        elif dataclasses.is_dataclass(one) and one is not documents.Amount:
             for name, hint in typing.get_type_hints(one).items():
                 if name in {f.name for f in dataclasses.fields(one)}:
                     yield name

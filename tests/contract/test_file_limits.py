@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.contract.cli import bdops, environment
+from tests.support.cli import bdops, environment
 
 ROOT = Path(__file__).parents[2]
 STATE = str(ROOT / "tests/field/data/kafka-lag-of-one-marker.json")

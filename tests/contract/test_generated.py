@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 import bdops
+from bdops.checks.pages import read_sections
 from bdops.errors import ExitCode
-from bdops.readings.check_texts import read_sections
 from bdops.registry import COMPONENTS, component
 
 ROOT = Path(__file__).parents[2]

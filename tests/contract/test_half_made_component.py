@@ -11,7 +11,7 @@ import pytest
 
 from bdops.core.gate import Budget, GateFacts, describe, evaluate
 from bdops.registry import COMPONENTS, settings
-from tests.contract.cli import environment
+from tests.support.cli import environment
 
 ROOT = Path(__file__).parents[2]
 INVENTORY = """
@@ -38,7 +38,8 @@ def run(beacon: Path, *words: str) -> subprocess.CompletedProcess[str]:
 
 
 def test_the_texts_of_checks_need_no_title(beacon: Path) -> None:
-    (beacon / "checks.md").write_text("## BEACON_DARK\n\nIt is dark.\n\nWhat to do: Light it.\n")
+    (beacon / "data").mkdir(exist_ok=True)
+    (beacon / "data/checks.md").write_text("## BEACON_DARK\n\nIt is dark.\n\nWhat to do: Light it.\n")
     done = run(beacon, "check")
     assert done.returncode == 2, done.stderr
     assert "Light it" in done.stdout

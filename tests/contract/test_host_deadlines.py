@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from bdops.core.model import Host
-from tests.contract.cli import Ran, bdops
-from tests.sshd import running_sshd
+from tests.support.cli import Ran, bdops
+from tests.support.sshd import running_sshd
 
 
 @pytest.fixture

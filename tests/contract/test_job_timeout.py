@@ -12,13 +12,13 @@ from typing import Any
 import pytest
 
 from bdops.__main__ import run
-from bdops.components.es.actor import EsActor
+from bdops.components.es.operations.driver import EsActor
 from bdops.core.timeouts import request_timeout, using_timeout
 from bdops.core.units import parse_duration
 from bdops.errors import ExitCode, Unreachable
-from tests.contract.cli import bdops
-from tests.servers import serving
-from tests.unit.jobs.simulation import Seen, SimActor, World, carry_out, plan_of, simulated_services
+from tests.support.cli import bdops
+from tests.support.job_simulation import Seen, SimActor, World, carry_out, plan_of, simulated_services
+from tests.support.servers import serving
 
 PORTS = {"es": ("port",), "zk": ("client_port", "admin_port")}
 

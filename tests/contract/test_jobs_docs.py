@@ -7,7 +7,7 @@ from dataclasses import fields
 from pathlib import Path
 
 import bdops
-from bdops.core.actor import RestartRules
+from bdops.plugin.driver import RestartRules
 
 ROOT = Path(__file__).parents[2]
 SOURCE = Path(bdops.__file__).parent

@@ -7,7 +7,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from tests.contract.cli import environment
+from tests.support.cli import environment
 
 ROOT = Path(__file__).parents[2]
 IMPORT_ALL = """

@@ -5,7 +5,7 @@ from __future__ import annotations
 import gzip
 from pathlib import Path
 
-from tests.contract.cli import bdops
+from tests.support.cli import bdops
 
 FAILED_SHARD = Path(__file__).parents[1] / "field/data/es-log-hides-cause.log"
 

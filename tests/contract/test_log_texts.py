@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 import bdops.components
-from bdops.readings.log_texts import load_rules
+from bdops.logs.loader import load_rules
 from bdops.registry import component
 from tests.contract.test_shown_commands import complaint
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bdops.commands.root import COMMANDS
-from tests import needs
+from tests.support import requirements
 
 MAN = Path(__file__).parents[2] / "man"
 PAGES = sorted(MAN.glob("*.1"))
@@ -27,7 +27,7 @@ def test_a_page_has_a_name_that_whatis_finds(page: Path) -> None:
 @pytest.mark.parametrize("page", PAGES, ids=lambda p: p.name)
 def test_groff_has_nothing_to_say(page: Path) -> None:
     done = subprocess.run(
-        [needs.program("groff"), "-man", "-ww", "-Tutf8", str(page)], capture_output=True, text=True, timeout=30
+        [requirements.program("groff"), "-man", "-ww", "-Tutf8", str(page)], capture_output=True, text=True, timeout=30
     )
     assert (done.returncode, done.stderr) == (0, "")
     assert "\\-" not in done.stdout

@@ -16,17 +16,17 @@ import pytest
 import yaml
 from prometheus_client.parser import text_string_to_metric_families
 
-from bdops.core.checks import CheckResult, Metric, Severity
-from bdops.core.conclusion import summarize_results
+from bdops.checks.engine import CheckResult, Metric, Severity
+from bdops.checks.survey import summarize_results
 from bdops.registry import COMPONENTS, component
 from bdops.render.prometheus import prometheus_text
-from tests.contract.cli import bdops
+from tests.support.cli import bdops
 
 MONITORING = Path(__file__).parents[2] / "monitoring"
 RULES = yaml.safe_load((MONITORING / "prometheus-rules.yaml").read_text())["groups"][0]["rules"]
 DASHBOARD = json.loads((MONITORING / "grafana-dashboard.json").read_text())
 CODES = {check.code for name in (*COMPONENTS, "host") for check in component(name).checks}
-STATE = Path(__file__).parents[1] / "unit/kafka/data/disk_nearly_full.json"
+STATE = Path(__file__).parents[1] / "unit/components/kafka/data/disk_nearly_full.json"
 OF_THE_SCRAPE = {"instance", "job"}
 
 

@@ -12,15 +12,15 @@ from typing import Any
 
 import pytest
 
-from bdops.core.checks import CheckResult, run_checks
+from bdops.checks.engine import CheckResult, run_checks
+from bdops.collect.state_file import parse_state, state_schema
 from bdops.core.redaction import redact, redact_data
 from bdops.core.shell import command
 from bdops.errors import ConfigError
-from bdops.readings.state_file import parse_state, state_schema
 from bdops.registry import COMPONENTS, component
 from bdops.render.values import plain
-from tests.canaries import ODD_NAME, suggested_commands, texts_of, unsafe_commands
-from tests.contract.cli import bdops
+from tests.support.canaries import ODD_NAME, suggested_commands, texts_of, unsafe_commands
+from tests.support.cli import bdops
 
 TESTS = Path(__file__).parents[1]
 NAME_KEYS = {

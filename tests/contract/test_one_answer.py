@@ -12,26 +12,26 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import lists as es_lists
-from bdops.components.es import restart as es_order
-from bdops.components.es.standing import Nodes
-from bdops.components.hdfs import lists as hdfs_lists
-from bdops.components.hdfs import restart as hdfs_order
-from bdops.components.hdfs.standing import HdfsView
-from bdops.components.kafka import lists as kafka_lists
-from bdops.components.kafka import restart as kafka_order
-from bdops.components.kafka.planner.files import layout_of
-from bdops.components.kafka.standing import KafkaView, Standing, short
-from bdops.components.kafka.volumes import copies_under_way, volumes_of
-from bdops.components.zk import restart as zk_order
-from bdops.core.checks import CheckResult, Severity
+from bdops.checks.engine import CheckResult, Severity
+from bdops.collect.state_file import load_state
+from bdops.components.es.facts.nodes import Nodes
+from bdops.components.es.operations import restart as es_order
+from bdops.components.es.views import tables as es_lists
+from bdops.components.hdfs.facts.status import HdfsView
+from bdops.components.hdfs.operations import restart as hdfs_order
+from bdops.components.hdfs.views import lists as hdfs_lists
+from bdops.components.kafka.facts.servers import KafkaView, Standing, short
+from bdops.components.kafka.facts.volumes import copies_under_way, volumes_of
+from bdops.components.kafka.operations import restart as kafka_order
+from bdops.components.kafka.operations.planner.files import layout_of
+from bdops.components.kafka.views import lists as kafka_lists
+from bdops.components.zk.operations import restart as zk_order
 from bdops.core.gate import Budget
-from bdops.core.result import Report
-from bdops.placement.room import room_under
-from bdops.readings.state_file import load_state
+from bdops.core.report import Report
+from bdops.placement.capacity import room_under
 from bdops.registry import component
-from tests.answers import checks_of
-from tests.unit.hdfs.test_states import CASES, DATA, changed, state_of
+from tests.support.answers import checks_of
+from tests.unit.components.hdfs.test_states import CASES, DATA, changed, state_of
 
 TESTS = Path(__file__).parents[1]
 

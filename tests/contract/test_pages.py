@@ -13,16 +13,16 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import CheckResult, Severity
 from bdops.cli.check_history import keep
-from bdops.cli.pages import write_check_page
+from bdops.cli.html_output import write_check_page
 from bdops.cli.session import Session
-from bdops.core.checks import CheckResult, Severity
-from bdops.core.component import Observation
+from bdops.plugin.component import Observation
 from bdops.render.html.checks import racks_of
-from tests import needs
-from tests.contract.cli import bdops
-from tests.contract.pages import NOW, SECRET, UNIT, plan_of, survey_of, write_pages
 from tests.contract.test_startup import loaded
+from tests.support import requirements
+from tests.support.cli import bdops
+from tests.support.pages import NOW, SECRET, UNIT, plan_of, survey_of, write_pages
 
 DOWN = str(UNIT / "kafka/data/two_brokers_down.json")
 PAGES = ("hostile-check", "large-check", "hostile-plan", "large-plan", "hostile-job", "why", "figures")
@@ -143,7 +143,7 @@ return {width: innerWidth, folded, wide: [...wide], faint: [...faint], dark: lig
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Any]:
-    program, driver = needs.program("chromium"), needs.program("chromedriver")
+    program, driver = requirements.program("chromium"), requirements.program("chromedriver")
     from selenium import webdriver
 
     options = webdriver.ChromeOptions()

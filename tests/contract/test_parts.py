@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 import bdops.components
-from bdops.readings.log_texts import load_subsystems
+from bdops.logs.loader import load_subsystems
 
 SYSTEMS = sorted(page.parent.name for page in Path(bdops.components.__path__[0]).glob("*/parts.yaml"))
 
@@ -25,5 +25,5 @@ def test_no_pattern_of_a_part_fits_every_error(system: str) -> None:
 
 def test_a_system_is_loaded_without_the_reading_of_errors() -> None:
     loads = "; ".join(f"import bdops.components.{system}.component" for system in SYSTEMS)
-    code = f"import sys; {loads}; sys.exit('yaml' in sys.modules or 'bdops.core.parts' in sys.modules)"
+    code = f"import sys; {loads}; sys.exit('yaml' in sys.modules or 'bdops.logs.subsystems' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0

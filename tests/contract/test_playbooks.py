@@ -15,10 +15,10 @@ from bdops.commands.operations import operations, words
 from bdops.errors import UsageError
 from bdops.playbooks.load import load_playbook
 from bdops.registry import COMPONENTS, component
-from bdops.shipped import shipped_playbooks
-from tests.contract.cli import bdops
+from bdops.storage.resources import shipped_playbooks
 from tests.contract.test_cli import INVENTORY
 from tests.contract.test_startup import FRAME, heavy, loaded, of_bdops
+from tests.support.cli import bdops
 
 ROOT = Path(__file__).parents[2]
 SHIPPED = sorted((ROOT / "playbooks").glob("*.yaml"))

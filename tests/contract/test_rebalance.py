@@ -11,8 +11,8 @@ import pytest
 import typer
 
 from bdops.components.kafka.commands.options import OPTIONS, takes
-from bdops.components.kafka.planner.request import Asked
-from tests.contract.cli import bdops
+from bdops.components.kafka.operations.planner.request import Asked
+from tests.support.cli import bdops
 
 STATE = {
     "component": "kafka-layout",

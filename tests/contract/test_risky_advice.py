@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bdops import components
-from bdops.readings.log_texts import load_rules
+from bdops.logs.loader import load_rules
 
 SYSTEMS = sorted(file.parent.name for file in Path(components.__file__).parent.glob("*/logs.yaml"))
 WARNINGS = {

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.shipped import shipped_pages
-from tests.contract.cli import bdops
+from bdops.storage.resources import shipped_pages
+from tests.support.cli import bdops
 from tools.release import release_notes
 
 ROOT = Path(__file__).parents[2]

@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 
 import bdops
-from bdops.cli.completing import TREE
-from tests.contract.captures import printed
+from bdops.cli.completion import TREE
+from tests.support.captures import printed
 
 SOURCE = Path(bdops.__file__).parent
 ROOT = SOURCE.parent

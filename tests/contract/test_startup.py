@@ -101,13 +101,16 @@ def test_a_saved_state_is_judged_without_a_client_for_http(component: str, tmp_p
 
 
 def test_elastics_client_is_for_changes_alone() -> None:
-    code = "import sys, bdops.components.es.read, bdops.components.es.actor; print('elasticsearch' in sys.modules)"
+    code = (
+        "import sys, bdops.components.es.collect.collector, bdops.components.es.operations.driver; "
+        "print('elasticsearch' in sys.modules)"
+    )
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60, check=True)
     assert done.stdout.strip() == "False"
 
 
 def test_a_saved_state_of_elasticsearch_is_judged_without_its_client() -> None:
-    state = Path(__file__).parents[1] / "unit/es/data/red.json"
+    state = Path(__file__).parents[1] / "unit/components/es/data/red.json"
     modules = loaded("es", "check", "--state", str(state))
     assert "bdops.components.es.checks" in modules
     assert "elastic_transport" not in modules
@@ -125,7 +128,7 @@ def test_a_component_that_the_inventory_does_not_have_is_not_loaded(argv: tuple[
 
 
 def test_a_saved_state_loads_its_own_component_alone() -> None:
-    modules = loaded("check", "--state", str(Path(__file__).parents[1] / "unit/es/data/red.json"))
+    modules = loaded("check", "--state", str(Path(__file__).parents[1] / "unit/components/es/data/red.json"))
     assert {name for name in COMPONENTS if f"bdops.components.{name}" in modules} == {"es"}
 
 

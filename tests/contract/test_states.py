@@ -8,12 +8,12 @@ from pathlib import Path
 import jsonschema
 import pytest
 
-from bdops.core.checks import Severity
-from bdops.core.checks import run_checks as run
+from bdops.checks.engine import Severity
+from bdops.checks.engine import run_checks as run
+from bdops.collect.state_file import load_state, save_state
 from bdops.errors import ConfigError
-from bdops.readings.state_file import load_state, save_state
 from bdops.registry import COMPONENTS, component
-from tests.contract.cli import bdops
+from tests.support.cli import bdops
 
 ROOT = Path(__file__).parents[2]
 ALL = [*COMPONENTS, "host"]

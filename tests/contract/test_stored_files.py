@@ -13,22 +13,22 @@ from typing import Any
 
 import pytest
 
-from bdops.components.kafka.history import read_history, write_history
-from bdops.components.kafka.planner.files import read_layout
-from bdops.components.kafka.planner.plan_file import read_plan
-from bdops.components.kafka.snapshots.vault import load_file
-from bdops.components.kafka.topics.file import wanted_topics
+from bdops.checks.engine import Severity
+from bdops.collect.state_file import load_state
+from bdops.components.kafka.collect.history import read_history, write_history
+from bdops.components.kafka.operations.planner.files import read_layout
+from bdops.components.kafka.operations.planner.plan_file import read_plan
+from bdops.components.kafka.operations.topics.file import wanted_topics
+from bdops.components.kafka.snapshots.repository import load_file
 from bdops.components.zk.snapshots.logical import check_export, read_export
-from bdops.core.checks import Severity
 from bdops.errors import ConfigError
 from bdops.history.store import History
 from bdops.inventory.load import load_inventory
 from bdops.jobs.journal import read_journal
 from bdops.jobs.saved import saved_plan
 from bdops.jobs.store import Job
-from bdops.readings.state_file import load_state
 from bdops.registry import COMPONENTS, component, settings
-from bdops.snapshots.folder import SnapshotDirectory
+from bdops.snapshots.directory import SnapshotDirectory
 
 RECORDED_AT = datetime(2026, 11, 23, 12, tzinfo=UTC)
 KAFKA_SNAPSHOT = "13fa7b03/kafka-snapshots/lab-20270109-200011"

@@ -14,15 +14,15 @@ import pexpect
 import pytest
 
 from bdops.cli.application import Reading
-from bdops.cli.completing import TREE, Names, complete, remember_inventory, remember_topics
-from bdops.cli.seen import KINDS
+from bdops.cli.completion import TREE, Names, complete, remember_inventory, remember_topics
+from bdops.cli.completion_cache import KINDS
 from bdops.commands.completion import FREE
 from bdops.commands.operations import operations
 from bdops.registry import COMPONENTS
-from tests.contract import captures
-from tests.contract.captures import STATES, printed, screen
-from tests.contract.cli import bdops, environment
 from tests.contract.test_documented import EVERY
+from tests.support import captures
+from tests.support.captures import STATES, printed, screen
+from tests.support.cli import bdops, environment
 
 COMMANDS = {path.removeprefix("bdops "): command for path, command in EVERY}
 OF_CHANGES = {"--yes", "--dry-run", "--reason", "--alone"}

@@ -19,7 +19,7 @@ import pytest
 from bdops.core.plan import Plan, Step, dump_plan
 from bdops.jobs.journal import Journal
 from bdops.jobs.store import Job
-from tests.contract.cli import bdops
+from tests.support.cli import bdops
 
 ROOT = Path(__file__).parents[2]
 
@@ -169,7 +169,7 @@ def test_programs_are_sent_to_check(home: Path) -> None:
 
 
 def test_keys_that_come_at_once_have_their_effect_in_order(home: Path) -> None:
-    child = watch(home, "--state", str(ROOT / "tests/unit/kafka/data/broker_down.json"))
+    child = watch(home, "--state", str(ROOT / "tests/unit/components/kafka/data/broker_down.json"))
     looks(child, lambda text: "prod/kafka" in text)
     child.send(":part\r/^ord\rjj\r")
     looks(child, lambda text: "partitions > orders-2" in text)

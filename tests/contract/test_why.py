@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from bdops.readings.state_file import save_state
-from tests.contract.cli import Ran, bdops
-from tests.unit.yarn.kit import HEALTHY
+from bdops.collect.state_file import save_state
+from tests.support.cli import Ran, bdops
+from tests.support.yarn.builders import HEALTHY
 
-KAFKA = Path(__file__).parents[1] / "unit/kafka/data/two_brokers_down.json"
+KAFKA = Path(__file__).parents[1] / "unit/components/kafka/data/two_brokers_down.json"
 
 
 @pytest.fixture

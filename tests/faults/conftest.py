@@ -8,11 +8,11 @@ import pytest
 
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control
 
 
 @pytest.fixture(autouse=True)
 def no_job_stays_open(lab: Lab, bdops: Bdops) -> Iterator[None]:
     """A job that a failed test leaves open would fail the next ones."""
     yield
-    jobs.abort_open(lab, bdops)
+    job_control.abort_open(lab, bdops)

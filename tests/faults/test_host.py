@@ -8,14 +8,14 @@ import pytest
 
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control
 
 COMPONENTS = ("zk", "kafka", "es", "hdfs")
 pytestmark = [pytest.mark.lab(*COMPONENTS), pytest.mark.timeout(900)]
 
 
 def spawns(lab: Lab) -> dict[str, int]:
-    return {name: n for component in COMPONENTS for name, n in jobs.spawns(lab, component).items()}
+    return {name: n for component in COMPONENTS for name, n in job_control.spawns(lab, component).items()}
 
 
 def on_host(lab: Lab, host: str) -> set[str]:
@@ -31,14 +31,14 @@ def test_everything_on_a_host_is_stopped_a_command_run_and_all_is_whole_again(
     command = ["sh", "-c", f"echo $$ >> {proof}; test $(wc -l < {proof}) = 2"]  # the first time it fails
     failing = bdops("host", "maintain", "node1", "--yes", "--", *command, timeout_s=800)
     assert failing.returncode == 7, failing.stderr
-    running = {name for c in COMPONENTS for name, pid in jobs.pids(lab, c).items() if pid is not None}
+    running = {name for c in COMPONENTS for name, pid in job_control.pids(lab, c).items() if pid is not None}
     assert running == set(before) - on_host(lab, "node1")
     done = bdops("jobs", "resume", timeout_s=800)
     assert done.returncode == 0, done.stderr
     assert len(proof.read_text().split()) == 2
     after = spawns(lab)
     assert {n for n in after if after[n] > before[n]} == on_host(lab, "node1")
-    steps = jobs.newest_plan(lab).steps
+    steps = job_control.newest_plan(lab).steps
     stops = [i for i, s in enumerate(steps) if "stop" in s.acts]
     gates = [i for i, s in enumerate(steps) if s.acts == ("gate",)]
     (run,) = [i for i, s in enumerate(steps) if s.acts == ("run",)]
@@ -46,8 +46,8 @@ def test_everything_on_a_host_is_stopped_a_command_run_and_all_is_whole_again(
     assert max(gates) < min(stops) <= max(stops) < run < min(starts)
     assert [steps[i].component for i in stops][-1] == "zk"
     assert steps[starts[0]].component == "zk"
-    assert not jobs.remains(lab)
-    assert not jobs.settings_left(bdops)
+    assert not job_control.remains(lab)
+    assert not job_control.settings_left(bdops)
 
 
 def test_a_host_that_one_component_cannot_spare_is_refused_whole(lab: Lab, bdops: Bdops) -> None:

@@ -16,13 +16,13 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.core.board import LeaseOwner
-from bdops.hosts.ssh import SshPool
 from bdops.jobs.journal import read_journal
 from bdops.jobs.lease import Lease, LeaseHeld, LeaseLost
 from bdops.lab.lab import Lab
+from bdops.plugin.job_marker import LeaseOwner
+from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control
 
 pytestmark = pytest.mark.lab("zk")
 
@@ -33,8 +33,8 @@ Eventually = Callable[..., Any]
 def nothing_is_left(lab: Lab, bdops: Bdops) -> Iterator[None]:
     """Every test ends with a whole ensemble, no open job, and nothing on the hosts."""
     yield
-    open_jobs = jobs.abort_open(lab, bdops)
-    assert not jobs.remains(lab)
+    open_jobs = job_control.abort_open(lab, bdops)
+    assert not job_control.remains(lab)
     assert not open_jobs
 
 
@@ -42,12 +42,12 @@ def running(
     lab: Lab, home: Path, eventually: Eventually, *argv: str, until: str = "act_announced"
 ) -> subprocess.Popen[str]:
     """bdops at work on a new job, which has come as far as an event."""
-    known = set(jobs.job_folders(lab))
-    process = jobs.started(lab, home, *argv)
+    known = set(job_control.job_folders(lab))
+    process = job_control.started(lab, home, *argv)
 
     def there() -> bool:
         assert process.poll() is None, process.communicate()
-        new = [f for f in jobs.job_folders(lab) if f not in known and (f / "journal.jsonl").exists()]
+        new = [f for f in job_control.job_folders(lab) if f not in known and (f / "journal.jsonl").exists()]
         return any(e["event"] == until for f in new for e in read_journal(f / "journal.jsonl"))
 
     eventually(there, 60)
@@ -64,7 +64,7 @@ def resume(bdops: Bdops, lab: Lab, before: dict[str, int]) -> None:
     """Resume the only open job; in the end every server has been restarted exactly once."""
     done = bdops("jobs", "resume", timeout_s=300)
     assert done.returncode == 0, done.stderr
-    after = jobs.spawns(lab, "zk")
+    after = job_control.spawns(lab, "zk")
     assert {n: after[n] - before[n] for n in after} == dict.fromkeys(after, 1)
 
 
@@ -73,14 +73,14 @@ def resume(bdops: Bdops, lab: Lab, before: dict[str, int]) -> None:
 def test_one_signal_finishes_the_step_and_pauses(
     number: int, lab: Lab, home: Path, bdops: Bdops, eventually: Eventually
 ) -> None:
-    before = jobs.spawns(lab, "zk")
+    before = job_control.spawns(lab, "zk")
     process = running(lab, home, eventually, "zk", "restart", "--yes")
     process.send_signal(number)
     code, stderr = finished(process)
     assert code == 7, stderr
     assert "bdops jobs resume" in stderr
-    assert len(jobs.events_of(lab, "step_done")) == 1
-    assert not jobs.remains(lab)
+    assert len(job_control.events_of(lab, "step_done")) == 1
+    assert not job_control.remains(lab)
     resume(bdops, lab, before)
 
 
@@ -90,10 +90,10 @@ def test_one_signal_finishes_the_step_and_pauses(
 def test_two_signals_leave_at_once_and_the_act_is_adopted(
     number: int, code: int, lab: Lab, home: Path, bdops: Bdops, eventually: Eventually
 ) -> None:
-    before = jobs.spawns(lab, "zk")
+    before = job_control.spawns(lab, "zk")
     process = running(lab, home, eventually, "zk", "restart", "--yes")
     process.send_signal(number)
-    eventually(lambda: process.poll() is None and jobs.signal_again(process, number), 10)
+    eventually(lambda: process.poll() is None and job_control.signal_again(process, number), 10)
     found, stderr = finished(process)
     assert found == code, stderr
     assert "bdops jobs resume" in stderr
@@ -143,9 +143,9 @@ def test_a_dead_owners_lease_is_taken_over_when_it_has_run_out_and_a_live_ones_i
 def test_the_ssh_connection_is_cut_while_a_server_restarts(
     lab: Lab, home: Path, bdops: Bdops, eventually: Eventually
 ) -> None:
-    before = jobs.spawns(lab, "zk")
+    before = job_control.spawns(lab, "zk")
     process = running(lab, home, eventually, "zk", "restart", "--yes")
-    cut = jobs.sshd_sessions_of(process.pid)
+    cut = job_control.sshd_sessions_of(process.pid)
     assert cut
     for pid in cut:
         os.kill(pid, signal.SIGKILL)
@@ -154,7 +154,7 @@ def test_the_ssh_connection_is_cut_while_a_server_restarts(
         resume(bdops, lab, before)
     else:
         assert code == 0, stderr
-        after = jobs.spawns(lab, "zk")
+        after = job_control.spawns(lab, "zk")
         assert {n: after[n] - before[n] for n in after} == dict.fromkeys(after, 1)
 
 
@@ -162,25 +162,25 @@ def test_the_ssh_connection_is_cut_while_a_server_restarts(
 def test_another_server_that_is_killed_pauses_the_job_and_is_named(
     lab: Lab, home: Path, bdops: Bdops, eventually: Eventually
 ) -> None:
-    before = jobs.spawns(lab, "zk")
+    before = job_control.spawns(lab, "zk")
     process = running(lab, home, eventually, "zk", "restart", "--yes")
-    first = jobs.events_of(lab, "step_started")[0]["instance"]
+    first = job_control.events_of(lab, "step_started")[0]["instance"]
     victim = next(n for n in ("node3", "node2", "node1") if not first.endswith(n))
     assert bdops("lab", "kill", f"zk/{victim}", "--name", lab.name).returncode == 0
     code, stderr = finished(process)
     assert code == 7, stderr
     assert victim in stderr
-    assert len(jobs.events_of(lab, "act_announced")) <= 2, "something more was taken down"
+    assert len(job_control.events_of(lab, "act_announced")) <= 2, "something more was taken down"
     assert bdops("lab", "up", "zk", "--name", lab.name).returncode == 0
     done = bdops("jobs", "resume", timeout_s=300)
     assert done.returncode == 0, done.stderr
-    after = jobs.spawns(lab, "zk")
+    after = job_control.spawns(lab, "zk")
     assert {n: after[n] - before[n] for n in after} == dict.fromkeys(after, 1)
 
 
 @pytest.mark.thorough
 def test_a_paused_server_is_unknown_and_hence_refused(lab: Lab, bdops: Bdops) -> None:
-    before = jobs.spawns(lab, "zk")
+    before = job_control.spawns(lab, "zk")
     assert bdops("lab", "pause", "zk/node2", "--name", lab.name).returncode == 0
     try:
         done = bdops("zk", "restart", "node1", "--yes", "-o", "json")
@@ -190,7 +190,7 @@ def test_a_paused_server_is_unknown_and_hence_refused(lab: Lab, bdops: Bdops) ->
         assert bdops("zk", "can-stop", "node1").returncode == 3
     finally:
         assert bdops("lab", "resume", "zk/node2", "--name", lab.name).returncode == 0
-    assert jobs.spawns(lab, "zk") == before
+    assert job_control.spawns(lab, "zk") == before
 
 
 def test_a_server_that_does_not_come_back_pauses_the_job_with_its_log(
@@ -204,7 +204,9 @@ def test_a_server_that_does_not_come_back_pauses_the_job_with_its_log(
         done = bdops("zk", "restart", "node3", "--yes", "-i", str(inventory))
         assert done.returncode == 7, done.stderr
         assert "not back" in done.stderr
-        assert any("nonsense" in line or "Exception" in line for line in jobs.events_of(lab, "log_fetched")[0]["lines"])
+        assert any(
+            "nonsense" in line or "Exception" in line for line in job_control.events_of(lab, "log_fetched")[0]["lines"]
+        )
     finally:
         config.write_text(good)
     resumed = bdops("jobs", "resume", "-i", str(inventory), timeout_s=120)
@@ -237,11 +239,11 @@ def test_an_inventory_that_changed_under_a_paused_job_is_refused_with_the_differ
 
 @pytest.mark.thorough  # a resume is a resume
 def test_a_restart_that_is_asked_for_again_goes_on_where_it_paused(lab: Lab, bdops: Bdops) -> None:
-    before = jobs.spawns(lab, "zk")
+    before = job_control.spawns(lab, "zk")
     for count in (1, 2):
         paused = bdops("zk", "restart", "--yes", "--stop-after", "1")
         assert paused.returncode == 7, paused.stderr
-        assert sum(jobs.spawns(lab, "zk").values()) - sum(before.values()) == count
+        assert sum(job_control.spawns(lab, "zk").values()) - sum(before.values()) == count
     assert "goes on with job" in paused.stderr
     shown = bdops("zk", "restart", "--dry-run", "-o", "json")
     assert len(json.loads(shown.stdout)["data"]["waves"]) == 1, "the one that is left"
@@ -249,7 +251,7 @@ def test_a_restart_that_is_asked_for_again_goes_on_where_it_paused(lab: Lab, bdo
     assert "paused jobs" in other.stdout, "a new plan tells of it"
     done = bdops("zk", "restart", "--yes")
     assert done.returncode == 0, done.stderr
-    after = jobs.spawns(lab, "zk")
+    after = job_control.spawns(lab, "zk")
     assert {n: after[n] - before[n] for n in after} == dict.fromkeys(after, 1)
     assert bdops("jobs", "abort").returncode == 2, "no job is open"
 
@@ -258,15 +260,15 @@ def test_a_restart_that_is_asked_for_again_goes_on_where_it_paused(lab: Lab, bdo
 def test_a_full_disk_under_the_journal_stops_the_job_before_the_act(
     lab: Lab, home: Path, bdops: Bdops, eventually: Eventually
 ) -> None:
-    before = jobs.spawns(lab, "zk")
+    before = job_control.spawns(lab, "zk")
     process = running(lab, home, eventually, "zk", "restart", "--yes")
-    journal = jobs.job_folders(lab)[0] / "journal.jsonl"
+    journal = job_control.job_folders(lab)[0] / "journal.jsonl"
     # As on a full disk, not one byte more goes into any file of the process.
     resource.prlimit(process.pid, resource.RLIMIT_FSIZE, (journal.stat().st_size, resource.RLIM_INFINITY))
     code, stderr = finished(process)
     assert code == 7, stderr
     assert "journal cannot be written" in stderr
-    assert len(jobs.events_of(lab, "act_announced")) == 1
+    assert len(job_control.events_of(lab, "act_announced")) == 1
     resume(bdops, lab, before)
 
 
@@ -276,26 +278,28 @@ def test_an_operators_clock_may_be_wrong(
     skew_s: int, lab: Lab, home: Path, bdops: Bdops, eventually: Eventually
 ) -> None:
     """The lease is by each host's clock, and a restart is told by the process: an hour's skew changes neither."""
-    before = jobs.spawns(lab, "zk")
+    before = job_control.spawns(lab, "zk")
     paused = bdops("zk", "restart", "--yes", "--stop-after", "1")
     assert paused.returncode == 7, paused.stderr
-    argv = [sys.executable, "-m", "tests.faults.skewed", str(skew_s), "jobs", "resume"]
-    process = subprocess.Popen(argv, cwd=jobs.ROOT, env=jobs.environment(lab, home), stderr=subprocess.PIPE, text=True)
-    eventually(lambda: len(jobs.events_of(lab, "started")) == 2, 60)
+    argv = [sys.executable, "-m", "tests.support.skewed", str(skew_s), "jobs", "resume"]
+    process = subprocess.Popen(
+        argv, cwd=job_control.ROOT, env=job_control.environment(lab, home), stderr=subprocess.PIPE, text=True
+    )
+    eventually(lambda: len(job_control.events_of(lab, "started")) == 2, 60)
     rival = bdops("zk", "restart", "--yes", BDOPS_STATE_DIR=str(home / "rival"))
     assert rival.returncode == 75, rival.stderr
     code, stderr = finished(process)
     assert code == 0, stderr
-    after = jobs.spawns(lab, "zk")
+    after = job_control.spawns(lab, "zk")
     assert {n: after[n] - before[n] for n in after} == dict.fromkeys(after, 1)
 
 
 def test_a_window_that_is_too_short_begins_nothing(lab: Lab, bdops: Bdops) -> None:
-    before = jobs.spawns(lab, "zk")
+    before = job_control.spawns(lab, "zk")
     done = bdops("zk", "restart", "--yes", "--within", "1s")
     assert done.returncode == 5, done.stderr
     assert "nothing fits into the window" in done.stderr
-    assert jobs.spawns(lab, "zk") == before
+    assert job_control.spawns(lab, "zk") == before
 
 
 def test_only_those_that_are_stale_or_old_are_restarted(lab: Lab, bdops: Bdops) -> None:
@@ -309,26 +313,30 @@ def test_only_those_that_are_stale_or_old_are_restarted(lab: Lab, bdops: Bdops) 
 
 
 def test_a_dry_run_and_an_unconfirmed_run_change_nothing(lab: Lab, bdops: Bdops) -> None:
-    before = jobs.spawns(lab, "zk")
-    known = jobs.job_folders(lab)
+    before = job_control.spawns(lab, "zk")
+    known = job_control.job_folders(lab)
     assert bdops("zk", "restart", "--dry-run").returncode == 0
     asked = bdops("zk", "restart")
     assert asked.returncode == 2
     assert "--yes" in asked.stderr
-    assert jobs.spawns(lab, "zk") == before
-    assert jobs.job_folders(lab) == known
+    assert job_control.spawns(lab, "zk") == before
+    assert job_control.job_folders(lab) == known
 
 
 def test_stop_start_and_undo(lab: Lab, bdops: Bdops) -> None:
     stopped = bdops("zk", "stop", "node3", "--yes", "--reason", "new disk")
     assert stopped.returncode == 0, stopped.stderr
-    assert jobs.pids(lab, "zk")[f"{lab.name}/zk/node3"] is None
+    assert job_control.pids(lab, "zk")[f"{lab.name}/zk/node3"] is None
     refused = bdops("zk", "restart", "node1", "--yes")
     assert refused.returncode == 5, refused.stderr
-    job = jobs.job_folders(lab)[0].name if "stop" in jobs.job_folders(lab)[0].name else jobs.job_folders(lab)[1].name
+    job = (
+        job_control.job_folders(lab)[0].name
+        if "stop" in job_control.job_folders(lab)[0].name
+        else job_control.job_folders(lab)[1].name
+    )
     undone = bdops("jobs", "undo", job, "--yes")
     assert undone.returncode == 0, undone.stderr
-    assert jobs.pids(lab, "zk")[f"{lab.name}/zk/node3"] is not None
+    assert job_control.pids(lab, "zk")[f"{lab.name}/zk/node3"] is not None
 
 
 def test_a_secret_is_in_no_plan_journal_output_or_argv(lab: Lab, home: Path, bdops: Bdops) -> None:
@@ -336,7 +344,7 @@ def test_a_secret_is_in_no_plan_journal_output_or_argv(lab: Lab, home: Path, bdo
     from bdops.lab import security
 
     secret = security.password(lab, zk.SUPER)
-    process = jobs.started(lab, home, "zk", "restart", "node1", "--yes", "-vv", "-o", "json")
+    process = job_control.started(lab, home, "zk", "restart", "node1", "--yes", "-vv", "-o", "json")
     seen = set()
     while process.poll() is None:
         for entry in Path("/proc").iterdir():
@@ -348,7 +356,7 @@ def test_a_secret_is_in_no_plan_journal_output_or_argv(lab: Lab, home: Path, bdo
         time.sleep(0.02)
     stdout, stderr = process.communicate()
     assert process.returncode == 0, stderr
-    texts = [stdout, stderr, *(p.read_text() for p in jobs.job_folders(lab)[0].iterdir() if p.is_file())]
+    texts = [stdout, stderr, *(p.read_text() for p in job_control.job_folders(lab)[0].iterdir() if p.is_file())]
     assert not [t for t in texts if secret in t]
     assert not [c for c in seen if secret.encode() in c]
     assert json.loads(stdout)["data"]["done"] == 1

@@ -12,7 +12,7 @@ import pytest
 
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control
 
 MOMENTS = 1
 CASES = [
@@ -29,28 +29,32 @@ CASES = [
 pytestmark = pytest.mark.lab("zk", "kafka", "es", "hdfs")
 
 
-@pytest.mark.timeout(3 * 3600 if jobs.EVERY else 900)
+@pytest.mark.timeout(3 * 3600 if job_control.EVERY else 900)
 @pytest.mark.parametrize(("component", "selector"), CASES, ids=lambda word: word.replace("/", "-"))
 def test_a_restart_that_is_killed_at_any_event_is_resumed_to_the_same_end(
     component: str, selector: str, lab: Lab, home: Path, bdops: Bdops
 ) -> None:
     undisturbed = bdops(component, "restart", selector, "--yes", timeout_s=900)
     assert undisturbed.returncode == 0, undisturbed.stderr
-    events = len(jobs.newest_events(lab))
-    restarted = {s.instance for s in jobs.newest_plan(lab).steps if "restart" in s.acts}
-    for when, number in jobs.moments(events, MOMENTS):
-        before = jobs.spawns(lab, component)
-        status = jobs.killed(lab, home, when, number, component, "restart", selector, "--yes")
-        moment = f"{component} {selector}: killed {when} event {number} of {events} ({jobs.job_folders(lab)[0].name})"
+    events = len(job_control.newest_events(lab))
+    restarted = {s.instance for s in job_control.newest_plan(lab).steps if "restart" in s.acts}
+    for when, number in job_control.moments(events, MOMENTS):
+        before = job_control.spawns(lab, component)
+        status = job_control.killed(lab, home, when, number, component, "restart", selector, "--yes")
+        moment = (
+            f"{component} {selector}: killed {when} event {number} of {events} ({job_control.job_folders(lab)[0].name})"
+        )
         assert status in (-9, 0), f"{moment}: exit status {status}"
         resumed = bdops("jobs", "resume", timeout_s=900)
         # A run may have had an event less than the undisturbed one, and have ended; or its last event was written.
         over = "no job is paused" in resumed.stderr
         assert resumed.returncode == 0 or over, f"{moment}: {resumed.stderr}"
-        state = jobs.newest_state(lab)
+        state = job_control.newest_state(lab)
         assert state.status == "done", moment
         assert not state.open_loans, moment
-        restarts = {name: n - before[name] for name, n in jobs.spawns(lab, component).items() if n > before[name]}
+        restarts = {
+            name: n - before[name] for name, n in job_control.spawns(lab, component).items() if n > before[name]
+        }
         assert restarts == dict.fromkeys(restarted, 1), f"{moment}: {restarts}"
-        assert not jobs.remains(lab), moment
-        assert not jobs.settings_left(bdops), moment
+        assert not job_control.remains(lab), moment
+        assert not job_control.settings_left(bdops), moment

@@ -21,19 +21,19 @@ from bdops.jobs.journal import read_journal
 from bdops.jobs.store import Job, JobStore
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.contract.cli import Ran
-from tests.faults import jobs
+from tests.support import job_control
+from tests.support.cli import Ran
 
 pytestmark = [pytest.mark.lab("zk"), pytest.mark.timeout(600)]
 
-NIGHTLY = str(jobs.ROOT / "playbooks/nightly.yaml")
+NIGHTLY = str(job_control.ROOT / "playbooks/nightly.yaml")
 Play = Callable[..., Ran]
 
 
 @pytest.fixture
 def play(lab: Lab, bdops: Bdops, tmp_path: Path) -> Any:
     """Writes a playbook of these steps and runs it; afterwards no job is open and no lease or act is left."""
-    known = jobs.job_folders(lab)
+    known = job_control.job_folders(lab)
 
     def run(steps: str, *argv: str, ok: int | None = 0) -> Ran:
         done = bdops("run", written(tmp_path, steps), *argv, timeout_s=240)
@@ -41,11 +41,11 @@ def play(lab: Lab, bdops: Bdops, tmp_path: Path) -> Any:
         return done
 
     yield run
-    for folder in jobs.job_folders(lab):
+    for folder in job_control.job_folders(lab):
         if folder not in known and Job(folder).state().status not in ("done", "aborted"):
             assert bdops("jobs", "abort", folder.name, timeout_s=120).returncode == 0
-    assert not jobs.remains(lab)
-    assert not jobs.drills(lab)
+    assert not job_control.remains(lab)
+    assert not job_control.drills(lab)
 
 
 def written(folder: Path, steps: str) -> str:
@@ -61,7 +61,7 @@ def note(file: Path, word: str) -> str:
 
 def children(lab: Lab) -> list[Job]:
     """The jobs of the steps of the newest playbook, the oldest first."""
-    return JobStore(jobs.job_folders(lab)[0]).jobs()[::-1]
+    return JobStore(job_control.job_folders(lab)[0]).jobs()[::-1]
 
 
 def words(file: Path) -> list[str]:
@@ -108,7 +108,7 @@ def test_the_nightly_playbook_makes_proves_and_prunes(lab: Lab, bdops: Bdops, pl
 
 
 @pytest.mark.thorough  # tests/unit/jobs kills jobs at every event
-@pytest.mark.timeout(3 * 3600 if jobs.EVERY else 600)
+@pytest.mark.timeout(3 * 3600 if job_control.EVERY else 600)
 def test_killed_at_any_event_a_resume_comes_to_the_same_end(
     lab: Lab, home: Path, bdops: Bdops, play: Play, tmp_path: Path
 ) -> None:
@@ -138,23 +138,23 @@ finally:
 
     undisturbed = bdops(*argv(0), timeout_s=240)
     assert undisturbed.returncode == 0, (undisturbed.stdout, undisturbed.stderr)
-    events = len(jobs.newest_events(lab)) + sum(len(read_journal(c.journal_path)) for c in children(lab))
-    for when, number in jobs.moments(events, 1):
+    events = len(job_control.newest_events(lab)) + sum(len(read_journal(c.journal_path)) for c in children(lab))
+    for when, number in job_control.moments(events, 1):
         out.unlink(missing_ok=True)
-        before = jobs.spawns(lab, "zk")
-        status = jobs.killed(lab, home, when, number, *argv(number))
-        moment = f"killed {when} event {number} of {events} ({jobs.job_folders(lab)[0].name})"
+        before = job_control.spawns(lab, "zk")
+        status = job_control.killed(lab, home, when, number, *argv(number))
+        moment = f"killed {when} event {number} of {events} ({job_control.job_folders(lab)[0].name})"
         assert status in (-9, 0), f"{moment}: exit status {status}"
         resumed = bdops("jobs", "resume", "--yes", timeout_s=240)
         assert resumed.returncode == 0 or "no job is paused" in resumed.stderr, f"{moment}: {resumed.stderr}"
-        assert jobs.newest_state(lab).status == "done", moment
-        assert jobs.restarts(lab, "zk", before) == {"node1": 0, "node2": 0, "node3": 1}, moment
+        assert job_control.newest_state(lab).status == "done", moment
+        assert job_control.restarts(lab, "zk", before) == {"node1": 0, "node2": 0, "node3": 1}, moment
         (only,) = snapshots(bdops, tmp_path / str(number))
         assert (only["snapshot"], only["proved_at"] is not None) == ("one", True), moment
         assert set(words(out)) == {"end"}, moment
         assert all(c.is_over() for c in children(lab) if c.journal_path.exists()), moment
-        assert not jobs.remains(lab), moment
-        assert not jobs.drills(lab), moment
+        assert not job_control.remains(lab), moment
+        assert not job_control.drills(lab), moment
 
 
 def test_after_a_failure_its_steps_and_the_last_ones_run_and_a_resume_goes_on(
@@ -219,11 +219,11 @@ steps:
 
 
 def test_nobody_is_there_to_approve(lab: Lab, play: Play, tmp_path: Path) -> None:
-    known = jobs.job_folders(lab)
+    known = job_control.job_folders(lab)
     out = tmp_path / "out"
     refused = play(APPROVE.format(count=3, step=note(out, "after")), ok=2)
     assert "--yes" in refused.stderr
-    assert (jobs.job_folders(lab), words(out)) == (known, [])
+    assert (job_control.job_folders(lab), words(out)) == (known, [])
 
 
 @pytest.mark.thorough  # tests/unit/jobs has approvals
@@ -239,7 +239,7 @@ def test_a_person_says_no_and_later_yes(lab: Lab, home: Path, bdops: Bdops, play
     assert "--yes" in unattended.stderr
     status, said = at_a_terminal(lab, home, [("3 servers?", "y")], "jobs", "resume")
     assert (status, words(out)) == (0, ["after"]), said
-    assert [e["text"] for e in jobs.events_of(lab, "said") if "approved by" in e["text"]]
+    assert [e["text"] for e in job_control.events_of(lab, "said") if "approved by" in e["text"]]
 
 
 def at_a_terminal(lab: Lab, home: Path, answers: list[tuple[str, str]], *argv: str) -> tuple[int, str]:
@@ -247,8 +247,8 @@ def at_a_terminal(lab: Lab, home: Path, answers: list[tuple[str, str]], *argv: s
     main, other = pty.openpty()
     process = subprocess.Popen(
         [sys.executable, "-m", "bdops", *argv],
-        cwd=jobs.ROOT,
-        env=jobs.environment(lab, home),
+        cwd=job_control.ROOT,
+        env=job_control.environment(lab, home),
         stdin=other,
         stdout=other,
         stderr=other,
@@ -292,8 +292,8 @@ finally:
   - {note(out, "end")}
 """,
     )
-    before = jobs.spawns(lab, "zk")
-    with jobs.running(lab, home, "run", file, "--yes") as (process, await_event):
+    before = job_control.spawns(lab, "zk")
+    with job_control.running(lab, home, "run", file, "--yes") as (process, await_event):
         await_event("child")
         wait_for(
             lambda: any(e["event"] == "act_announced" for c in children(lab) for e in read_journal(c.journal_path))
@@ -302,10 +302,10 @@ finally:
         _, err = process.communicate(timeout=120)
     assert process.returncode == 7, err
     assert words(out) == [], "a pause is neither a failure nor an end"
-    assert sum(jobs.restarts(lab, "zk", before).values()) == 1
+    assert sum(job_control.restarts(lab, "zk", before).values()) == 1
     resumed = bdops("jobs", "resume", "--yes", timeout_s=240)
     assert resumed.returncode == 0, resumed.stderr
-    assert jobs.restarts(lab, "zk", before) == {"node1": 1, "node2": 1, "node3": 0}
+    assert job_control.restarts(lab, "zk", before) == {"node1": 1, "node2": 1, "node3": 0}
     assert words(out) == ["end"]
 
 
@@ -321,7 +321,7 @@ def test_while_a_playbook_is_at_work_no_other_job_is_and_closing_it_closes_its_s
     lab: Lab, home: Path, bdops: Bdops, play: Play, tmp_path: Path
 ) -> None:
     file = written(tmp_path, "steps:\n  - {do: zk restart, with: {selector: node1}}\n")
-    with jobs.running(lab, home, "run", file, "--yes") as (process, await_event):
+    with job_control.running(lab, home, "run", file, "--yes") as (process, await_event):
         await_event("child")
         assert bdops("zk", "restart", "node2", "--yes").returncode == 75
         process.kill()
@@ -347,7 +347,7 @@ steps:
         "--yes",
         "--accept-risk=SECRET_IN_PLAN",
     )
-    folder = jobs.job_folders(lab)[0]
+    folder = job_control.job_folders(lab)[0]
     kept = json.loads((folder / "results/0001.json").read_text())
     assert [h["stdout"] for h in kept["hosts"]] == ["a=1\nssl.key.password=***\n"] * 2
     with tarfile.open(tmp_path / f"{folder.name}.tar.gz") as tar:

@@ -13,7 +13,7 @@ import pytest
 
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control
 
 pytestmark = [pytest.mark.lab("zk", "kafka", "es", "hdfs"), pytest.mark.timeout(900)]
 
@@ -49,18 +49,20 @@ def test_a_restart_is_told_to_stop_and_to_leave_and_loses_its_connections(
     processes: list[subprocess.Popen[str]],
 ) -> None:
     """One signal: the step is finished. Two: bdops leaves, and the act is adopted. Cut: bdops connects again."""
-    before = jobs.spawns(lab, component)
-    known = jobs.job_folders(lab)
+    before = job_control.spawns(lab, component)
+    known = job_control.job_folders(lab)
 
     def at_work(*argv: str) -> subprocess.Popen[str]:
         """bdops in the middle of taking something down, or whatever a former run had left to do of that."""
-        seen = len(jobs.events_of(lab, "started")) if jobs.job_folders(lab) != known else 0
-        process = jobs.started(lab, home, *argv)
+        seen = len(job_control.events_of(lab, "started")) if job_control.job_folders(lab) != known else 0
+        process = job_control.started(lab, home, *argv)
         processes.append(process)
 
         def there() -> bool:
             assert process.poll() is None, process.communicate()
-            kinds = [e["event"] for e in jobs.newest_events(lab)] if jobs.job_folders(lab) != known else []
+            kinds = (
+                [e["event"] for e in job_control.newest_events(lab)] if job_control.job_folders(lab) != known else []
+            )
             if kinds.count("started") <= seen:
                 return False
             return {"act_announced", "verified"} & {*kinds[len(kinds) - kinds[::-1].index("started") :]} != set()
@@ -72,16 +74,16 @@ def test_a_restart_is_told_to_stop_and_to_leave_and_loses_its_connections(
     process.send_signal(signal.SIGTERM)
     _, stderr = process.communicate(timeout=300)
     assert process.returncode == 7, stderr
-    assert len(jobs.events_of(lab, "step_done")) == 1
+    assert len(job_control.events_of(lab, "step_done")) == 1
 
     process = at_work("jobs", "resume")
     process.send_signal(signal.SIGINT)
-    assert jobs.signal_again(process, signal.SIGINT)
+    assert job_control.signal_again(process, signal.SIGINT)
     _, stderr = process.communicate(timeout=60)
     assert process.returncode == 130, stderr
 
     process = at_work("jobs", "resume")
-    cut = jobs.sshd_sessions_of(process.pid)
+    cut = job_control.sshd_sessions_of(process.pid)
     assert cut
     for pid in cut:
         os.kill(pid, signal.SIGKILL)
@@ -92,9 +94,9 @@ def test_a_restart_is_told_to_stop_and_to_leave_and_loses_its_connections(
     else:
         assert process.returncode == 0, stderr
 
-    assert jobs.newest_state(lab).status == "done"
-    restarts = {name: n - before[name] for name, n in jobs.spawns(lab, component).items() if n > before[name]}
-    wanted = {s.instance: 1 for s in jobs.newest_plan(lab).steps if s.instance}
+    assert job_control.newest_state(lab).status == "done"
+    restarts = {name: n - before[name] for name, n in job_control.spawns(lab, component).items() if n > before[name]}
+    wanted = {s.instance: 1 for s in job_control.newest_plan(lab).steps if s.instance}
     assert restarts == wanted
-    assert not jobs.remains(lab)
-    assert not jobs.settings_left(bdops)
+    assert not job_control.remains(lab)
+    assert not job_control.settings_left(bdops)

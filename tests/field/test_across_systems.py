@@ -8,22 +8,22 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.host.script import parse_answer
-from bdops.core.cause import Place, common_cause
-from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.log_messages import explain
+from bdops.checks.common_cause import Place, common_cause
+from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.collect.probes import port_endpoints
+from bdops.collect.state_file import load_state
+from bdops.components.host.collect.script import parse_answer
 from bdops.core.model import Deployment
-from bdops.core.why import CauseGraph, find_problems
+from bdops.diagnosis.causes import CauseGraph, find_problems
 from bdops.inventory.discovered import SeedAddress, seed_instance
-from bdops.net import failures
-from bdops.net.http import Http
-from bdops.readings.doors import port_endpoints
-from bdops.readings.state_file import load_state
+from bdops.logs.matcher import explain
 from bdops.registry import causation, component
-from tests.answers import check_of, checks_of
-from tests.unit.host.test_checks import data_dir, host, state
-from tests.unit.host.test_script import run
-from tests.unit.readings.test_doors import visits
+from bdops.transport import http_errors
+from bdops.transport.http import Http
+from tests.support.answers import check_of, checks_of
+from tests.unit.collect.test_doors import visits
+from tests.unit.components.host.test_checks import data_dir, host, state
+from tests.unit.components.host.test_script import run
 
 C, W = Severity.CRITICAL, Severity.WARNING
 
@@ -54,7 +54,7 @@ def test_pods_that_are_gone_with_their_names_are_an_outage(
         asked_for.append(control)
         return frozenset({"10.96.0.1"} if dns else ())
 
-    monkeypatch.setattr(failures, "addresses_by_dns", resolve)
+    monkeypatch.setattr(http_errors, "addresses_by_dns", resolve)
     one = seed_instance(SeedAddress.of(name, "pod-0.hs.prod.svc.nowhere.invalid"), {})
     deployment = Deployment(cluster="prod", component=name, instances=(one,), settings=one.settings)
     found = check_of(component(name).read_state(deployment, timeout_s=5), OF_SERVERS[name])
@@ -66,22 +66,22 @@ def test_pods_that_are_gone_with_their_names_are_an_outage(
 
 
 def test_a_pod_without_a_name_needs_no_other_address(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(failures, "addresses_by_dns", lambda _: {"10.96.0.1"})
+    monkeypatch.setattr(http_errors, "addresses_by_dns", lambda _: {"10.96.0.1"})
     (found,) = visits(port_endpoints({"port": 1}, "pod-0.hs.prod.svc.nowhere.invalid"))
     assert (found.change, "kubectl get pods" in (found.hint or "")) == (None, True)
 
 
 def test_pods_without_a_name_are_told_by_their_web_pages_too(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(failures, "addresses_by_dns", lambda _: {"10.96.0.1"})
-    with pytest.raises(failures.NoConnection, match="no ready pod"):
+    monkeypatch.setattr(http_errors, "addresses_by_dns", lambda _: {"10.96.0.1"})
+    with pytest.raises(http_errors.NoConnection, match="no ready pod"):
         Http("pod-0.hs.prod.svc.nowhere.invalid", 9870, timeout_s=5).ask("/jmx")
 
 
 def test_dns_that_does_not_answer_says_nothing_of_pods(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(failures, "addresses_by_dns", lambda _: {"10.96.0.1"})
+    monkeypatch.setattr(http_errors, "addresses_by_dns", lambda _: {"10.96.0.1"})
     for said in ("Temporary failure in name resolution", "Try again"):
-        assert not failures.pod_is_gone("zk-0.zk.prod.svc", said)
-    assert not failures.pod_is_gone("zk1.example.com", "Name or service not known")
+        assert not http_errors.pod_is_gone("zk-0.zk.prod.svc", said)
+    assert not http_errors.pod_is_gone("zk1.example.com", "Name or service not known")
 
 
 # A rack, and the network

@@ -15,12 +15,13 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import mappings, parse
+from bdops.checks.engine import Severity
 from bdops.components.es.checks.hot_spots import crowded
-from bdops.components.es.client import Node
-from bdops.components.es.cluster_state import STATE_PATH, VERSION_PATH
-from bdops.components.es.lifecycle import lifecycle, managed_by_ism
-from bdops.components.es.read import read_state
+from bdops.components.es.client.http import Node
+from bdops.components.es.collect import mappings, parse
+from bdops.components.es.collect.cluster_state import STATE_PATH, VERSION_PATH
+from bdops.components.es.collect.collector import read_state
+from bdops.components.es.collect.lifecycle import lifecycle, managed_by_ism
 from bdops.components.es.snapshots import parse as snapshots
 from bdops.components.es.snapshots.planning import pick, require_whole
 from bdops.components.es.state import (
@@ -39,15 +40,14 @@ from bdops.components.es.state import (
     ShardSize,
     SnapshotSchedule,
 )
-from bdops.core.checks import Severity
 from bdops.errors import Refused, Unreachable
-from tests.answers import check_of
 from tests.field.test_reports_es_shards import explained, hint, without_node
 from tests.field.test_reports_es_snapshots import taken
-from tests.servers import answers, serving
-from tests.unit.es.states import GONE, SILENT, UP, WATERMARKS, cluster, copies
-from tests.unit.es.test_es_client import deployment, instance
-from tests.unit.es.test_es_states import assert_live_run_tells_as_much
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, SILENT, UP, WATERMARKS, cluster, copies
+from tests.support.servers import answers, serving
+from tests.unit.components.es.test_es_client import deployment, instance
+from tests.unit.components.es.test_es_states import assert_live_run_tells_as_much
 
 NOW = datetime(2026, 11, 25, tzinfo=UTC)
 GIB = 2**30

@@ -9,24 +9,24 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs import beans
-from bdops.components.hdfs.active import ActiveSource, quota_use
+from bdops.checks.engine import Severity, run_checks
+from bdops.components.hdfs.collect import parse
+from bdops.components.hdfs.collect.active_namenode import ActiveSource, quota_use
+from bdops.components.hdfs.collect.collector import read_router
 from bdops.components.hdfs.component import COMPONENT
-from bdops.components.hdfs.gates import gate_facts
-from bdops.components.hdfs.lists import datanodes
-from bdops.components.hdfs.places import places
+from bdops.components.hdfs.facts.placement import places
+from bdops.components.hdfs.gates.stop import gate_facts
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
-from bdops.components.hdfs.read import read_router
 from bdops.components.hdfs.settings import Settings
 from bdops.components.hdfs.state import HdfsState, Leaving, Pending, SlowServer, VolumeState
-from bdops.core.checks import Severity, run_checks
+from bdops.components.hdfs.views.lists import datanodes
 from bdops.core.gate import Permission, evaluate
 from bdops.errors import Unreachable
-from bdops.hadoop.http import HttpServer
-from tests.answers import check_of, checks_of
+from bdops.transport.hadoop.http import HttpServer
 from tests.field.test_reports_hdfs_datanodes import TB, WHOLE, cluster, with_datanode
 from tests.field.test_reports_hdfs_namenodes import NOBODY_ACTIVE, can_stop, gone, state_of
-from tests.servers import answers, serving
+from tests.support.answers import check_of, checks_of
+from tests.support.servers import answers, serving
 
 UNFORMATTED = "JournalNotFormattedException: Journal Storage Directory /jn/prod not formatted"
 
@@ -250,14 +250,14 @@ class TestDataNodes:
         """
         disk = {"SlowDiskID": "10.0.3.4:9867:/data3/dfs/dn", "Latencies": {"READ": None, "WRITE": 350.0}}
         status = {"SlowPeersReport": json.dumps([peer]), "SlowDisksReport": json.dumps([disk])}
-        slow = beans.slow_servers(status)
+        slow = parse.slow_servers(status)
         found = check_of(replace(cluster(4), slow_servers=slow), "HDFS_DATANODE_SLOW")
         assert [f.object for f in found.objects] == [
             "batch/hdfs/dn-2/datanode",
             "batch/hdfs/dn-4/datanode /data3/dfs/dn",
         ]
-        assert beans.slow_servers({"SlowPeersReport": None}) is None
-        assert beans.slow_servers({"SlowPeersReport": "[]", "SlowDisksReport": None}) == ()
+        assert parse.slow_servers({"SlowPeersReport": None}) is None
+        assert parse.slow_servers({"SlowPeersReport": "[]", "SlowDisksReport": None}) == ()
         one = replace(cluster(4), slow_servers=(SlowServer(address="10.0.3.2"),))
         assert check_of(one, "HDFS_DATANODE_SLOW").severity is Severity.OK
 
@@ -336,7 +336,7 @@ def test_checks_name_all_readings_that_their_advice_needs(tmp_path: Path) -> Non
     """A live run reads for a check what it names, and no more; the NameNodes are there in any case."""
     apart = {"expected", "unread", "cluster", "taken_at", "component", "version", "nameservice", "beside"}
     readings = {f.name for f in fields(HdfsState)} - apart - {"namenodes", "backup_policy"}
-    cases = json.loads((Path(__file__).parents[1] / "unit/hdfs/data/cases.json").read_text())
+    cases = json.loads((Path(__file__).parents[1] / "unit/components/hdfs/data/cases.json").read_text())
     for case in cases:
         state = replace(state_of(case["set"], tmp_path), datanode_probes=None)
         for one in COMPONENT.checks:

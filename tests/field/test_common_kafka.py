@@ -10,13 +10,15 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.components.kafka.client.queries import EARLIEST, LATEST
+from bdops.components.kafka.collect.collector import READINGS
+from bdops.components.kafka.collect.history import Observation, read_history, write_history
+from bdops.components.kafka.collect.largest_logs import judged, largest
 from bdops.components.kafka.component import COMPONENT
-from bdops.components.kafka.gates import gate_facts
-from bdops.components.kafka.history import Observation, read_history, write_history
-from bdops.components.kafka.largest import judged, largest
-from bdops.components.kafka.planner.from_state import source_of
-from bdops.components.kafka.questions import EARLIEST, LATEST
-from bdops.components.kafka.read import READINGS
+from bdops.components.kafka.facts.versions import release_of_level, release_of_requests
+from bdops.components.kafka.gates.stop import gate_facts
+from bdops.components.kafka.operations.planner.from_state import source_of
 from bdops.components.kafka.state import (
     Broker,
     Group,
@@ -32,11 +34,9 @@ from bdops.components.kafka.state import (
     Term,
     with_observers,
 )
-from bdops.components.kafka.versions import release_of_level, release_of_requests
-from bdops.core.checks import CheckResult, Severity, run_checks
 from bdops.core.gate import Permission, evaluate
 from bdops.core.model import CheckOverride
-from tests.unit.kafka.kit import cluster, name, partition, topic
+from tests.support.kafka.builders import cluster, name, partition, topic
 
 GIB = 1 << 30
 OFFSETS = "__consumer_offsets"

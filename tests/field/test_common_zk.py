@@ -16,18 +16,19 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.zk import host_logs, log_lines
+from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.components.zk import log_lines
+from bdops.components.zk.collect import host_logs
+from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.component import COMPONENT
 from bdops.components.zk.log_lines import LOG_RULES
-from bdops.components.zk.read import read_state
 from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
-from bdops.core.checks import CheckResult, Severity, run_checks
 from bdops.render.logs import log_report
-from tests import needs
 from tests.field.test_zk_ensembles import NO_QUORUM, Words, checks, deployment, found_running, read, server
 from tests.field.test_zk_servers import MODES, THREE, instances
-from tests.servers import serving
-from tests.unit.zk.test_client import unused_port, words
+from tests.support import requirements
+from tests.support.servers import serving
+from tests.unit.components.zk.test_client import unused_port, words
 
 HEALTHY = {n: server(mode, n, THREE) for n, mode in MODES.items()}
 
@@ -330,7 +331,7 @@ def test_a_process_is_found_with_its_members_its_id_and_its_log(tmp_path: Path, 
     home.mkdir()
     apart: list[str] = []
     if container:  # its folder has files for itself alone, and is empty for the host
-        needs.root("a process with its own mounts")
+        requirements.root("a process with its own mounts")
         written = tmp_path / "mounted"
         mounting = 'mount --bind "$0" "$1" && shift && exec "$@"'
         apart = ["unshare", "-m", "sh", "-c", mounting, str(written), str(home)]

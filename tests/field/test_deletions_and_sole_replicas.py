@@ -13,20 +13,20 @@ from pathlib import Path
 
 import pytest
 
+from bdops.checks.engine import Severity
+from bdops.collect.state_file import save_state
 from bdops.components.es.state import Decision, EsState, Explanation, Index, Repository, SnapshotDeletion
-from bdops.components.hdfs.gates import gate_facts as hdfs_facts
+from bdops.components.hdfs.gates.stop import gate_facts as hdfs_facts
 from bdops.components.hdfs.state import JournalNodeState, NameNodeState
-from bdops.components.kafka.gates import gate_facts as kafka_facts
+from bdops.components.kafka.gates.stop import gate_facts as kafka_facts
 from bdops.components.kafka.state import Group, GroupSample
 from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
-from bdops.core.checks import Severity
 from bdops.core.gate import Permission, evaluate
-from bdops.readings.state_file import save_state
-from tests.answers import check_of
 from tests.field import test_reports_hdfs_datanodes as hdfs
-from tests.unit.es import states as es
-from tests.unit.kafka import kit as kafka
-from tests.unit.zk import kit as zk
+from tests.support.answers import check_of
+from tests.support.es import states as es
+from tests.support.kafka import builders as kafka
+from tests.support.zk import builders as zk
 
 HAS_ONE = Decision(node="node1", decider="same_shard", decision="NO", explanation="a copy is already on this node")
 

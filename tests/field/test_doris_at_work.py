@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.doris.gates import gate_facts
+from bdops.checks.engine import WORTH_A_LOOK
+from bdops.components.doris.gates.rules import gate_facts
 from bdops.components.doris.log_lines import LOG_RULES
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
-from bdops.core.checks import WORTH_A_LOOK
-from bdops.core.log_messages import explain
-from tests.unit.doris.test_doris_checks import Change, judged, seen, set_, words, wrong
-from tests.unit.doris.test_doris_gates import against
+from bdops.logs.matcher import explain
+from tests.unit.components.doris.test_doris_checks import Change, judged, seen, set_, words, wrong
+from tests.unit.components.doris.test_doris_gates import against
 
 HOUR = 3600
 

@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from bdops.components.doris.component import COMPONENT
-from bdops.core.why import CauseGraph, find_problems
+from bdops.diagnosis.causes import CauseGraph, find_problems
 from tests.field.test_hive_doris_loads_and_restarts import advice
-from tests.unit.doris.test_doris_checks import NEW_AND_OLD, Change, judged, seen, set_, words, wrong
-from tests.unit.doris.test_doris_gates import against
+from tests.unit.components.doris.test_doris_checks import NEW_AND_OLD, Change, judged, seen, set_, words, wrong
+from tests.unit.components.doris.test_doris_gates import against
 
 STUCK = set_(transactions=[("COMMITTED", 60, ""), ("COMMITTED", 4000, "publish on tablet 9 failed")])
 BY_HAND = "ErrorReason{code=errCode = 100, msg='User root pauses routine load job'}"

@@ -7,17 +7,17 @@ from pathlib import Path
 
 import pytest
 
+from bdops.checks.engine import Severity, required_fields
 from bdops.components.doris import state as doris
+from bdops.components.doris.collect.collector import read_state
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.doris.gates import gate_facts
-from bdops.components.doris.read import read_state
-from bdops.core.checks import Severity, required_fields
+from bdops.components.doris.gates.rules import gate_facts
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, first_be
 from tests.field.test_hive_doris_neighbours import told
 from tests.field.test_reports_hive_doris import result
-from tests.unit.doris.answers import RELEASES, Cluster
-from tests.unit.doris.stand_in import served
-from tests.unit.doris.test_doris_checks import judged, seen, set_, words, wrong
+from tests.support.doris.answers import RELEASES, Cluster
+from tests.support.doris.stand_in import served
+from tests.unit.components.doris.test_doris_checks import judged, seen, set_, words, wrong
 
 FAULT = "fault in Doris itself"
 OPEN = doris.OpenLoad(transaction=7, label="flink_9", status="PRECOMMITTED", began_at=ago(3 * HOUR))

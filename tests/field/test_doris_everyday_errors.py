@@ -10,7 +10,7 @@ from bdops.components.doris.log_lines import LOG_RULES
 from tests.field.test_hive_doris_hung_workers_and_untold_limits import read
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.doris.answers import Cluster
+from tests.support.doris.answers import Cluster
 
 SQL = "ERROR 1105 (HY000): errCode = 2, detailMessage = "
 ERRORS = [

@@ -9,15 +9,15 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import WORTH_A_LOOK, Severity
 from bdops.components.doris.component import COMPONENT
 from bdops.components.doris.log_lines import LOG_RULES
 from bdops.components.doris.state import Commit, Database, Disk, DorisState, Job, Loads, Quota, Repair
-from bdops.core.checks import WORTH_A_LOOK, Severity
-from bdops.core.log_messages import explain
-from bdops.core.why import CauseGraph, find_problems
+from bdops.diagnosis.causes import CauseGraph, find_problems
+from bdops.logs.matcher import explain
 from tests.field.test_reports_hive_doris import OLAP
-from tests.unit.doris.answers import clock
-from tests.unit.doris.test_doris_checks import Change, judged, seen, set_, words, wrong
+from tests.support.doris.answers import clock
+from tests.unit.components.doris.test_doris_checks import Change, judged, seen, set_, words, wrong
 
 HOUR = 3600
 TOO_MANY = "[E-235]failed to init rowset builder. version count: 2001, exceed limit: 2000, tablet: 15"

@@ -7,12 +7,12 @@ from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
-from bdops.components.doris.gates import gate_facts
-from bdops.components.doris.read import read_state
+from bdops.components.doris.collect.collector import read_state
+from bdops.components.doris.gates.rules import gate_facts
 from bdops.components.doris.state import Loads
-from tests.unit.doris.answers import Answer, Cluster, Refusal, table
-from tests.unit.doris.stand_in import served
-from tests.unit.doris.test_doris_checks import judged, wrong
+from tests.support.doris.answers import Answer, Cluster, Refusal, table
+from tests.support.doris.stand_in import served
+from tests.unit.components.doris.test_doris_checks import judged, wrong
 
 
 class WithDropped(Cluster):

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.result import Report
+from bdops.core.report import Report
 from bdops.registry import component
 from bdops.render.logs import DUMP_LINES, log_report
-from tests.contract.cli import bdops
+from tests.support.cli import bdops
 
 FILE = Path(__file__).parent / "data" / "hive-doris" / "stacks-of-gdb.txt"
 DUMP = FILE.read_text()

@@ -9,14 +9,14 @@ from typing import Any
 
 import pytest
 
-from bdops.components.doris.gates import READINGS, gate_facts
-from bdops.components.doris.lists import remains
-from bdops.components.doris.read import read_state
+from bdops.components.doris.collect.collector import read_state
+from bdops.components.doris.gates.rules import READINGS, gate_facts
 from bdops.components.doris.state import DorisState
-from tests.unit.doris.answers import Cluster
-from tests.unit.doris.stand_in import served
-from tests.unit.doris.test_doris_checks import Change, judged, set_, wrong
-from tests.unit.doris.test_doris_gates import against
+from bdops.components.doris.views.lists import remains
+from tests.support.doris.answers import Cluster
+from tests.support.doris.stand_in import served
+from tests.unit.components.doris.test_doris_checks import Change, judged, set_, wrong
+from tests.unit.components.doris.test_doris_gates import against
 
 DOCS = "https://github.com/apache/doris-website/blob/master/docs"
 UPGRADE = f"{DOCS}/admin-manual/cluster-management/upgrade.md"

@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 
 from bdops.components.doris.log_lines import LOG_RULES
-from bdops.core.log_evidence import LogTail, new_log_lines
+from bdops.logs.evidence import LogTail, new_log_lines
 from bdops.render.logs import log_report
-from tests.unit.doris.test_doris_checks import judged, seen, set_
+from tests.unit.components.doris.test_doris_checks import judged, seen, set_
 
 CLIENT = "ERROR 1105 (HY000): errCode = 2, detailMessage = "
 BE = f"{CLIENT}(10.0.0.5)"

@@ -12,15 +12,15 @@ import sqlglot
 from sqlglot import exp
 
 from bdops.components.doris.checks.loads import still_open
-from bdops.components.doris.names import identifier
+from bdops.components.doris.client.quoting import identifier
 from bdops.components.doris.state import DorisState, OpenLoad
-from bdops.components.flink.savepoints.arguments import Saving
-from bdops.components.flink.savepoints.writing import Request
+from bdops.components.flink.snapshots.arguments import Saving
+from bdops.components.flink.snapshots.create import Request
+from bdops.components.hive.facts.waits import show_locks
 from bdops.components.hive.state import ZooKeeperLock
-from bdops.components.hive.waits import show_locks
 from bdops.components.trino.state import Query
-from bdops.components.trino.views import work
-from tests.unit.trino.kit import NOW, state_of
+from bdops.components.trino.views.watch import work
+from tests.support.trino.builders import NOW, state_of
 
 NAMES = ["a$(touch X); <b>", "a`touch X`'; DROP TABLE t; -- \\"]
 

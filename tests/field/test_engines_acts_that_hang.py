@@ -15,11 +15,11 @@ from bdops.components.yarn import gates as yarn_gates
 from bdops.components.yarn.settings import YarnRules
 from bdops.components.yarn.state import App
 from bdops.core.gate import Permission, evaluate
-from bdops.core.log_messages import find_exit_cause
-from tests.answers import check_of
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from bdops.logs.matcher import find_exit_cause
+from tests.support.answers import check_of
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 
 @pytest.mark.parametrize(("kind", "noted"), [("SPARK", True), ("MAPREDUCE", True), ("TEZ", True), ("LAB", False)])

@@ -6,12 +6,12 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.yarn import parse
-from bdops.components.yarn.failures import failure_of
+from bdops.components.yarn.checks.app_failures import failure_of
+from bdops.components.yarn.collect import parse
 from bdops.components.yarn.state import App, Ended
-from bdops.core.log_messages import match_entry
+from bdops.logs.matcher import match_entry
 from bdops.registry import component
-from tests.unit.yarn import kit as yarn
+from tests.support.yarn import builders as yarn
 
 STACK = "\n\tat org.apache.hadoop.ipc.Client.call(Client.java:1)" * 80
 EXITED = "AM Container exited with  exitCode: 1\nFailing this attempt.Diagnostics: Exception from container-launch.\n"

@@ -6,15 +6,15 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import CheckResult
 from bdops.components.flink import state as flink_state
 from bdops.components.trino.state import Catalog, Ended, Failure
 from bdops.components.yarn import state as yarn_state
-from bdops.core.checks import CheckResult
-from bdops.core.log_messages import explain, find_exit_cause
+from bdops.logs.matcher import explain, find_exit_cause
 from bdops.registry import component
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 NO_THREAD = "unable to create native thread: possibly out of memory or process/resource limits reached"
 NO_EXECUTOR = "YarnRuntimeException: Failed to initialize container executor"

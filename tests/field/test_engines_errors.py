@@ -7,16 +7,16 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import CheckResult
 from bdops.components.flink import state as flink_state
-from bdops.components.trino import parse
+from bdops.components.trino.collect import parse
 from bdops.components.trino.log_lines import LOG_RULES as TRINO_MESSAGES
 from bdops.components.trino.state import NO_WORKERS, Catalog, Ended, Failure, Query
 from bdops.components.yarn import state as yarn_state
-from bdops.core.checks import CheckResult
-from bdops.core.log_messages import explain
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from bdops.logs.matcher import explain
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 EXECUTOR = "Linux Container Executor reached unrecoverable exception"
 LAUNCH = "Application application_1_1 failed 2 times due to Error launching appattempt_1_1_000002. Got exception: "

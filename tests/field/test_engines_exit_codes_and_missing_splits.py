@@ -7,21 +7,21 @@ from typing import Any
 
 import pytest
 
-from bdops.components.flink import parse
-from bdops.components.flink.failures import advice
+from bdops.components.flink.checks.failures import advice
+from bdops.components.flink.collect import parse
 from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.flink.state import Failure
 from bdops.components.trino import state as of_trino
-from bdops.components.trino.groups import limit_reached
-from bdops.components.trino.queries import held_up
+from bdops.components.trino.checks.resource_groups import limit_reached
+from bdops.components.trino.facts.queries import held_up
 from bdops.components.trino.state import Ended, Group, Query
 from bdops.components.yarn.log_lines import LOG_RULES as YARN
 from bdops.components.yarn.state import App
-from bdops.core.log_messages import explain, match_entry
-from tests.answers import check_of
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from bdops.logs.matcher import explain, match_entry
+from tests.support.answers import check_of
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 
 def said(state: Any, code: str) -> str:

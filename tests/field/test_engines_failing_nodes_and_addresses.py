@@ -13,12 +13,12 @@ from bdops.components.flink.state import Failure as JobFailure
 from bdops.components.trino import log_lines as trino_log
 from bdops.components.trino.state import Ended, Failure, Query
 from bdops.components.yarn import log_lines as yarn_log
+from bdops.components.yarn.checks.app_pending import QUEUE_FULL, USER_LIMIT, Reasons, Why
 from bdops.components.yarn.state import Want, YarnState
-from bdops.components.yarn.waiting import QUEUE_FULL, USER_LIMIT, Reasons, Why
-from bdops.core.log_messages import LogRules, explain
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from bdops.logs.matcher import LogRules, explain
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 FAILS_ALL = "YARN_NODE_FAILS_ALL"
 NO_ANSWER = "Encountered too many errors talking to a worker node. (http://{}/v1/task/q.0.0/results/0/0 - 603 failures)"

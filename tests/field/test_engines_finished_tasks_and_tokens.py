@@ -6,13 +6,13 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import CheckResult, Severity
 from bdops.components.flink import log_lines as flink_lines
 from bdops.components.flink.state import Job
 from bdops.components.trino import log_lines as trino_lines
 from bdops.components.yarn import log_lines as yarn_lines
-from bdops.core.checks import CheckResult, Severity
-from bdops.core.log_messages import LogRules, explain
-from tests.unit.flink import kit as flink
+from bdops.logs.matcher import LogRules, explain
+from tests.support.flink import builders as flink
 
 YARN, FLINK, TRINO = yarn_lines.LOG_RULES, flink_lines.LOG_RULES, trino_lines.LOG_RULES
 KILLED = "ERROR YarnClusterScheduler: Lost executor 9 on node3: Container killed by YARN for exceeding"

@@ -9,12 +9,12 @@ import pytest
 from bdops.components.flink.state import Checkpoint, Failure
 from bdops.components.trino import state as trino_state
 from bdops.components.yarn.state import App, Ended
-from bdops.core.log_messages import find_exit_cause, relevant_log_lines
+from bdops.logs.matcher import find_exit_cause, relevant_log_lines
 from bdops.registry import component
 from bdops.render.logs import log_report
 from tests.field.test_engines_next_steps import hint, of_job, of_queries
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 STACK = ("java.lang.RuntimeException: outer", "\tat a.B.c(B.java)", "Caused by: a.OddException: deep")
 PAUSE = "INFO JvmPauseMonitor: Detected pause in JVM or host machine"

@@ -7,17 +7,17 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import WORTH_A_LOOK
 from bdops.components.flink.state import Checkpoint, Failure, FlinkState, Pressure
-from bdops.components.trino import parse
 from bdops.components.trino import state as told
+from bdops.components.trino.collect import parse
 from bdops.components.trino.state import Query, TrinoState
 from bdops.components.yarn.log_lines import LOG_RULES as YARN
-from bdops.core.checks import WORTH_A_LOOK
-from bdops.core.log_messages import explain
-from tests.answers import check_of
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from bdops.logs.matcher import explain
+from tests.support.answers import check_of
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 
 def said(state: Any, code: str) -> str:

@@ -7,19 +7,19 @@ from typing import Any
 
 import pytest
 
-from bdops.components.flink import parse
+from bdops.checks.engine import CheckResult
 from bdops.components.flink import state as flink_state
+from bdops.components.flink.collect import parse
 from bdops.components.trino.state import Ended, Failure, TrinoState
-from bdops.components.yarn import standing
+from bdops.components.yarn import facts
 from bdops.components.yarn import state as yarn_state
 from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.core.checks import CheckResult
-from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
-from bdops.core.why import CauseGraph, find_problems
+from bdops.diagnosis.causes import CauseGraph, find_problems
+from bdops.logs.matcher import ServerLog, explain, relevant_log_lines
 from bdops.registry import component
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 STANDBYS = yarn.changed(yarn.HEALTHY, "managers", 2, ha_state="standby")
 NO_FILE = "ERROR AdminService: Error on refreshAll during transition to Active\njava.io.FileNotFoundException: /exclude"
@@ -101,9 +101,9 @@ def test_a_lost_node_that_the_inventory_lacks_is_not_to_be_started() -> None:
 
 
 def test_whose_logs_are_read_while_they_run() -> None:
-    assert standing.left_out(yarn.HEALTHY) == []
-    assert standing.left_out(replace(STANDBYS, nodes=None)) == [yarn.rm(1), yarn.rm(2)]
-    assert standing.left_out(replace(yarn.HEALTHY, nodes=(yarn.HEALTHY.nodes or ())[1:])) == [yarn.nm(1)]
+    assert facts.left_out(yarn.HEALTHY) == []
+    assert facts.left_out(replace(STANDBYS, nodes=None)) == [yarn.rm(1), yarn.rm(2)]
+    assert facts.left_out(replace(yarn.HEALTHY, nodes=(yarn.HEALTHY.nodes or ())[1:])) == [yarn.nm(1)]
 
 
 @pytest.mark.parametrize(

@@ -12,10 +12,10 @@ from bdops.components.trino import state as told
 from bdops.components.trino.component import COMPONENT as TRINO
 from bdops.components.trino.state import Query, TrinoState
 from bdops.components.yarn.state import App, Want, YarnState
-from tests.answers import check_of
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from tests.support.answers import check_of
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 QUERY = "20260301_113500_00001_abcde"
 HOLDER = App(id="application_1_0001", state="RUNNING", queue="root.default", containers=4, used_mb=4096)

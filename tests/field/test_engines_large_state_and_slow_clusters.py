@@ -7,17 +7,17 @@ from pathlib import Path
 
 import pytest
 
+from bdops.checks.engine import CheckResult
 from bdops.components.flink import state as flink_state
 from bdops.components.flink.log_lines import LOG_RULES as FLINK
-from bdops.components.trino import causation
 from bdops.components.trino import state as trino_state
+from bdops.components.trino.checks import causation
 from bdops.components.yarn.log_lines import LOG_RULES as YARN
 from bdops.components.yarn.state import App, Ended
-from bdops.core.checks import CheckResult
-from bdops.core.log_messages import LogRules, explain
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from bdops.logs.matcher import LogRules, explain
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 IO_PROBLEM = "An Exception occurred while triggering the checkpoint. IO-problem detected."
 OVER_2_GB = "Caused by: java.io.IOException: Serialization failed because the record length would exceed 2GB"

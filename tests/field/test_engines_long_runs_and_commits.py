@@ -7,16 +7,16 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import CheckResult, Severity
 from bdops.components.flink.state import Failure
 from bdops.components.trino.log_lines import LOG_RULES as TRINO
 from bdops.components.trino.state import Query
 from bdops.components.yarn.log_lines import LOG_RULES as YARN
 from bdops.components.yarn.state import App, Ended, Queue
-from bdops.core.checks import CheckResult, Severity
-from bdops.core.log_messages import find_exit_cause, relevant_log_lines
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from bdops.logs.matcher import find_exit_cause, relevant_log_lines
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 DAY_S = 86400.0
 

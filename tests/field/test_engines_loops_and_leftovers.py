@@ -6,16 +6,16 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import CheckResult
 from bdops.components.flink.state import Failure as JobFailure
 from bdops.components.trino.state import Ended, Failure, Memory, Query
-from bdops.components.yarn import parse
 from bdops.components.yarn import state as yarn_state
-from bdops.core.checks import CheckResult
-from bdops.core.log_messages import ServerLog
-from tests.answers import check_of
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from bdops.components.yarn.collect import parse
+from bdops.logs.matcher import ServerLog
+from tests.support.answers import check_of
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 GIB = trino.GIB
 OLD_QUERY = "20260301_090000_00007_aaaaa"

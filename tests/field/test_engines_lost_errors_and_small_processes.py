@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bdops.components.flink.state import Failure
-from tests.answers import advice_for
-from tests.unit.flink import kit as flink
+from tests.support.answers import advice_for
+from tests.support.flink import builders as flink
 
 LOST = "org.apache.flink.util.FlinkException: Execution 6b83_0_0 is unexpectedly no longer running on task executor c1."
 MEMORY = 'Exception in thread "main" org.apache.flink.configuration.IllegalConfigurationException: '

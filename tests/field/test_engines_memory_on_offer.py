@@ -4,18 +4,19 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.flink import lists, standing
+from bdops.checks.engine import run_checks
+from bdops.components.flink import facts
 from bdops.components.flink import log_lines as flink_lines
+from bdops.components.flink.views import lists
 from bdops.components.trino import log_lines as trino_lines
 from bdops.components.trino.component import COMPONENT as TRINO_COMPONENT
 from bdops.components.trino.state import Ended, Failure
 from bdops.components.yarn import log_lines as yarn_lines
-from bdops.components.yarn.checks.looks import look
-from bdops.core.checks import run_checks
-from bdops.core.log_messages import LogRules, explain
+from bdops.components.yarn.checks.notices import look
+from bdops.logs.matcher import LogRules, explain
 from bdops.render.logs import log_report
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
 
 YARN, FLINK, TRINO = yarn_lines.LOG_RULES, flink_lines.LOG_RULES, trino_lines.LOG_RULES
 OFFERS = (
@@ -78,7 +79,7 @@ def test_finished_tasks_do_not_count_as_running() -> None:
     report = lists.jobs(flink.cluster(flink.job(tasks=5, tasks_running=4, tasks_finished=1)))
     assert report.tables[0].rows[0]["tasks"] == "4/5 (1 finished)"
     assert report.summary == "1 of 1 job with all tasks running or finished"
-    assert standing.doing(flink.job(tasks=5, tasks_running=2, tasks_finished=1)) == "runs 2 of 5 tasks (1 finished)"
+    assert facts.doing(flink.job(tasks=5, tasks_running=2, tasks_finished=1)) == "runs 2 of 5 tasks (1 finished)"
 
 
 def test_a_job_without_finished_tasks_says_nothing_of_them() -> None:

@@ -7,15 +7,15 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import CheckResult
 from bdops.components.flink import state as flink_state
 from bdops.components.trino import state as trino_state
 from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.state import App, Ended, YarnState
-from bdops.core.checks import CheckResult
-from bdops.core.log_messages import explain, find_exit_cause
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from bdops.logs.matcher import explain, find_exit_cause
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 RELEASED = "exitCode: -100 Failing this attempt.Diagnostics: Container released on a *lost* node"
 NO_ANSWER = "Encountered too many errors talking to a worker node. (getting task status http://{}:8080/v1/task/q.2.0)"

@@ -6,16 +6,17 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import WORTH_A_LOOK, Severity
 from bdops.components.flink.state import ExpectedServer, Failure, FlinkState, Job, JobManager, Setup
-from bdops.components.trino import parse, views
 from bdops.components.trino import state as told
+from bdops.components.trino.collect import parse
 from bdops.components.trino.state import Ended, Group, Query, TrinoState
-from bdops.core.checks import WORTH_A_LOOK, Severity
-from tests.answers import check_of
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.trino.kit import GIB
-from tests.unit.yarn import kit as yarn
+from bdops.components.trino.views import watch
+from tests.support.answers import check_of
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.trino.builders import GIB
+from tests.support.yarn import builders as yarn
 
 APPLICATION = "orders/application_1652000000000_0001"
 
@@ -125,7 +126,7 @@ def test_results_that_are_left_open_are_named_before_trino_gives_them_up() -> No
     """https://github.com/trinodb/trino/issues/16397"""
     query = Query(id="q", state="FINISHING", kind="SELECT", user="app", elapsed_s=250, finishing_s=240)
     queries = [replace(query, id=f"q{n}") for n in range(3)]
-    assert "its client" in views.work(with_queries(query), "q")[0].said
+    assert "its client" in watch.work(with_queries(query), "q")[0].said
     result = check_of(with_queries(*queries), "TRINO_QUERY_RUNAWAY")
     assert result.severity is Severity.OK
     assert "3 queries of app" in result.summary

@@ -7,13 +7,13 @@ import pytest
 from bdops.components.flink import log_lines as flink_log
 from bdops.components.flink.state import Failure as JobFailure
 from bdops.components.trino import log_lines as trino_log
-from bdops.components.trino.failures import next_step
+from bdops.components.trino.checks.failures import next_step
 from bdops.components.trino.state import Failure
 from bdops.components.yarn import log_lines as yarn_log
-from bdops.components.yarn.failures import advice_for, failure_of
+from bdops.components.yarn.checks.app_failures import advice_for, failure_of
 from bdops.components.yarn.state import App
-from bdops.core.log_messages import LogRules, explain
-from tests.unit.flink import kit as flink
+from bdops.logs.matcher import LogRules, explain
+from tests.support.flink import builders as flink
 
 UNPUBLISHED = "18/12/25 11:34:14 ERROR TimelineServiceV1Publisher: Error when publishing entity [YARN_APPLICATION,a]"
 CLOSED = "java.lang.IllegalStateException: Connection pool shut down"

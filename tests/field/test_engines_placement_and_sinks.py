@@ -7,11 +7,11 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.flink.state import Failure, FlinkState, Pressure
-from bdops.components.yarn.failures import advice_for
+from bdops.components.yarn.checks.app_failures import advice_for
 from bdops.components.yarn.state import App
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from bdops.registry import component
-from tests.unit.flink import kit as flink
+from tests.support.flink import builders as flink
 
 POOL = "FlinkKafkaException: Too many ongoing snapshots. Increase kafka producers pool size"
 

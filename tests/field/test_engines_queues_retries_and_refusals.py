@@ -6,15 +6,15 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import CheckResult
 from bdops.components.flink.state import Failure as JobFailure
 from bdops.components.trino import log_lines as trino_log
-from bdops.components.trino.failures import next_step
+from bdops.components.trino.checks.failures import next_step
 from bdops.components.trino.state import Catalog, Ended, Failure
 from bdops.components.yarn import log_lines as yarn_log
-from bdops.core.checks import CheckResult
-from bdops.core.log_messages import explain
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
+from bdops.logs.matcher import explain
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
 
 NO_START = "2026-03-01 12:00:00,000 FATAL ResourceManager: Error starting ResourceManager\njava.lang."
 NO_NODES = Failure(name="NO_NODES_AVAILABLE", type="INTERNAL_ERROR", count=1, message="No nodes available to run query")

@@ -11,14 +11,14 @@ from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.flink.state import Failure, Job
 from bdops.components.trino import gates as trino_gates
 from bdops.components.trino import state as of_trino
-from bdops.components.yarn import parse
+from bdops.components.yarn.collect import parse
 from bdops.components.yarn.log_lines import LOG_RULES as YARN
 from bdops.components.yarn.state import YarnState
 from bdops.core.gate import evaluate
-from bdops.core.log_messages import find_exit_cause, match_entry
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from bdops.logs.matcher import find_exit_cause, match_entry
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 
 def test_a_full_queue_is_named_as_why_an_application_stays_accepted() -> None:

@@ -9,20 +9,21 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import CheckResult, Severity
 from bdops.components.flink import log_lines as flink_lines
 from bdops.components.flink import state as flink_state
 from bdops.components.trino import log_lines as trino_lines
 from bdops.components.trino import state as trino_state
 from bdops.components.yarn import log_lines as yarn_lines
-from bdops.components.yarn import parse, waiting
+from bdops.components.yarn.checks import app_pending
+from bdops.components.yarn.collect import parse
 from bdops.components.yarn.state import App, Queue, YarnState
-from bdops.core.checks import CheckResult, Severity
-from bdops.core.log_messages import LogRules, ServerLog, explain, relevant_log_lines
-from bdops.core.why import Causation, CauseGraph, find_problems
+from bdops.diagnosis.causes import Causation, CauseGraph, find_problems
+from bdops.logs.matcher import LogRules, ServerLog, explain, relevant_log_lines
 from bdops.render.why import write_why
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 NO_START = "ERROR NodeManager: Error starting NodeManager\n"
 NO_HANDLERS = (
@@ -100,7 +101,7 @@ def test_one_user_gets_no_more_than_the_share_of_the_queue() -> None:
 )
 def test_a_limit_that_is_not_reached_or_not_told_is_not_blamed(user: str, queue: dict[str, float]) -> None:
     state, app = at_its_share(user, **queue)
-    assert waiting.Reasons(state).of(app) is waiting.UNTOLD
+    assert app_pending.Reasons(state).of(app) is app_pending.UNTOLD
 
 
 def test_the_factor_is_read_from_a_real_answer() -> None:

@@ -6,15 +6,15 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.flink.failures import advice
+from bdops.components.flink.checks.failures import advice
 from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.flink.state import Failure
 from bdops.components.trino.state import Group, Query
 from bdops.components.yarn.state import App, Queue, YarnState
-from bdops.core.log_messages import explain
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from bdops.logs.matcher import explain
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 MANAGER = "org.apache.flink.runtime.resourcemanager"
 SLOT_REMOVED = (

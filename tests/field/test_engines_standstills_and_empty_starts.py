@@ -7,13 +7,13 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import CheckResult, Severity
 from bdops.components.flink.state import Checkpoint
 from bdops.components.trino.state import Group, Query
 from bdops.components.yarn.state import App, Queue, Totals, Want
-from bdops.core.checks import CheckResult, Severity
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 GIB = trino.GIB
 QUEUE = Queue(path="root.default", share_percent=100, most_percent=100)

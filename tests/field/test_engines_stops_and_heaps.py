@@ -5,19 +5,19 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from bdops.checks.engine import CheckResult
 from bdops.cli.can_stop import notes_of
 from bdops.components.flink import state as flink_state
 from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.trino import state as trino_state
 from bdops.components.yarn.gates import stop_facts
 from bdops.components.yarn.log_lines import LOG_RULES as YARN
-from bdops.core.checks import CheckResult
 from bdops.core.gate import evaluate
-from bdops.core.log_messages import find_exit_cause
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.trino.kit import GIB
-from tests.unit.yarn import kit as yarn
+from bdops.logs.matcher import find_exit_cause
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.trino.builders import GIB
+from tests.support.yarn import builders as yarn
 
 
 def of_job(code: str, **changes: Any) -> CheckResult:

@@ -7,8 +7,8 @@ import pytest
 from bdops.components.flink.state import Failure
 from bdops.registry import component
 from bdops.render.logs import log_report
-from tests.answers import advice_for
-from tests.unit.flink import kit as flink
+from tests.support.answers import advice_for
+from tests.support.flink import builders as flink
 
 DISKS = "INFO LocalDirsHandlerService: Disk(s) failed. 3/12 local-dirs turned bad: /d1/local,/d7/local,/d10/local"
 SHUFFLE = (

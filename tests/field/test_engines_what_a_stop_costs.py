@@ -8,15 +8,15 @@ from bdops.cli.can_stop import notes_of
 from bdops.components.flink import gates as flink_gates
 from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.trino import gates as trino_gates
-from bdops.components.trino import parse
+from bdops.components.trino.collect import parse
 from bdops.components.trino.log_lines import LOG_RULES as TRINO
 from bdops.components.yarn.gates import stop_facts
 from bdops.components.yarn.log_lines import LOG_RULES as YARN
 from bdops.core.gate import GateFacts, evaluate
-from bdops.core.log_messages import LogRules, explain, find_exit_cause, match_entry
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
+from bdops.logs.matcher import LogRules, explain, find_exit_cause, match_entry
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
 
 
 def notes(facts: GateFacts, *names: str) -> str:

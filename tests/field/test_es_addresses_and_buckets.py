@@ -9,9 +9,9 @@ import pytest
 
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Decision, Disk, EsState, Explanation, Repository, Unassigned
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from tests.field.test_es_elections_and_damage import hint, may_stop, with_logs
-from tests.unit.es.states import GONE, UP, cluster, copies
+from tests.support.es.states import GONE, UP, cluster, copies
 
 
 def advice(text: str) -> str:

@@ -20,11 +20,12 @@ from datetime import timedelta
 import pytest
 
 from bdops import registry
-from bdops.components.es import parse
-from bdops.components.es.client import Node
+from bdops.components.es.client.http import Node
+from bdops.components.es.collect import parse
 from bdops.components.es.settings import Settings
-from bdops.components.es.snapshot_failures import mended_by
-from bdops.components.es.snapshots import repository, vault
+from bdops.components.es.snapshots import registration
+from bdops.components.es.snapshots import repository as vault
+from bdops.components.es.snapshots.failures import mended_by
 from bdops.components.es.state import (
     Breaker,
     ClusterSettings,
@@ -36,14 +37,14 @@ from bdops.components.es.state import (
     Snapshot,
     Unassigned,
 )
-from bdops.core.log_messages import explain
 from bdops.core.model import Host, Instance
 from bdops.errors import OperationFailed
+from bdops.logs.matcher import explain
 from bdops.snapshots.record import SnapshotRecord
 from tests.field.test_es_stuck import means
 from tests.field.test_reports_es_shards import explained, hint
-from tests.servers import answers, serving
-from tests.unit.es.states import WATERMARKS, cluster, copies
+from tests.support.es.states import WATERMARKS, cluster, copies
+from tests.support.servers import answers, serving
 
 GIB = 1 << 30
 LIMIT = "ES_SHARD_LIMIT"
@@ -101,7 +102,8 @@ def test_copies_that_a_full_heap_refuses_do_not_wait_for_their_turn() -> None:
 
 TOO_LARGE = (
     "org.elasticsearch.common.breaker.CircuitBreakingException: [parent] Data too large, data for "
-    "[<http_request>] would be [1022127656/974.7mb], which is larger than the limit of [1020054732/972.7mb], real usage: [1022127656/974.7mb], new bytes reserved: "
+    "[<http_request>] would be [1022127656/974.7mb], which is larger than the limit of "
+    "[1020054732/972.7mb], real usage: [1022127656/974.7mb], new bytes reserved: "
 )
 
 
@@ -125,7 +127,8 @@ def test_a_heap_that_is_full_is_told_from_a_request_that_would_fill_it(rest: str
 
 ALONE = (
     "[2025-04-04T06:38:48,212][WARN ][o.o.c.c.ClusterFormationFailureHelper] [os02] cluster-manager not "
-    "discovered or elected yet, an election requires a node with id [9tukJ6SzSb6O5naDEQ0P6Q], have discovered [{os02}{XtQ51}{2-WQ}{os02}{10.0.0.2:9300}{dimr}{a=true}] which is not a quorum; discovery will continue using [%s] from hosts providers and [%s] from last-known cluster state; node term 9, last-accepted version 403 in term 9"
+    "discovered or elected yet, an election requires a node with id [9tukJ6SzSb6O5naDEQ0P6Q], have "
+    "discovered [{os02}{XtQ51}{2-WQ}{os02}{10.0.0.2:9300}{dimr}{a=true}] which is not a quorum; discovery will continue using [%s] from hosts providers and [%s] from last-known cluster state; node term 9, last-accepted version 403 in term 9"
 )
 ITSELF = "{os02}{XtQ51}{2-WQ}{os02}{10.0.0.2:9300}{dimr}{a=true}"
 HERE = "127.0.0.1:9300, [::1]:9300, 127.0.1.1:9300"
@@ -244,7 +247,8 @@ def test_the_zone_that_counts_and_has_no_node_for_an_index_is_named() -> None:
 
 NOT_ALL = (
     "[r] [[lyNF, 'RemoteTransportException[[n1][internal:admin/repository/verify]]; nested: "
-    "RepositoryVerificationException[[r] a file written by cluster-manager to the store [/repo] cannot be accessed on the node [{n1}]. This might indicate that the store is not shared"
+    "RepositoryVerificationException[[r] a file written by cluster-manager to the store [/repo] cannot be "
+    "accessed on the node [{n1}]. This might indicate that the store is not shared"
 )
 
 
@@ -278,7 +282,7 @@ def test_whoever_verifies_or_registers_a_repository_is_told_what_helps(reason: s
         with pytest.raises(OperationFailed) as verified:
             vault.EsVault("r", lambda: node).verify()
         with pytest.raises(OperationFailed) as registered:
-            repository.verify(node, "r")
+            registration.verify(node, "r")
     assert advice in (verified.value.hint or "")
     assert advice in (registered.value.hint or "")
 
@@ -307,7 +311,8 @@ def test_data_of_a_newer_version_are_kept_for_it() -> None:
         "[2019-05-03T09:09:27,233][ERROR][o.e.b.ElasticsearchUncaughtExceptionHandler] [n1] uncaught "
         "exception in thread [main]\n"
         "org.elasticsearch.bootstrap.StartupException: ElasticsearchException[java.io.IOException: failed "
-        "to read [id:37, file:/d/_state/global-37.st]]; nested: XContentParseException[[-1:35] [meta_data] unknown field]; nested: IllegalArgumentException[Unexpected field [cluster_uuid_committed]];"
+        "to read [id:37, file:/d/_state/global-37.st]]; nested: XContentParseException[[-1:35] [meta_data] "
+        "unknown field]; nested: IllegalArgumentException[Unexpected field [cluster_uuid_committed]];"
     )
     assert "written by a newer version" in means(text)
 

@@ -20,9 +20,9 @@ from bdops.components.es.state import (
     Snapshot,
     Unassigned,
 )
-from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
-from tests.answers import check_of
-from tests.unit.es.states import GONE, UP, cluster, copies, instance
+from bdops.logs.matcher import ServerLog, explain, relevant_log_lines
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, UP, cluster, copies, instance
 
 EARLIER = datetime(2026, 11, 25, tzinfo=UTC) - timedelta(hours=3)
 NODES = ("node1", "node2", "node3")

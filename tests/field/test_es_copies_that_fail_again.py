@@ -9,13 +9,13 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.es import parse
+from bdops.components.es.collect import parse
 from bdops.components.es.log_lines import LOG_RULES
-from bdops.components.es.snapshot_failures import mended_by
+from bdops.components.es.snapshots.failures import mended_by
 from bdops.components.es.state import Decision, EsState, Explanation, Unassigned
-from bdops.core.log_messages import explain
-from tests.answers import check_of
-from tests.unit.es.states import cluster, copies
+from bdops.logs.matcher import explain
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
 
 CLOSED = (
     "RecoveryFailedException[[logs][0]: Recovery failed from {node1} into {node2}]; nested: RemoteTransportException["

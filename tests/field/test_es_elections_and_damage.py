@@ -10,13 +10,13 @@ from typing import Any
 
 import pytest
 
+from bdops.collect.state_file import save_state
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Decision, EsState, Explanation, Repository, Snapshot, Unassigned
-from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
-from bdops.readings.state_file import save_state
-from tests.answers import check_of
-from tests.contract.cli import bdops
-from tests.unit.es.states import GONE, UP, cluster, copies, instance
+from bdops.logs.matcher import ServerLog, explain, relevant_log_lines
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import GONE, UP, cluster, copies, instance
 
 NOW = datetime(2026, 11, 25, tzinfo=UTC)
 

@@ -10,11 +10,11 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.es.leftovers import stale_settings
+from bdops.components.es.facts.stale_settings import stale_settings
 from bdops.components.es.state import ClusterSettings, Coordination, EsState, Index
-from bdops.core.actor import StaleSetting
-from tests.answers import check_of
-from tests.unit.es.states import GONE, UP, WATERMARKS, cluster, copies
+from bdops.plugin.driver import StaleSetting
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, UP, WATERMARKS, cluster, copies
 
 PREFIX = "cluster.routing.allocation."
 

@@ -11,17 +11,17 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import mappings, parse
-from bdops.components.es.lifecycle import managed_by_ism
+from bdops.checks.engine import Severity
+from bdops.components.es.collect import mappings, parse
+from bdops.components.es.collect.collector import with_own
+from bdops.components.es.collect.lifecycle import managed_by_ism
 from bdops.components.es.log_lines import LOG_RULES
-from bdops.components.es.read import with_own
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, Lifecycle
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain, find_exit_cause
-from tests.answers import check_of
+from bdops.logs.matcher import explain, find_exit_cause
 from tests.field.test_reports_es_shards import explained, hint, stop, without_node
-from tests.unit.es.states import GONE, UP, WATERMARKS, cluster, copies, instance
-from tests.unit.es.test_es_states import assert_live_run_tells_as_much
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, UP, WATERMARKS, cluster, copies, instance
+from tests.unit.components.es.test_es_states import assert_live_run_tells_as_much
 
 # Nodes that are asked to be what they are not
 

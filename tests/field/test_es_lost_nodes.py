@@ -11,18 +11,18 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import restart
-from bdops.components.es.leftovers import stale_settings
+from bdops.checks.engine import Severity
+from bdops.components.es.facts.stale_settings import stale_settings
+from bdops.components.es.operations import restart
 from bdops.components.es.snapshots import parse as snapshots
 from bdops.components.es.snapshots.planning import pick
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index
-from bdops.core.checks import Severity
 from bdops.core.gate import Permission
-from tests.answers import check_of
 from tests.field.test_reports_es_shards import explained, hint, stop, without_node
 from tests.field.test_reports_es_snapshots import backups, holding, taken, with_indices
-from tests.unit.es.states import GONE, UP, WATERMARKS, cluster, copies, instance
-from tests.unit.es.test_es_states import assert_live_run_tells_as_much
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, UP, WATERMARKS, cluster, copies, instance
+from tests.unit.components.es.test_es_states import assert_live_run_tells_as_much
 
 ENABLE = "cluster.routing.allocation.enable"
 NEW = {"reason": "INDEX_CREATED"}

@@ -14,7 +14,8 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import parse
+from bdops.checks.engine import Severity
+from bdops.components.es.collect import parse
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import (
@@ -26,12 +27,11 @@ from bdops.components.es.state import (
     Queue,
     Repository,
 )
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain, find_exit_cause, relevant_log_lines
-from tests.answers import check_of
+from bdops.logs.matcher import explain, find_exit_cause, relevant_log_lines
 from tests.field.test_reports_es_shards import explained, hint, without_node
-from tests.unit.es.states import GONE, UP, WATERMARKS, cluster, copies
-from tests.unit.es.test_es_states import assert_live_run_tells_as_much
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, UP, WATERMARKS, cluster, copies
+from tests.unit.components.es.test_es_states import assert_live_run_tells_as_much
 
 NOW = datetime(2026, 11, 25, tzinfo=UTC)
 GIB = 2**30
@@ -343,12 +343,14 @@ _OLD = (
         # https://github.com/irods/contrib/issues/39
         (
             "[2024-05-09T18:37:12,243][ERROR][o.e.b.Elasticsearch      ] [elk] fatal exception while booting "
-            "Elasticsearchorg.apache.lucene.store.AlreadyClosedException: Underlying file changed by an external force at 2024-05-09T18:37:12Z, (lock=NativeFSLock(path=/var/lib/elasticsearch/node.lock))"
+            "Elasticsearchorg.apache.lucene.store.AlreadyClosedException: Underlying file changed by an "
+            "external force at 2024-05-09T18:37:12Z, (lock=NativeFSLock(path=/var/lib/elasticsearch/node.lock))"
         ),
         # https://github.com/elastic/elasticsearch/issues/53553
         (
             "[2020-03-13T20:49:55,626][ERROR][o.e.b.ElasticsearchUncaughtExceptionHandler] [h2] fatal error in "
-            "thread [elasticsearch[h2][refresh][T#2]], exiting\njava.lang.AssertionError: Unexpected AlreadyClosedException\n\tat org.elasticsearch.index.engine.InternalEngine.refresh(InternalEngine.java:1410)\nCaused by: org.apache.lucene.store.AlreadyClosedException: Underlying file changed by an external force at 2020-03-13T12:49:54Z"
+            "thread [elasticsearch[h2][refresh][T#2]], exiting\njava.lang.AssertionError: Unexpected "
+            "AlreadyClosedException\n\tat org.elasticsearch.index.engine.InternalEngine.refresh(InternalEngine.java:1410)\nCaused by: org.apache.lucene.store.AlreadyClosedException: Underlying file changed by an external force at 2020-03-13T12:49:54Z"
         ),
     ],
 )

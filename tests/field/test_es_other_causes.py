@@ -10,10 +10,10 @@ import pytest
 from bdops.components.es.checks.joining import DEPOSED, NO_REASON, UNHEALTHY
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Decision, Explanation, Index, Repository, Snapshot, Unassigned
-from bdops.core.log_messages import UNKNOWN, explain
+from bdops.logs.matcher import UNKNOWN, explain
 from bdops.render.logs import log_report
-from tests.answers import check_of
-from tests.unit.es.states import GONE, UP, cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, UP, cluster, copies
 
 
 def files_hint(files: tuple[int, int, int], shards: tuple[int, int, int]) -> str:

@@ -9,7 +9,8 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.es.lifecycle import managed_by_ism
+from bdops.checks.engine import Severity
+from bdops.components.es.collect.lifecycle import managed_by_ism
 from bdops.components.es.state import (
     Decision,
     EsState,
@@ -21,9 +22,8 @@ from bdops.components.es.state import (
     ShardSize,
     Unassigned,
 )
-from bdops.core.checks import Severity
-from tests.answers import check_of
-from tests.unit.es.states import cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
 
 
 def with_index(index: Index) -> EsState:

@@ -10,10 +10,11 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from bdops.components.es import parse
-from bdops.components.es.lifecycle import left_out, lifecycle, policies_of_ism
+from bdops.checks.engine import CheckResult, Severity
+from bdops.components.es.collect import parse
+from bdops.components.es.collect.lifecycle import left_out, lifecycle, policies_of_ism
+from bdops.components.es.collect.schedules import retentions, undeleted
 from bdops.components.es.log_lines import LOG_RULES
-from bdops.components.es.schedules import retentions, undeleted
 from bdops.components.es.state import (
     Breaker,
     ClusterSettings,
@@ -25,11 +26,10 @@ from bdops.components.es.state import (
     ShardSize,
     Snapshot,
 )
-from bdops.core.checks import CheckResult, Severity
-from bdops.core.log_messages import explain
-from tests.answers import check_of, checks_of
+from bdops.logs.matcher import explain
 from tests.field.test_reports_es_shards import explained, hint, without_node
-from tests.unit.es.states import WATERMARKS, cluster, copies
+from tests.support.answers import check_of, checks_of
+from tests.support.es.states import WATERMARKS, cluster, copies
 
 NOW = datetime(2026, 11, 25, tzinfo=UTC)
 

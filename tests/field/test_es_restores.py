@@ -3,7 +3,7 @@
 What a report leaves out is healthy.
 """
 
-# ruff: noqa: E501 - lines of logs are long
+
 
 from __future__ import annotations
 
@@ -11,23 +11,23 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.es.client import Node
+from bdops.components.es.client.http import Node
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.snapshots import parse, planning
 from bdops.components.es.snapshots.replacement import require_not_newer
-from bdops.components.es.snapshots.vault import EsVault
+from bdops.components.es.snapshots.repository import EsVault
 from bdops.components.es.state import Disk, Repository
-from bdops.core.log_messages import explain
 from bdops.errors import Refused
+from bdops.logs.matcher import explain
 from bdops.snapshots.planning import RequestInfo
 from tests.field.test_common_es import by_path
 from tests.field.test_es_stuck import ended, means
 from tests.field.test_reports_es_shards import hint, without_node
 from tests.field.test_reports_es_snapshots import NOW, taken
-from tests.servers import serving
-from tests.unit.es.states import cluster, copies
-from tests.unit.es.test_es_client import instance
-from tests.unit.es.test_es_states import assert_live_run_tells_as_much
+from tests.support.es.states import cluster, copies
+from tests.support.servers import serving
+from tests.unit.components.es.test_es_client import instance
+from tests.unit.components.es.test_es_states import assert_live_run_tells_as_much
 
 _MAIN = (
     "[2022-07-13T07:47:49,123][ERROR][o.o.b.OpenSearchUncaughtExceptionHandler] [m-2] uncaught exception in "

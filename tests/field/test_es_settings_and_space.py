@@ -32,20 +32,20 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.es.actor import EsActor
-from bdops.components.es.leftovers import stale_settings
-from bdops.components.es.snapshot_failures import mended_by
+from bdops.checks.engine import Severity
+from bdops.components.es.facts.stale_settings import stale_settings
+from bdops.components.es.operations.driver import EsActor
+from bdops.components.es.snapshots.failures import mended_by
 from bdops.components.es.state import Breaker, ClusterSettings, Disk, EsState, Index, ShardSize
-from bdops.core.checks import Severity
 from bdops.errors import OperationFailed
-from tests.answers import check_of
 from tests.field.test_common_es import by_path
 from tests.field.test_reports_es_shards import explained, hint, without_node
 from tests.field.test_reports_es_snapshots import holding, taken, with_indices
-from tests.servers import serving
-from tests.unit.es.states import WATERMARKS, cluster, copies
-from tests.unit.es.test_es_client import deployment, instance
-from tests.unit.es.test_es_states import assert_live_run_tells_as_much
+from tests.support.answers import check_of
+from tests.support.es.states import WATERMARKS, cluster, copies
+from tests.support.servers import serving
+from tests.unit.components.es.test_es_client import deployment, instance
+from tests.unit.components.es.test_es_states import assert_live_run_tells_as_much
 
 GIB = 2**30
 ISM = "archived.plugins.index_state_management"

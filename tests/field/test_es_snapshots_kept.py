@@ -12,9 +12,9 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bdops.arguments import step_arguments
 from bdops.components.es.snapshots import parse
 from bdops.core.plan import Step
+from bdops.core.step_arguments import step_arguments
 from bdops.errors import OperationFailed, UsageError
 from bdops.snapshots.arguments import DeleteArgs
 from bdops.snapshots.planning import to_prune

@@ -7,8 +7,8 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.es.state import Decision, EsState, Explanation, Index, Unassigned
-from tests.answers import check_of
-from tests.unit.es.states import cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
 
 
 def upgrade_hint(old: str, new: str, *, joined: bool) -> str:

@@ -12,13 +12,13 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import restart
+from bdops.checks.engine import run_checks
 from bdops.components.es.component import COMPONENT
 from bdops.components.es.gates import gate_facts
+from bdops.components.es.operations import restart
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, Shard, Unassigned
-from bdops.core.checks import run_checks
 from bdops.core.gate import GateResult, evaluate
-from tests.unit.es.states import REFUSED, UP, WATERMARKS, cluster, copies, instance
+from tests.support.es.states import REFUSED, UP, WATERMARKS, cluster, copies, instance
 
 PAIR = copies("a", 0, ("node1", "node2"))
 INDEX = "index.routing.allocation."

@@ -20,9 +20,9 @@ from bdops.components.es.state import (
     SnapshotSchedule,
     Unassigned,
 )
-from bdops.core.log_messages import explain
-from tests.answers import check_of
-from tests.unit.es.states import cluster, copies
+from bdops.logs.matcher import explain
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
 
 NOT_WRITTEN = "[2026-11-24T23:35:46,451][WARN ][o.o.s.SnapshotShardsService] [node1] failed to snapshot shard"
 NOT_STARTED = "[2026-11-24T23:54:48,901][WARN ][o.e.b.Handler] [node3] uncaught exception in thread [main]"

@@ -3,7 +3,7 @@
 What a report leaves out is healthy.
 """
 
-# ruff: noqa: E501 - lines of logs are long
+
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.components.es import parse
-from bdops.components.es.lifecycle import managed_by_ism
+from bdops.components.es.collect import parse
+from bdops.components.es.collect.lifecycle import managed_by_ism
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import (
     ClusterSettings,
@@ -26,11 +26,11 @@ from bdops.components.es.state import (
     Shutdown,
     Snapshot,
 )
-from bdops.core.log_messages import explain, find_exit_cause, relevant_log_lines
-from tests.answers import check_of
+from bdops.logs.matcher import explain, find_exit_cause, relevant_log_lines
 from tests.field.test_reports_es_shards import explained, hint, without_node
-from tests.unit.es.states import GONE, WATERMARKS, cluster, copies
-from tests.unit.es.test_es_states import assert_live_run_tells_as_much
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, WATERMARKS, cluster, copies
+from tests.unit.components.es.test_es_states import assert_live_run_tells_as_much
 
 NOW = datetime(2026, 11, 25, tzinfo=UTC)
 
@@ -103,7 +103,8 @@ def test_a_master_that_counts_out_half_of_its_nodes_is_left_alone(minutes: int, 
         (
             (
                 "master not discovered or elected yet, an election requires one or more nodes that have "
-                "already participated as master-eligible nodes in the cluster but this node was not master-eligible the last time it joined the cluster, have only discovered non-quorum [{n0}]"
+                "already participated as master-eligible nodes in the cluster but this node was not "
+                "master-eligible the last time it joined the cluster, have only discovered non-quorum [{n0}]"
             ),
             "became a master only now",
         ),

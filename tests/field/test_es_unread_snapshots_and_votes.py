@@ -11,9 +11,9 @@ import pytest
 
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Decision, EsState, Explanation, Repository, Snapshot, Unassigned
-from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
-from tests.answers import check_of
-from tests.unit.es.states import GONE, UP, cluster, copies, instance
+from bdops.logs.matcher import ServerLog, explain, relevant_log_lines
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, UP, cluster, copies, instance
 
 ITSELF = "{node1}{id-node1}{e1}{10.0.0.1}{10.0.0.1:9300}{dim}"
 

@@ -13,18 +13,18 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import followers, parse
-from bdops.components.es.lifecycle import lifecycle
-from bdops.components.es.read import read_state
+from bdops.checks.engine import Severity
+from bdops.components.es.collect import followers, parse
+from bdops.components.es.collect.collector import read_state
+from bdops.components.es.collect.lifecycle import lifecycle
 from bdops.components.es.state import EsState, Index, MasterStability, SnapshotDeletion
-from bdops.core.checks import Severity
-from tests.answers import check_of, checks_of
 from tests.field.test_common_es import by_path, given_up
 from tests.field.test_reports_es_shards import explained, hint, without_node
-from tests.servers import serving
-from tests.unit.es.states import cluster, copies
-from tests.unit.es.test_es_client import deployment, http, instance
-from tests.unit.es.test_es_states import assert_live_run_tells_as_much
+from tests.support.answers import check_of, checks_of
+from tests.support.es.states import cluster, copies
+from tests.support.servers import serving
+from tests.unit.components.es.test_es_client import deployment, http, instance
+from tests.unit.components.es.test_es_states import assert_live_run_tells_as_much
 
 NOW = datetime(2026, 11, 25, tzinfo=UTC)
 MB = 1_000_000

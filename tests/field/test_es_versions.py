@@ -11,13 +11,15 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import lists, parse, restart
+from bdops.components.es.collect import parse
+from bdops.components.es.collect.collector import with_own
 from bdops.components.es.gates import gate_facts
-from bdops.components.es.read import with_own
+from bdops.components.es.operations import restart
 from bdops.components.es.state import ClusterSettings, EsState
+from bdops.components.es.views import tables
 from bdops.core.gate import evaluate
-from tests.answers import check_of
-from tests.unit.es.states import WATERMARKS, cluster, instance
+from tests.support.answers import check_of
+from tests.support.es.states import WATERMARKS, cluster, instance
 
 NAMES = ("node1", "node2", "node3")
 ROLES = {
@@ -54,7 +56,7 @@ def read(version: str, *, available: int = 900, told: tuple[str, ...] = NAMES, *
 @pytest.mark.parametrize("version", ROLES)
 def test_data_nodes_are_data_nodes_and_masters_masters(version: str) -> None:
     state = read(version)
-    assert {frozenset(r["roles"].split(",")) for r in lists.nodes(state).tables[0].rows} == {
+    assert {frozenset(r["roles"].split(",")) for r in tables.nodes(state).tables[0].rows} == {
         frozenset({"data", "ingest", "master"})
     }
     (target, *_) = restart.targets(state, [instance("node2")], "restart")

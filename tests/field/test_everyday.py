@@ -8,24 +8,32 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import step_arguments
-from bdops.components.es.ageing.choice import Aged, Wish, choose
-from bdops.components.es.ageing.dates import end_of_period
-from bdops.components.es.ageing.facts import IndexFacts
+from bdops.checks.engine import Severity
+from bdops.components.es.operations.retention.dates import end_of_period
+from bdops.components.es.operations.retention.selection import Aged, Wish, choose
+from bdops.components.es.operations.retention.usage import IndexFacts
+from bdops.components.hdfs.operations.usage.quotas import quota_list
+from bdops.components.hdfs.operations.usage.small_files import count_files, small_files
 from bdops.components.hdfs.snapshots.calls import Entry
 from bdops.components.hdfs.state import QuotaUse
-from bdops.components.hdfs.usage.quotas import quota_list
-from bdops.components.hdfs.usage.small_files import count_files, small_files
-from bdops.components.kafka.consumers.pace import outlook, pace_of
-from bdops.components.kafka.offsets.plan import Deletion, Now, Place, Reset, against_deletion, partitions, reset_targets
+from bdops.components.kafka.operations.offsets.plan import (
+    Deletion,
+    Now,
+    Place,
+    Reset,
+    against_deletion,
+    partitions,
+    reset_targets,
+)
 from bdops.components.kafka.state import Group
-from bdops.components.zk.purge import files_in, not_needed
-from bdops.core.checks import Severity
+from bdops.components.kafka.views.lag import outlook, pace_of
+from bdops.components.zk.operations.purge import files_in, not_needed
+from bdops.core.step_arguments import step_arguments
 from bdops.errors import UsageError
-from tests.answers import check_of
 from tests.field.test_reports_hdfs_datanodes import cluster
-from tests.unit.kafka import test_topics_file as topics
-from tests.unit.zk import test_upkeep as upkeep
+from tests.support.answers import check_of
+from tests.unit.components.kafka import test_topics_file as topics
+from tests.unit.components.zk import test_upkeep as upkeep
 
 NOW, DAY_S, MIB = datetime(2026, 12, 25, 12, tzinfo=UTC), 86400, 2**20
 RUNS = Group(name="g", state="Stable", protocol="consumer")

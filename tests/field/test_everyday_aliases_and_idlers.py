@@ -7,31 +7,31 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import step_arguments
-from bdops.components.es.ageing import steps
-from bdops.components.es.ageing.choice import WITHIN, Aged, aged, choose
-from bdops.components.es.ageing.facts import IndexFacts, facts_of
 from bdops.components.es.commands.indices import _wish
+from bdops.components.es.operations.retention import steps
+from bdops.components.es.operations.retention.selection import WITHIN, Aged, aged, choose
+from bdops.components.es.operations.retention.usage import IndexFacts, facts_of
+from bdops.components.hdfs.operations.usage.quotas import quota_list
+from bdops.components.hdfs.operations.usage.small_files import count_files, small_files
 from bdops.components.hdfs.snapshots.calls import Entry
 from bdops.components.hdfs.state import QuotaUse
-from bdops.components.hdfs.usage.quotas import quota_list
-from bdops.components.hdfs.usage.small_files import count_files, small_files
-from bdops.components.kafka.consumers.members import members_report
-from bdops.components.kafka.consumers.pace import pace_of, together
-from bdops.components.kafka.group_questions import Member
-from bdops.components.kafka.lost import plan as lost
-from bdops.components.kafka.offsets.plan import Now
-from bdops.components.kafka.topics.file import Wanted
-from bdops.components.kafka.topics.plan import apply_targets
-from bdops.components.zk import members
+from bdops.components.kafka.client.groups import Member
+from bdops.components.kafka.operations.elections import plan as lost
+from bdops.components.kafka.operations.offsets.plan import Now
+from bdops.components.kafka.operations.topics.file import Wanted
+from bdops.components.kafka.operations.topics.plan import apply_targets
+from bdops.components.kafka.views.lag import pace_of, together
+from bdops.components.kafka.views.members import members_report
+from bdops.components.zk.operations import members
+from bdops.core.step_arguments import step_arguments
 from bdops.errors import StateUnknown, UsageError
-from tests.answers import check_of
 from tests.field.test_everyday import MIB, RUNS
 from tests.field.test_everyday_limits_and_copies import DAYS, NOW, STOPPED, advice, offsets, with_disks
-from tests.unit.es import states as es
-from tests.unit.kafka import test_losses as losses
-from tests.unit.kafka import test_topics_file as topics
-from tests.unit.zk.kit import state_of
+from tests.support.answers import check_of
+from tests.support.es import states as es
+from tests.support.zk.builders import state_of
+from tests.unit.components.kafka import test_losses as losses
+from tests.unit.components.kafka import test_topics_file as topics
 
 
 def why_idle(

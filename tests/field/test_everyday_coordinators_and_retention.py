@@ -17,11 +17,11 @@ from bdops.components.es.gates import gate_facts
 from bdops.components.es.state import ClusterSettings, EsState
 from bdops.components.kafka.state import Group, GroupSample, KafkaState
 from bdops.core.gate import Permission, evaluate
-from tests.answers import check_of
 from tests.field.test_everyday_limits_and_copies import advice
 from tests.field.test_snapshot_upkeep import NOW, RUNS, asked, ms
-from tests.unit.es import states as es
-from tests.unit.kafka.kit import cluster, partition, topic
+from tests.support.answers import check_of
+from tests.support.es import states as es
+from tests.support.kafka.builders import cluster, partition, topic
 
 MISSING = {"type": "repository_missing_exception", "reason": "[gone] missing"}
 

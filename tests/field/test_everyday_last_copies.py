@@ -8,30 +8,30 @@ from pathlib import Path
 
 import pytest
 
-from bdops.arguments import step_arguments
-from bdops.components.es.ageing.choice import aged, choose
-from bdops.components.es.ageing.facts import IndexFacts
+from bdops.collect.state_file import save_state
 from bdops.components.es.commands.indices import _wish
-from bdops.components.hdfs.usage import emptying
-from bdops.components.hdfs.usage.trash import Heap, Trash
-from bdops.components.kafka.lost import plan as lost
-from bdops.components.kafka.offsets.plan import Deletion, against_deletion, deletion_targets
-from bdops.components.kafka.standing import KafkaView
+from bdops.components.es.operations.retention.selection import aged, choose
+from bdops.components.es.operations.retention.usage import IndexFacts
+from bdops.components.hdfs.operations.usage import empty_trash
+from bdops.components.hdfs.operations.usage.trash import Heap, Trash
+from bdops.components.kafka.facts.servers import KafkaView
+from bdops.components.kafka.operations.elections import plan as lost
+from bdops.components.kafka.operations.offsets.plan import Deletion, against_deletion, deletion_targets
+from bdops.components.kafka.operations.topics.difference import differences
+from bdops.components.kafka.operations.topics.file import Wanted
+from bdops.components.kafka.operations.transactions.plan import transactions_report
 from bdops.components.kafka.state import Group, KafkaState, OpenTransaction
-from bdops.components.kafka.topics.difference import differences
-from bdops.components.kafka.topics.file import Wanted
-from bdops.components.kafka.transactions.plan import transactions_report
-from bdops.components.zk.purge import files_in, not_needed
+from bdops.components.zk.operations.purge import files_in, not_needed
+from bdops.core.step_arguments import step_arguments
 from bdops.errors import Refused
-from bdops.readings.state_file import save_state
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field.test_everyday_limits_and_copies import DAYS, NOW, STOPPED, advice, going_over, offsets, with_disks
-from tests.unit.es import states as es
-from tests.unit.kafka import test_losses as losses
-from tests.unit.kafka import test_topics_file as topics
-from tests.unit.kafka.kit import cluster, partition, topic
-from tests.unit.zk import test_upkeep as upkeep
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es import states as es
+from tests.support.kafka.builders import cluster, partition, topic
+from tests.unit.components.kafka import test_losses as losses
+from tests.unit.components.kafka import test_topics_file as topics
+from tests.unit.components.zk import test_upkeep as upkeep
 
 RUNNING = replace(STOPPED, group=Group(name="g", state="Stable", protocol="consumer"))
 STALE, EMPTY = "`bdops kafka leaders elect-stale t-0 --dry-run`", "`bdops kafka leaders elect-empty t-0 --dry-run`"
@@ -145,5 +145,5 @@ def test_days_of_debug_logs_cost_the_oldest_indices() -> None:
 def test_the_trash_of_one_user_is_emptied_at_once() -> None:
     """https://www.cloudaeon.co.uk/clearing-hdfs-trash/"""
     current = Heap(path="/user/a/.Trash/Current", inode=7, names=2, space_bytes=900)
-    target = emptying.target(Trash(user="a", path="/user/a/.Trash", heaps=(current,)), NOW, checkpoint=False)
+    target = empty_trash.target(Trash(user="a", path="/user/a/.Trash", heaps=(current,)), NOW, checkpoint=False)
     assert target.note.startswith("deletes Current for good")

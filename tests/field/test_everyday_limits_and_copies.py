@@ -8,28 +8,28 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import step_arguments
-from bdops.components.es.ageing.choice import aged, choose
-from bdops.components.es.ageing.facts import IndexFacts
-from bdops.components.es.ageing.room import room_of
 from bdops.components.es.commands.indices import _wish
+from bdops.components.es.operations.retention.capacity import room_of
+from bdops.components.es.operations.retention.selection import aged, choose
+from bdops.components.es.operations.retention.usage import IndexFacts
 from bdops.components.es.state import Disk, EsState, ShardSize
-from bdops.components.kafka.lost import plan as lost
-from bdops.components.kafka.offsets.plan import Now, Place, Reset, partitions, reset_targets
+from bdops.components.kafka.operations.elections import plan as lost
+from bdops.components.kafka.operations.offsets.plan import Now, Place, Reset, partitions, reset_targets
+from bdops.components.kafka.operations.topics.difference import differences
+from bdops.components.kafka.operations.topics.file import Wanted
+from bdops.components.kafka.operations.topics.plan import apply_targets
 from bdops.components.kafka.state import Group
-from bdops.components.kafka.topics.difference import differences
-from bdops.components.kafka.topics.file import Wanted
-from bdops.components.kafka.topics.plan import apply_targets
-from bdops.components.zk import members
-from bdops.core.log_messages import explain
+from bdops.components.zk.operations import members
+from bdops.core.step_arguments import step_arguments
 from bdops.errors import Refused, StateUnknown, UsageError
+from bdops.logs.matcher import explain
 from bdops.registry import component
-from tests.answers import check_of
-from tests.unit.es import states as es
-from tests.unit.kafka import test_losses as losses
-from tests.unit.kafka import test_topics_file as topics
-from tests.unit.zk import test_upkeep as upkeep
-from tests.unit.zk.kit import state_of
+from tests.support.answers import check_of
+from tests.support.es import states as es
+from tests.support.zk.builders import state_of
+from tests.unit.components.kafka import test_losses as losses
+from tests.unit.components.kafka import test_topics_file as topics
+from tests.unit.components.zk import test_upkeep as upkeep
 
 NOW, GB = datetime(2026, 12, 25, 12, tzinfo=UTC), 10**9
 ALL = ("t-0", "t-1", "u-0")

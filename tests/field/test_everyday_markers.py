@@ -7,27 +7,27 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.arguments import step_arguments
-from bdops.components.hdfs.usage import emptying
-from bdops.components.hdfs.usage.trash import Heap, Trash, made_at
-from bdops.components.kafka.consumers.members import members_report
-from bdops.components.kafka.consumers.pace import Pace, lag_report, pace_of
-from bdops.components.kafka.lost import plan as lost
-from bdops.components.kafka.offsets.plan import Deletion, against_deletion, deletion_targets
-from bdops.components.kafka.standing import KafkaView
+from bdops.components.hdfs.operations.usage import empty_trash
+from bdops.components.hdfs.operations.usage.trash import Heap, Trash, made_at
+from bdops.components.kafka.facts.servers import KafkaView
+from bdops.components.kafka.operations.elections import plan as lost
+from bdops.components.kafka.operations.offsets.plan import Deletion, against_deletion, deletion_targets
+from bdops.components.kafka.operations.topics.difference import differences
+from bdops.components.kafka.operations.topics.file import Wanted, same
+from bdops.components.kafka.operations.transactions.plan import Abort, against_abort, transactions_report
 from bdops.components.kafka.state import Group, OpenTransaction
-from bdops.components.kafka.topics.difference import differences
-from bdops.components.kafka.topics.file import Wanted, same
-from bdops.components.kafka.transactions.plan import Abort, against_abort, transactions_report
-from bdops.components.zk.purge import files_in, not_needed
+from bdops.components.kafka.views.lag import Pace, lag_report, pace_of
+from bdops.components.kafka.views.members import members_report
+from bdops.components.zk.operations.purge import files_in, not_needed
+from bdops.core.step_arguments import step_arguments
 from bdops.errors import UsageError
 from tests.field.test_everyday import DAY_S, RUNS
 from tests.field.test_everyday_last_copies import RUNNING, hint
 from tests.field.test_everyday_limits_and_copies import NOW, STOPPED
 from tests.field.test_everyday_unread_and_undated import going
-from tests.unit.kafka import test_topics_file as topics
-from tests.unit.kafka.kit import cluster, partition, topic
-from tests.unit.zk import test_upkeep as upkeep
+from tests.support.kafka.builders import cluster, partition, topic
+from tests.unit.components.kafka import test_topics_file as topics
+from tests.unit.components.zk import test_upkeep as upkeep
 
 ONE_SHORT = Pace(lag=1, behind_s=DAY_S, written_per_s=0, read_per_s=0)
 
@@ -134,4 +134,4 @@ def test_checkpoints_of_every_hour_stay_for_six() -> None:
     names = ("261225050000", "261225070000", "Current")
     heaps = tuple(Heap(path=f"/user/a/.Trash/{name}", inode=1, made_at=made_at(name, UTC)) for name in names)
     trash = Trash(user="a", path="/user/a/.Trash", heaps=heaps)
-    assert emptying.due(trash, NOW, older_than_s=6 * 3600, current=False).heaps == heaps[:1]
+    assert empty_trash.due(trash, NOW, older_than_s=6 * 3600, current=False).heaps == heaps[:1]

@@ -8,30 +8,30 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import step_arguments
-from bdops.components.es.ageing import steps
-from bdops.components.es.ageing.choice import Aged, aged, choose
-from bdops.components.es.ageing.facts import IndexFacts
-from bdops.components.es.ageing.room import room_of
 from bdops.components.es.commands.indices import _wish
+from bdops.components.es.operations.retention import steps
+from bdops.components.es.operations.retention.capacity import room_of
+from bdops.components.es.operations.retention.selection import Aged, aged, choose
+from bdops.components.es.operations.retention.usage import IndexFacts
 from bdops.components.es.state import ShardSize
-from bdops.components.hdfs.usage import emptying
-from bdops.components.hdfs.usage.trash import Trash
-from bdops.components.kafka.offsets.plan import Deletion, against_deletion, deletion_targets
+from bdops.components.hdfs.operations.usage import empty_trash
+from bdops.components.hdfs.operations.usage.trash import Trash
+from bdops.components.kafka.operations.offsets.plan import Deletion, against_deletion, deletion_targets
+from bdops.components.kafka.operations.topics.difference import differences
+from bdops.components.kafka.operations.topics.file import Wanted
+from bdops.components.kafka.operations.transactions.plan import Abort, against_abort
 from bdops.components.kafka.state import Broker, OpenTransaction
-from bdops.components.kafka.topics.difference import differences
-from bdops.components.kafka.topics.file import Wanted
-from bdops.components.kafka.transactions.plan import Abort, against_abort
-from bdops.components.zk import members
-from bdops.components.zk.purge import files_in, not_needed
+from bdops.components.zk.operations import members
+from bdops.components.zk.operations.purge import files_in, not_needed
+from bdops.core.step_arguments import step_arguments
 from bdops.errors import Refused, UsageError
 from tests.field.test_everyday_last_copies import RUNNING, hint
 from tests.field.test_everyday_limits_and_copies import GB, NOW, STOPPED, offsets, with_disks
-from tests.unit.es import states as es
-from tests.unit.kafka import test_topics_file as topics
-from tests.unit.kafka.kit import cluster, partition, topic
-from tests.unit.zk import test_upkeep as upkeep
-from tests.unit.zk.kit import state_of
+from tests.support.es import states as es
+from tests.support.kafka.builders import cluster, partition, topic
+from tests.support.zk.builders import state_of
+from tests.unit.components.kafka import test_topics_file as topics
+from tests.unit.components.zk import test_upkeep as upkeep
 
 
 def test_one_partition_is_set_to_a_time() -> None:
@@ -89,7 +89,7 @@ def test_a_full_disk_is_freed_of_what_no_recovery_needs() -> None:
 
 def test_a_trash_that_nobody_empties_gets_a_checkpoint_first() -> None:
     """https://github.com/juicedata/juicefs/issues/431"""
-    target = emptying.target(Trash(user="a", path="/user/a/.Trash", heaps=()), NOW, checkpoint=True)
+    target = empty_trash.target(Trash(user="a", path="/user/a/.Trash", heaps=()), NOW, checkpoint=True)
     assert target.note == "Current becomes a checkpoint"
 
 

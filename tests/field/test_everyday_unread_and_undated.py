@@ -8,33 +8,33 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.ageing.choice import aged, choose
-from bdops.components.es.ageing.dates import end_of_period, start_of_period
-from bdops.components.es.ageing.facts import IndexFacts
+from bdops.checks.engine import CheckOverride
 from bdops.components.es.commands.indices import _wish
+from bdops.components.es.operations.retention.dates import end_of_period, start_of_period
+from bdops.components.es.operations.retention.selection import aged, choose
+from bdops.components.es.operations.retention.usage import IndexFacts
+from bdops.components.hdfs.operations.usage.small_files import count_files, small_files
 from bdops.components.hdfs.snapshots.calls import Entry
 from bdops.components.hdfs.state import QuotaUse
-from bdops.components.hdfs.usage.small_files import count_files, small_files
-from bdops.components.kafka.consumers.members import members_report
-from bdops.components.kafka.consumers.pace import Pace, lag_report
-from bdops.components.kafka.group_questions import Member
-from bdops.components.kafka.offsets.plan import Now, Place
+from bdops.components.kafka.client.groups import Member
+from bdops.components.kafka.operations.offsets.plan import Now, Place
+from bdops.components.kafka.operations.topics.difference import differences
+from bdops.components.kafka.operations.topics.file import Wanted
+from bdops.components.kafka.operations.topics.plan import apply_targets
+from bdops.components.kafka.operations.transactions.plan import transactions_report
 from bdops.components.kafka.state import OpenTransaction
-from bdops.components.kafka.topics.difference import differences
-from bdops.components.kafka.topics.file import Wanted
-from bdops.components.kafka.topics.plan import apply_targets
-from bdops.components.kafka.transactions.plan import transactions_report
-from bdops.components.zk import members
-from bdops.components.zk.purge import files_in, not_needed
-from bdops.core.checks import CheckOverride
+from bdops.components.kafka.views.lag import Pace, lag_report
+from bdops.components.kafka.views.members import members_report
+from bdops.components.zk.operations import members
+from bdops.components.zk.operations.purge import files_in, not_needed
 from bdops.errors import UsageError
-from tests.answers import check_of
 from tests.field.test_everyday import MIB, RUNS
 from tests.field.test_everyday_limits_and_copies import NOW, STOPPED, advice, offsets
 from tests.field.test_reports_hdfs_datanodes import cluster
-from tests.unit.es import states as es
-from tests.unit.kafka import test_topics_file as topics
-from tests.unit.zk import test_upkeep as upkeep
+from tests.support.answers import check_of
+from tests.support.es import states as es
+from tests.unit.components.kafka import test_topics_file as topics
+from tests.unit.components.zk import test_upkeep as upkeep
 
 
 def test_a_partition_that_a_member_holds_and_never_committed_is_named() -> None:

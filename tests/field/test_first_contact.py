@@ -15,30 +15,30 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.es.discovery import found as es_node
-from bdops.components.es.refusals import trust_hint
-from bdops.components.kafka.discovery import VOTERS, described
+from bdops.checks.engine import Severity
+from bdops.components.es.client.errors import trust_hint
+from bdops.components.es.collect.discovery import found as es_node
+from bdops.components.kafka.collect.discovery import VOTERS, described
 from bdops.components.kafka.state import Broker
 from bdops.components.zk.client import four_letter
-from bdops.core.checks import Severity
 from bdops.core.model import Deployment, Host, Kerberos, Service, Ssh
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, StateUnknown, Unreachable, UsageError
-from bdops.hosts import ssh_connect
-from bdops.hosts.kerberos import NO_KEY, refusal
-from bdops.hosts.services import status_queries, statuses
-from bdops.hosts.ssh import SshPool
 from bdops.inventory.ansible import import_inventory
 from bdops.inventory.discovered import SeedAddress, discover_from_seed, seed_instance
 from bdops.inventory.load import load_inventory
-from bdops.net.failures import untrusted_hint
 from bdops.registry import component
-from tests.answers import check_of
-from tests.servers import answers, serving
-from tests.sshd import own_address, running_sshd
-from tests.unit.hdfs.test_discovery import told
-from tests.unit.host.test_checks import host as host_with
-from tests.unit.host.test_checks import state
-from tests.unit.readings.test_doors import unused_port
+from bdops.transport.http_errors import untrusted_hint
+from bdops.transport.kerberos.login import NO_KEY, refusal
+from bdops.transport.services.managers import status_queries, statuses
+from bdops.transport.ssh import connect
+from bdops.transport.ssh.pool import SshPool
+from tests.support.answers import check_of
+from tests.support.servers import answers, serving
+from tests.support.sshd import own_address, running_sshd
+from tests.unit.collect.test_doors import unused_port
+from tests.unit.components.hdfs.test_discovery import told
+from tests.unit.components.host.test_checks import host as host_with
+from tests.unit.components.host.test_checks import state
 
 
 class TestLocalhost:
@@ -272,9 +272,9 @@ def test_a_host_key_that_the_system_knows(host: Host, tmp_path: Path, monkeypatc
     """
     monkeypatch.setenv("HOME", str(tmp_path))
     host, system = replace(host, ssh=replace(host.ssh, known_hosts=Ssh().known_hosts)), Path(host.ssh.known_hosts)
-    monkeypatch.setattr(ssh_connect, "SYSTEM_KNOWN_HOSTS", system)
+    monkeypatch.setattr(connect, "SYSTEM_KNOWN_HOSTS", system)
     enter(host)
-    monkeypatch.setattr(ssh_connect, "SYSTEM_KNOWN_HOSTS", tmp_path)  # like a file that we may not read
+    monkeypatch.setattr(connect, "SYSTEM_KNOWN_HOSTS", tmp_path)  # like a file that we may not read
     with pytest.raises(NotAuthorised, match="the host key is not known"):
         enter(host)
 

@@ -10,10 +10,10 @@ import pytest
 
 from bdops.components.flink.gates import gate_facts
 from bdops.components.flink.state import Checkpoint, Checkpoints, Failure, FlinkState, Job, Jvms, Pressure, Span, Vertex
-from bdops.components.flink.views import work
+from bdops.components.flink.views.watch import work
 from bdops.render.why import worth_a_look
-from tests.unit.flink.kit import BUSY, HEALTHY, IDLE, cluster, job, results, wrong
-from tests.unit.flink.test_read import RUNS, Pages, pages, read  # noqa: F401
+from tests.support.flink.builders import BUSY, HEALTHY, IDLE, cluster, job, results, wrong
+from tests.unit.components.flink.test_read import RUNS, Pages, pages, read  # noqa: F401
 
 PRESSED = Pressure(percent=90, held_s=9000, task="Source: Kafka", busiest="agg")
 SAVING = Checkpoint(id=9, age_s=280, is_savepoint=True)

@@ -9,19 +9,19 @@ from typing import Any
 
 import pytest
 
-from bdops.components.flink import parse as flink_parse
+from bdops.checks.engine import CheckResult, Severity
+from bdops.collect.state_file import save_state
+from bdops.components.flink.collect import parse as flink_parse
 from bdops.components.flink.state import Checkpoint
 from bdops.components.flink.state import Failure as JobFailure
-from bdops.components.trino import parse as trino_parse
+from bdops.components.trino.checks.failures import known_error
 from bdops.components.trino.checks.queries import COMMITS_HANG
-from bdops.components.trino.failures import known_error
+from bdops.components.trino.collect import parse as trino_parse
 from bdops.components.trino.state import Catalog, Ended, Failure, Query, TrinoState
-from bdops.core.checks import CheckResult, Severity
-from bdops.core.log_messages import explain, find_exit_cause, relevant_log_lines
-from bdops.readings.state_file import save_state
+from bdops.logs.matcher import explain, find_exit_cause, relevant_log_lines
 from bdops.registry import component
-from tests.unit.flink import kit as flink
-from tests.unit.trino import kit as trino
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
 
 NOT_OF_USERS = """
     TOO_MANY_REQUESTS_FAILED PAGE_TOO_LARGE PAGE_TRANSPORT_ERROR PAGE_TRANSPORT_TIMEOUT NO_NODES_AVAILABLE

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.flink import parse
+from bdops.components.flink.collect import parse
 from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.state import Failure
 from bdops.render.logs import log_report
-from tests.unit.flink import kit
+from tests.support.flink import builders
 
 TASK = "WARN  Task [] - Map (1/2)#0 (ab) switched from RUNNING to FAILED with failure cause:"
 START = "ERROR ClusterEntrypoint [] - Could not start cluster entrypoint StandaloneSessionClusterEntrypoint."
@@ -27,7 +27,7 @@ def logged(*entries: str) -> str:
 
 
 def checked(*failures: Failure) -> str:
-    results = kit.results(kit.cluster(kit.job(failures=failures)))
+    results = builders.results(builders.cluster(builders.job(failures=failures)))
     hint = next(one.hint for one in results if one.code == "FLINK_JOB_RESTARTING") or ""
     assert len(hint.partition("\n")[0]) < 200
     return " ".join(hint.split())

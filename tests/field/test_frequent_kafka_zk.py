@@ -9,26 +9,26 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from bdops.components.kafka.gates import gate_facts
+from bdops.checks.engine import run_checks
+from bdops.collect.state_file import save_state
+from bdops.components.kafka.gates.stop import gate_facts
 from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.state import KafkaState, MetadataQuorum, Reassignment
+from bdops.components.zk.collect.host_files import read_folders
 from bdops.components.zk.component import COMPONENT as ZK
-from bdops.components.zk.gates import gate_facts as zk_facts
-from bdops.components.zk.host_files import read_folders
+from bdops.components.zk.gates.rules import gate_facts as zk_facts
 from bdops.components.zk.log_lines import LOG_RULES as ZK_MESSAGES
 from bdops.components.zk.settings import Settings
 from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
-from bdops.core.checks import run_checks
 from bdops.core.gate import Permission, evaluate
-from bdops.core.log_messages import LogRules, explain
 from bdops.core.model import Deployment, Host, Instance
-from bdops.core.why import CauseGraph, find_problems
-from bdops.hosts.ssh import Completed, SshPool
-from bdops.readings.state_file import save_state
-from tests.contract.cli import bdops
+from bdops.diagnosis.causes import CauseGraph, find_problems
+from bdops.logs.matcher import LogRules, explain
+from bdops.transport.ssh.pool import Completed, SshPool
 from tests.field.test_common_kafka import GIB, disk, said
-from tests.unit.kafka.kit import cluster, name, partition, topic
-from tests.unit.zk.kit import change, name_of, state_of
+from tests.support.cli import bdops
+from tests.support.kafka.builders import cluster, name, partition, topic
+from tests.support.zk.builders import change, name_of, state_of
 
 
 def advice(log: str, messages: LogRules = LOG_RULES) -> str:

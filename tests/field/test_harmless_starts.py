@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.core.log_messages import find_exit_cause
+from bdops.logs.matcher import find_exit_cause
 from bdops.registry import component
 
 HARMLESS = {

@@ -10,17 +10,17 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hdfs import lists
-from bdops.components.hdfs.blocks import Scanned, block_state, blocks_under
-from bdops.components.hdfs.gates import gate_facts
-from bdops.components.hdfs.namenode import FileEntry
+from bdops.components.hdfs.client.blocks import Scanned, block_state, blocks_under
+from bdops.components.hdfs.client.connect import saved_blocks
+from bdops.components.hdfs.client.namenode import FileEntry
+from bdops.components.hdfs.collect.namespace_walk import survey
+from bdops.components.hdfs.gates.stop import gate_facts
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
-from bdops.components.hdfs.source import saved_blocks
 from bdops.components.hdfs.state import BlockState, BlockSurvey
-from bdops.components.hdfs.walk import survey
+from bdops.components.hdfs.views import lists
 from bdops.core.gate import GateResult, evaluate
-from tests.answers import check_of
-from tests.unit.hdfs.test_states import state_of
+from tests.support.answers import check_of
+from tests.unit.components.hdfs.test_states import state_of
 
 RACKS = {"10.0.1.1": "/r1", "10.0.2.1": "/r1", "10.0.3.1": "/r2", "10.0.4.1": "/r2"}
 

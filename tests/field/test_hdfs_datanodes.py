@@ -9,11 +9,11 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs import beans
+from bdops.checks.engine import Severity
+from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.state import HdfsState, Leaving, Pending
-from bdops.core.checks import Severity
-from tests.answers import checks_of
-from tests.unit.hdfs.test_states import state_of
+from tests.support.answers import checks_of
+from tests.unit.components.hdfs.test_states import state_of
 
 
 @pytest.fixture
@@ -67,5 +67,5 @@ def test_how_far_a_datanode_is_with_leaving_is_in_jmx() -> None:
         }
     }  # fmt: skip
     info = {"LiveNodes": json.dumps(live), "DecomNodes": json.dumps(leaving)}
-    facts = beans.live_nodes(info)["10.0.0.1:9866"]
+    facts = parse.live_nodes(info)["10.0.0.1:9866"]
     assert facts.leaving == Leaving(low_redundancy=64, only_copies=3, open_files=1, for_s=5.0)

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bdops.components.hdfs.blocks import block_state
+from bdops.checks.engine import Severity
+from bdops.components.hdfs.client.blocks import block_state
+from bdops.components.hdfs.facts.volumes import on_one_disk
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.state import BlockState, HdfsState, Leaving, VolumeState
-from bdops.components.hdfs.volumes import on_one_disk
-from bdops.core.checks import Severity
 from bdops.core.gate import Permission
-from tests.answers import check_of
 from tests.field.test_reports_hdfs_datanodes import TB, WHOLE, at, can_stop, cluster, with_block, with_datanode
+from tests.support.answers import check_of
 
 
 def hint(state: HdfsState, code: str) -> str:

@@ -7,18 +7,18 @@ from pathlib import Path
 
 import pytest
 
+from bdops.checks.engine import Severity, required_fields
 from bdops.components.hdfs.checks import CHECKS
-from bdops.components.hdfs.gates import gate_facts
-from bdops.components.hdfs.read import read_state
+from bdops.components.hdfs.collect.collector import read_state
+from bdops.components.hdfs.gates.stop import gate_facts
 from bdops.components.hdfs.settings import SETTINGS
 from bdops.components.hdfs.state import BlockPool, HdfsState, SingleCopies
-from bdops.core.checks import Severity, required_fields
 from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.errors import BdopsError
 from bdops.inventory.load import load_inventory
 from bdops.inventory.origins import LoadedInventory
-from tests.answers import check_of, checks_of
-from tests.unit.hdfs.test_states import state_of
+from tests.support.answers import check_of, checks_of
+from tests.unit.components.hdfs.test_states import state_of
 
 INVENTORY = """
 version: 1

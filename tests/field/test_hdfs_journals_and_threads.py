@@ -9,20 +9,20 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hdfs import beans
-from bdops.components.hdfs.active import datanode_state
-from bdops.components.hdfs.ageing import slows_with_age
-from bdops.components.hdfs.namenode import _report
+from bdops.checks.engine import Severity
+from bdops.components.hdfs.client.namenode import _report
+from bdops.components.hdfs.collect import parse
+from bdops.components.hdfs.collect.active_namenode import datanode_state
+from bdops.components.hdfs.facts.versions import slows_with_age
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.snapshots.hadoop_command import for_quota
 from bdops.components.hdfs.state import DirectorySnapshots, HdfsState
-from bdops.core.checks import Severity
 from bdops.core.gate import Permission
-from tests.answers import check_of
 from tests.field import test_reports_hdfs_datanodes as by_datanodes
 from tests.field import test_reports_hdfs_namenodes as by_namenodes
 from tests.field.test_reports_hdfs_datanodes import TB, cluster, with_datanode
 from tests.field.test_reports_hdfs_namenodes import NOBODY_ACTIVE, gone, state_of
+from tests.support.answers import check_of
 
 
 def test_journalnodes_that_were_restarted_all_at_once(tmp_path: Path) -> None:
@@ -50,7 +50,7 @@ def test_a_journalnode_that_was_never_written_to_is_in_the_settings(tail: str, t
     """
     wrote = "10.0.1.1:8485 (Written txid 1356), 10.0.2.1:8485 (Written txid 1356)"
     stream = f"Writing segment beginning at txid 1325. \n{wrote}, 10.0.3.1:8485 (Written txid 0 (never written{tail})"
-    streams = beans.journal_streams({"NameJournalStatus": json.dumps([{"manager": "QJM", "stream": stream}])})
+    streams = parse.journal_streams({"NameJournalStatus": json.dumps([{"manager": "QJM", "stream": stream}])})
     assert [s.out_of_sync for s in streams] == [False, False, True]
     state = replace(state_of({}, tmp_path), journal_streams=streams)
     found = check_of(state, "HDFS_JOURNAL_QUORUM")

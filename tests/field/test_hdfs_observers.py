@@ -8,14 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hdfs import beans
+from bdops.checks.engine import Severity, run_checks
 from bdops.components.hdfs.checks import namenodes
+from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.state import HdfsState
-from bdops.core.checks import Severity, run_checks
 from bdops.core.gate import Permission
 from bdops.core.model import CheckOverride
-from tests.answers import check_of
 from tests.field.test_reports_hdfs_namenodes import can_stop, state_of, with_third
+from tests.support.answers import check_of
 
 WRITTEN = 9_000_000
 
@@ -109,5 +109,5 @@ def test_no_edits_were_written_while_no_namenode_was_active(tmp_path: Path) -> N
 
 
 def test_a_namenode_tells_when_it_read_edits_last() -> None:
-    assert beans.edits_age_s({"MillisSinceLastLoadedEdits": 62500}) == 62.5
-    assert beans.edits_age_s({}) is None
+    assert parse.edits_age_s({"MillisSinceLastLoadedEdits": 62500}) == 62.5
+    assert parse.edits_age_s({}) is None

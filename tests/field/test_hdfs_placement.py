@@ -14,12 +14,12 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs.gates import gate_facts
-from bdops.components.hdfs.lists import datanodes
-from bdops.components.hdfs.progress import shut_down
-from bdops.components.hdfs.read import starting_state
-from bdops.components.hdfs.restart import targets
-from bdops.components.hdfs.standing import HdfsView
+from bdops.checks.engine import Severity
+from bdops.components.hdfs.collect.collector import starting_state
+from bdops.components.hdfs.facts.status import HdfsView
+from bdops.components.hdfs.gates.stop import gate_facts
+from bdops.components.hdfs.operations.progress import shut_down
+from bdops.components.hdfs.operations.restart import targets
 from bdops.components.hdfs.state import (
     DataNodeProbe,
     HdfsState,
@@ -29,16 +29,16 @@ from bdops.components.hdfs.state import (
     RollingUpgrade,
     VolumeState,
 )
-from bdops.core.checks import Severity
+from bdops.components.hdfs.views.lists import datanodes
 from bdops.core.gate import Permission, evaluate
-from bdops.hadoop.http import HttpServer
-from bdops.hosts.services import own_log_argv
-from tests.answers import check_of
+from bdops.transport.hadoop.http import HttpServer
+from bdops.transport.services.managers import own_log_argv
 from tests.field.test_common_hdfs import UNFORMATTED, hint
 from tests.field.test_hdfs_racks_and_upgrades import with_namenode
 from tests.field.test_logs_hdfs import told
 from tests.field.test_reports_hdfs_datanodes import TB, WHOLE, can_stop, cluster, with_datanode
-from tests.servers import answers, serving
+from tests.support.answers import check_of
+from tests.support.servers import answers, serving
 
 
 def volume(used: float, kind: str | None = "DISK", **fields: Any) -> VolumeState:

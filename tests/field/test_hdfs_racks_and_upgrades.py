@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.hdfs.checks import CHECKS
-from bdops.components.hdfs.lists import datanodes
-from bdops.components.hdfs.read import _unheard
+from bdops.components.hdfs.collect.collector import _unheard
 from bdops.components.hdfs.state import (
     DataNodeProbe,
     ExpectedInstance,
@@ -22,10 +22,10 @@ from bdops.components.hdfs.state import (
     Pending,
     RollingUpgrade,
 )
-from bdops.core.checks import Severity
-from tests.answers import check_of, checks_of
+from bdops.components.hdfs.views.lists import datanodes
 from tests.field.test_common_hdfs import hint
 from tests.field.test_reports_hdfs_datanodes import TB, WHOLE, cluster, with_datanode
+from tests.support.answers import check_of, checks_of
 
 
 def with_namenode(state: HdfsState, number: int, /, **fields: Any) -> HdfsState:

@@ -10,17 +10,17 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hdfs import lists
+from bdops.collect.state_file import load_state
+from bdops.collect.survey import check_states
 from bdops.components.hdfs.component import COMPONENT
-from bdops.components.hdfs.gates import gate_facts
-from bdops.components.hdfs.safe_mode import safe_mode_of
-from bdops.components.hdfs.standing import HdfsView
+from bdops.components.hdfs.facts.safe_mode import safe_mode_of
+from bdops.components.hdfs.facts.status import HdfsView
+from bdops.components.hdfs.gates.stop import gate_facts
 from bdops.components.hdfs.state import HdfsState
+from bdops.components.hdfs.views import lists
 from bdops.core.gate import evaluate
-from bdops.readings.state_file import load_state
-from bdops.readings.survey import check_states
-from tests.answers import checks_of
-from tests.unit.hdfs.test_states import state_of
+from tests.support.answers import checks_of
+from tests.unit.components.hdfs.test_states import state_of
 
 LOST = Path(__file__).parent / "data/hdfs_safe_mode_lost_blocks.json"
 COUNTED = ("HDFS_MISSING_BLOCKS", "HDFS_CORRUPT_REPLICAS", "HDFS_UNDER_REPLICATED", "HDFS_EC_GROUPS")

@@ -8,14 +8,14 @@ from __future__ import annotations
 import json
 from dataclasses import replace
 
+from bdops.checks.engine import Severity
 from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.state import BlockState, CorruptFiles, DegradedBlocks, HdfsState, Pending
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain
-from tests.answers import check_of
+from bdops.logs.matcher import explain
 from tests.field.test_common_hdfs import hint
 from tests.field.test_logs_hdfs import told
 from tests.field.test_reports_hdfs_datanodes import TB, WHOLE, cluster, with_datanode
+from tests.support.answers import check_of
 
 START = "2024-01-01 00:00:00,000 ERROR namenode.NameNode: Failed to start namenode.\n"
 JOURNALS = (

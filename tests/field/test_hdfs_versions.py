@@ -10,20 +10,20 @@ from typing import Any
 import pytest
 from google.protobuf.message import Message
 
-from bdops.components.hdfs import beans
-from bdops.components.hdfs.active import datanode_state
-from bdops.components.hdfs.gates import gate_facts
-from bdops.components.hdfs.namenode import BlockStats, DataNodeReport, NameNode
+from bdops.collect.parallel import describe_error
+from bdops.components.hdfs.client.namenode import BlockStats, DataNodeReport, NameNode
+from bdops.components.hdfs.collect import parse
+from bdops.components.hdfs.collect.active_namenode import datanode_state
+from bdops.components.hdfs.gates.stop import gate_facts
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.snapshots.calls import snapshots_of
 from bdops.components.hdfs.state import HdfsState
 from bdops.core.gate import evaluate
-from bdops.hadoop.proto import ipc_pb2 as ipc
-from bdops.hadoop.rpc import Connection
-from bdops.readings.reading import describe_error
-from tests.servers import serving
-from tests.unit.hdfs.servers import error, hadoop
-from tests.unit.hdfs.test_states import state_of
+from bdops.transport.hadoop.proto import ipc_pb2 as ipc
+from bdops.transport.hadoop.rpc import Connection
+from tests.support.hdfs.servers import error, hadoop
+from tests.support.servers import serving
+from tests.unit.components.hdfs.test_states import state_of
 
 LIVE_NODES_OF_3_3 = {
     "node1:9866": {
@@ -51,7 +51,7 @@ def connection(port: int) -> Connection:
 
 
 def test_datanodes_are_known_without_their_uuids_in_jmx() -> None:
-    facts = beans.live_nodes({"LiveNodes": json.dumps(LIVE_NODES_OF_3_3)})
+    facts = parse.live_nodes({"LiveNodes": json.dumps(LIVE_NODES_OF_3_3)})
     report = DataNodeReport(
         address="10.0.1.1", hostname="node1", uuid="u-1", data_port=9866, ipc_port=9867, http_port=9864, rack="/r1",
         admin_state="normal", capacity_bytes=1, used_bytes=0, remaining_bytes=1, blocks=95,
@@ -88,7 +88,7 @@ def test_what_an_older_namenode_does_not_count_is_not_zero() -> None:
 
 def test_hadoop_2_names_the_copies_on_their_way_otherwise() -> None:
     state = {"PendingReplicationBlocks": 3, "PendingDeletionBlocks": 1, "BlocksTotal": 9}
-    assert beans.pending(state).reconstruction == 3
+    assert parse.pending(state).reconstruction == 3
 
 
 def test_snapshots_are_listed_as_directories_before_hadoop_3_4() -> None:

@@ -12,22 +12,22 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import CheckResult, Severity
 from bdops.components.es.gates import gate_facts as es_facts
 from bdops.components.es.state import Decision, Explanation, Index, Unassigned
 from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.state import NameNodeState
-from bdops.components.kafka.gates import gate_facts as kafka_facts
+from bdops.components.kafka.gates.stop import gate_facts as kafka_facts
 from bdops.components.zk.state import DataFolder, ServerFiles
-from bdops.core.checks import CheckResult, Severity
 from bdops.core.gate import Permission, evaluate
-from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
-from tests.answers import check_of
+from bdops.logs.matcher import ServerLog, explain, relevant_log_lines
 from tests.field.test_everyday_limits_and_copies import advice
 from tests.field.test_reports_hdfs_datanodes import cluster
 from tests.field.test_snapshot_upkeep import RUNS, asked
-from tests.unit.es import states as es
-from tests.unit.kafka import kit as kafka
-from tests.unit.zk import kit as zk
+from tests.support.answers import check_of
+from tests.support.es import states as es
+from tests.support.kafka import builders as kafka
+from tests.support.zk import builders as zk
 
 # HDFS
 

@@ -8,15 +8,15 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.hive import parse
+from bdops.checks.engine import Severity
+from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state import Compaction, Query
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.test_hive import DATA, HEALTHY, M1, M2, NOW, S4, changed, failing, found
+from tests.unit.components.hive.test_hive import DATA, HEALTHY, M1, M2, NOW, S4, changed, failing, found
 
 CLEANER = "metastore.compactor.cleaner.on"
 TEZ = "FAILED: Execution Error, return code 2 from TezTask. Vertex failed, vertexName=Map 1, diagnostics=[Task failed"

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state import Query
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from tests.field.test_hive_common import hint_for
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.test_hive import HEALTHY, NOW, S4, changed, failing
+from tests.unit.components.hive.test_hive import HEALTHY, NOW, S4, changed, failing
 
 CODE = "FAILED: Execution Error, return code "
 DDL = f"{CODE}1 from DDLTask. "

@@ -6,14 +6,14 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.state import HiveState, Lock, Transaction, Transactions
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, looks, open_for, running
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.test_hive import HANGS, HEALTHY, M1, M2, changed
+from tests.unit.components.hive.test_hive import HANGS, HEALTHY, M1, M2, changed
 
 READER = Lock(id=9, table="shop.t", only_reads=True, user="ann", host="new", acquired_at=ago(60))
 WAITER = Lock(id=5, table="shop.t", only_reads=True, waits=True, blocked_by=4, transaction=7, user="etl", host="old")

@@ -13,10 +13,10 @@ from bdops.components.doris.state import Loads, RoutineLoad
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.components.hive.state import Lock
 from bdops.components.trino.log_lines import LOG_RULES as TRINO
-from bdops.core.log_messages import LogRules, explain
+from bdops.logs.matcher import LogRules, explain
 from tests.field.test_reports_hive_doris import OLAP, result
-from tests.unit.doris.test_doris_checks import judged, seen, set_
-from tests.unit.hive.test_hive import HEALTHY
+from tests.unit.components.doris.test_doris_checks import judged, seen, set_
+from tests.unit.components.hive.test_hive import HEALTHY
 
 OLD_ACID = (
     "PrestoException: Hive transactional tables are supported with Hive 3.0 and only after a major compaction has "

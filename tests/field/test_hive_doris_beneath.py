@@ -7,22 +7,22 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import CheckResult
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.hive import parse
-from bdops.components.hive.advice import reports
-from bdops.components.hive.advice.advise import advice
-from bdops.components.hive.advice.sql import Statement
+from bdops.components.hive.advisor import reports
+from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.metastore import shapes
+from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.log_lines import LOG_RULES
-from bdops.core.checks import CheckResult
-from bdops.core.component import Component
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
+from bdops.plugin.component import Component
 from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import OLAP, locked, ms_ago, result
-from tests.unit.hive import recorded
-from tests.unit.hive.queries import BAD
-from tests.unit.hive.test_hive import HEALTHY, M1, S3, S4, changed, failing
+from tests.support.hive import recorded
+from tests.support.hive.queries import BAD
+from tests.unit.components.hive.test_hive import HEALTHY, M1, S3, S4, changed, failing
 
 MINOR, MAJOR = 1, 2
 REFUSED_BY_THE_DATABASE = [

@@ -8,10 +8,10 @@ from datetime import timedelta
 import pytest
 
 from bdops.components.doris import state as doris
+from bdops.components.doris.gates.stop_notes import stop_notes
 from bdops.components.doris.log_lines import LOG_RULES as OF_DORIS
-from bdops.components.doris.stop_notes import stop_notes
 from bdops.components.hive.log_lines import LOG_RULES as OF_HIVE
-from bdops.core.log_messages import LogRules, describe_error, explain
+from bdops.logs.matcher import LogRules, describe_error, explain
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_hive_doris_odd_names_and_new_disks import noted
 from tests.field.test_reports_hive_doris import result

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from bdops.components.hive.log_lines import LOG_RULES
-from bdops.core.log_evidence import LogTail, new_log_lines, stopped_server_evidence
+from bdops.logs.evidence import LogTail, new_log_lines, stopped_server_evidence
 from bdops.registry import component
 from bdops.render.logs import log_report
 

@@ -10,20 +10,20 @@ from datetime import timedelta
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
+from bdops.components.hive.collect.collector import COUNTED
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.read import COUNTED
 from bdops.components.hive.state import Lock
 from bdops.components.hive.state_database import DatabaseLoad
-from bdops.core.checks import Severity
-from bdops.core.log_messages import LogRules, explain
+from bdops.logs.matcher import LogRules, explain
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks, with_rows
 from tests.field.test_hive_doris_last_replicas_and_long_listings import LISTING, busy_with
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.queries import BAD
-from tests.unit.hive.recorded import Recorded, load, printed
-from tests.unit.hive.test_hive import HEALTHY, M1, M2, changed
+from tests.support.hive.queries import BAD
+from tests.support.hive.recorded import Recorded, load, printed
+from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, changed
 
 SWITCH = "`hive.privilege.synchronizer`"
 SWOLLEN = with_rows(TBL_COL_PRIVS=300_000_000, PART_COL_STATS=21_000_000)

@@ -11,15 +11,15 @@ from pathlib import Path
 import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.hive.advice import reports
-from bdops.components.hive.advice.advise import advice
-from bdops.components.hive.advice.sql import Statement
+from bdops.components.hive.advisor import reports
+from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.component import COMPONENT as HIVE
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_hive_doris_neighbours import told
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.recorded import Recorded, load
-from tests.unit.hive.test_hive import GONE, HEALTHY, M1, S3, changed
+from tests.support.hive.recorded import Recorded, load
+from tests.unit.components.hive.test_hive import GONE, HEALTHY, M1, S3, changed
 
 FILE = Path(__file__).with_name("data") / "hive-set-reducers.json.gz"
 FILTERED = "SELECT k, v FROM kv WHERE city <> 'c1' "

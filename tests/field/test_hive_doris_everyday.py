@@ -8,23 +8,23 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.doris.lists import remains
 from bdops.components.doris.state import Database, DorisState, Repair, Spread
-from bdops.components.hive import parse
-from bdops.components.hive.advice import reports
+from bdops.components.doris.views.lists import remains
+from bdops.components.hive.advisor import reports
 from bdops.components.hive.client.metastore import shapes
+from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import HiveState
 from bdops.components.hive.state_database import DatabaseState
-from bdops.core.checks import Severity
-from bdops.core.component import Component
-from bdops.core.log_messages import entries_since_start, explain, most_severe
+from bdops.logs.matcher import entries_since_start, explain, most_severe
+from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import ms_ago, reported, result, with_backend
-from tests.unit.doris.test_doris_gates import against
-from tests.unit.hive.queries import BAD, MORE_BAD
-from tests.unit.hive.test_hive import HEALTHY, M1, M2, S4, changed, failing
-from tests.unit.hive.test_hive_advice import advised
+from tests.support.hive.queries import BAD, MORE_BAD
+from tests.unit.components.doris.test_doris_gates import against
+from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, S4, changed, failing
+from tests.unit.components.hive.test_hive_advice import advised
 
 DAY = 24 * 60
 NO_PROXY = "AuthorizationException: User: hive is not allowed to impersonate ann"

@@ -6,18 +6,18 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.doris.gates import gate_facts
+from bdops.components.doris.gates.rules import gate_facts
 from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.core.gate import Permission
-from bdops.core.log_messages import LogRules
+from bdops.logs.matcher import LogRules
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_hive_doris_full_pools_and_queues import master
 from tests.field.test_hive_doris_old_addresses_and_large_images import read
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said, timed_out
 from tests.field.test_hive_families import advised
 from tests.field.test_reports_hive_doris import result
-from tests.unit.doris.answers import Cluster
+from tests.support.doris.answers import Cluster
 
 TABLE = "Database Name: shop, Table Name: orders"
 GONE = "java.io.FileNotFoundException: File does not exist: hdfs://nn/"

@@ -15,11 +15,11 @@ from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.components.hive.tables import overview
 from bdops.components.hive.tables.facts import Part, Table
 from bdops.components.hive.tables.notes import notes
-from bdops.core.log_messages import LogRules
+from bdops.logs.matcher import LogRules
 from tests.field.test_hive_doris_old_addresses_and_large_images import read, told
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_hive_families import advised
-from tests.unit.doris.answers import Cluster
+from tests.support.doris.answers import Cluster
 
 BEGINS = "I0107 20:26:00.8 35 data_dir.cpp:675] begin loading tablet from meta\n"
 LOADED = "I0107 20:40:53.2 35 data_dir.cpp:714] load tablet from meta finished, loaded tablet: {}, error tablet: 0"

@@ -14,9 +14,9 @@ from bdops.components.hive.state import Compaction
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, open_for
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said, timed_out
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.queries import BAD
-from tests.unit.hive.test_hive import HEALTHY
-from tests.unit.hive.test_hive_advice import advised
+from tests.support.hive.queries import BAD
+from tests.unit.components.hive.test_hive import HEALTHY
+from tests.unit.components.hive.test_hive_advice import advised
 
 
 def first_fe(error: str, **fields: Any) -> DorisState:

@@ -8,18 +8,18 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import WORTH_A_LOOK, Severity
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import DorisState
 from bdops.components.hive.state import Compaction, HiveState, Process
 from bdops.components.hive.tables.problems import problems
-from bdops.core.checks import WORTH_A_LOOK, Severity
 from tests.field.test_hive_doris_before_an_alarm import HOUR, ago
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.doris.answers import Cluster
-from tests.unit.doris.stand_in import served
-from tests.unit.hive.test_hive import HEALTHY, M1
-from tests.unit.hive.test_hive_tables import MIB, table
+from tests.support.doris.answers import Cluster
+from tests.support.doris.stand_in import served
+from tests.unit.components.hive.test_hive import HEALTHY, M1
+from tests.unit.components.hive.test_hive_tables import MIB, table
 
 NOTHING_THERE = "get nothing from remote path: s3://copies/copies/__palo_repository_r/__ss_b1/__ss_content/__db_1"
 

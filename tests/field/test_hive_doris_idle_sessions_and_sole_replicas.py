@@ -13,16 +13,16 @@ import pytest
 
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.hive import lists
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Session
+from bdops.components.hive.views import lists
 from bdops.components.trino.component import COMPONENT as TRINO
-from bdops.core.component import Component
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
+from bdops.plugin.component import Component
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.recorded import Recorded, load, printed
-from tests.unit.hive.test_hive import HEALTHY, S4, changed
+from tests.support.hive.recorded import Recorded, load, printed
+from tests.unit.components.hive.test_hive import HEALTHY, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-searches-and-partition-keys.json.gz"
 TOLD = {

@@ -13,17 +13,17 @@ from pathlib import Path
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.hive import standing
+from bdops.components.hive.facts import servers
 from bdops.components.hive.state import HiveState, Metrics, Query, Session
 from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession, DatabaseState
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.recorded import Recorded, printed
-from tests.unit.hive.test_hive import GONE, HANGS, HEALTHY, M1, M2, S4, changed
+from tests.support.hive.recorded import Recorded, printed
+from tests.unit.components.hive.test_hive import GONE, HANGS, HEALTHY, M1, M2, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-windows-and-dense-files.json.gz"
 SLOW = {
@@ -37,7 +37,7 @@ OF_A_SCHEDULER = Session(id="s", user="ds", address="10.0.0.9", operations=0, ag
 
 def holding(count: int) -> HiveState:
     sessions, metrics = (OF_A_SCHEDULER,) * count, Metrics(connections=count)
-    return changed(HEALTHY, S4, settings={standing.THREADS: "500"}, sessions=sessions, metrics=metrics)
+    return changed(HEALTHY, S4, settings={servers.THREADS: "500"}, sessions=sessions, metrics=metrics)
 
 
 def busy_with(sql: str) -> HiveState:
@@ -57,7 +57,7 @@ def test_a_server_whose_threads_are_all_at_work_needs_more() -> None:
     queries = (Query(id="q", state="RUNNING", user="ds", elapsed_s=20),) * 500
     found = result(changed(holding(500), S4, queries=queries, **HANGS), "HIVE_SESSIONS")
     assert found.severity is Severity.CRITICAL
-    assert standing.THREADS in (found.hint or "")
+    assert servers.THREADS in (found.hint or "")
 
 
 def test_a_scheduler_that_keeps_opening_connections_is_named() -> None:

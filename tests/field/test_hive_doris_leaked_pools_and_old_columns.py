@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.doris.stop_notes import stop_notes
+from bdops.components.doris.gates.stop_notes import stop_notes
 from bdops.components.hive.client.metastore import CallFailed, shapes
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.tables.catalog import with_parts
@@ -17,8 +17,8 @@ from bdops.components.hive.tables.notes import notes
 from tests.field.test_hive_doris_before_an_alarm import looks
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.doris.answers import Be, Cluster
-from tests.unit.doris.stand_in import served
+from tests.support.doris.answers import Be, Cluster
+from tests.support.doris.stand_in import served
 
 DEADLOCK = "Deadlock found when trying to get lock; try restarting transaction"
 COLUMNS = {"id": "int", "a": "string", "b": "string"}

@@ -12,20 +12,20 @@ from pathlib import Path
 import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.doris.gates import gate_facts
+from bdops.components.doris.gates.rules import gate_facts
 from bdops.components.doris.state import Database, DorisState
-from bdops.components.hive.advice import reports
-from bdops.components.hive.advice.advise import advice
-from bdops.components.hive.advice.sql import Statement
+from bdops.components.hive.advisor import reports
+from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Heap, Process
 from bdops.core.gate import evaluate
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from bdops.render.logs import log_report
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.recorded import Recorded, load
-from tests.unit.hive.test_hive import HEALTHY, M1, S4, changed
+from tests.support.hive.recorded import Recorded, load
+from tests.unit.components.hive.test_hive import HEALTHY, M1, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-ors-and-fetches.json.gz"
 TOLD = {

@@ -14,12 +14,12 @@ import pytest
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession, TableWaits
-from bdops.core.component import Component
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
+from bdops.plugin.component import Component
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks, with_rows
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.recorded import Recorded, load, printed
-from tests.unit.hive.test_hive import HEALTHY, M1, M2, changed
+from tests.support.hive.recorded import Recorded, load, printed
+from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, changed
 
 FILE = Path(__file__).with_name("data") / "hive-constant-keys.json.gz"
 GIB = 1 << 30

@@ -13,10 +13,10 @@ import pytest
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_before_an_alarm import WELL, first_be
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.recorded import Recorded, load, printed
+from tests.support.hive.recorded import Recorded, load, printed
 
 FILE = Path(__file__).with_name("data") / "hive-counts-and-single-rows.json.gz"
 SLOW = {

@@ -9,14 +9,14 @@ import pytest
 
 from bdops.components.doris import state as doris
 from bdops.components.doris.log_lines import LOG_RULES as DORIS
-from bdops.components.hive import standing
+from bdops.components.hive.facts import servers
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.components.hive.state import HiveState, Lock, Query
 from bdops.components.hive.state_database import Blocker, DatabaseState
-from bdops.core.log_messages import LogRules, explain
+from bdops.logs.matcher import LogRules, explain
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, ago, first_be, looks
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.test_hive import HEALTHY, M1, S4, changed
+from tests.unit.components.hive.test_hive import HEALTHY, M1, S4, changed
 
 GIB = 2**30
 SEGMENT = "W0709 10:00:00.1 7 beta_rowset.cpp:55] failed to open segment. /d/data/0/12/1/02_0.dat under rowset 02"
@@ -80,8 +80,8 @@ def test_a_slow_statement_that_may_have_a_job_leads_to_yarn(sql: str) -> None:
 def test_a_lock_outlives_its_holder() -> None:
     # https://www.miaokee.com/1418086.html
     left = Lock(id=5, table="shop.t", acquired_at=ago(25 * HOUR), heard_at=ago(25 * HOUR))
-    state = replace(changed(HEALTHY, M1, settings={standing.INITIATOR: "false"}), locks=(left,))
-    assert standing.INITIATOR in (result(state, "HIVE_LOCKS").hint or "")
+    state = replace(changed(HEALTHY, M1, settings={servers.INITIATOR: "false"}), locks=(left,))
+    assert servers.INITIATOR in (result(state, "HIVE_LOCKS").hint or "")
 
 
 def test_the_driver_misreads_a_statement() -> None:

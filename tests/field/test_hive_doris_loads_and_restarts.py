@@ -7,15 +7,15 @@ from datetime import timedelta
 
 import pytest
 
+from bdops.checks.engine import Severity, run_checks
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import Database, DorisState
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Query, Transaction, Transactions
-from bdops.core.checks import Severity, run_checks
-from bdops.core.log_messages import entries_since_start, explain, most_relevant_entry
-from bdops.core.why import unseen_notes
+from bdops.diagnosis.causes import unseen_notes
+from bdops.logs.matcher import entries_since_start, explain, most_relevant_entry
 from tests.field.test_reports_hive_doris import NO_LOCK, OLAP, result
-from tests.unit.hive.test_hive import HEALTHY, NOW, S4, changed, failing
+from tests.unit.components.hive.test_hive import HEALTHY, NOW, S4, changed, failing
 
 ALIVE = replace(OLAP, backends=tuple(replace(be, alive=True, error=None) for be in OLAP.backends or ()))
 

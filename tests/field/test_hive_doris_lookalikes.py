@@ -8,7 +8,7 @@ import pytest
 
 from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
-from bdops.core.log_messages import LogRules
+from bdops.logs.matcher import LogRules
 from bdops.render.logs import log_report
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 

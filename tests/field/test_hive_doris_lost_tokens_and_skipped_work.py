@@ -10,14 +10,16 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.doris import gates as doris_gates
-from bdops.components.hive import gates, restart, standing
+from bdops.components.doris.gates import rules as doris_gates
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.core.java_families import meaning_of
-from bdops.core.log_messages import explain
+from bdops.components.hive.facts import servers
+from bdops.components.hive.gates import restart as gates
+from bdops.components.hive.operations import restart
+from bdops.logs.java_libraries import meaning_of
+from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_old_addresses_and_large_images import doris_advice, read, told
-from tests.unit.doris.answers import Cluster
-from tests.unit.hive.test_hive import HEALTHY, M1, changed
+from tests.support.doris.answers import Cluster
+from tests.unit.components.hive.test_hive import HEALTHY, M1, changed
 
 SASL, STORE = "hive.metastore.sasl.enabled", "hive.cluster.delegation.token.store.class"
 SECURITY = "org.apache.hadoop.hive.metastore.security."
@@ -41,7 +43,7 @@ def hive_advice(text: str) -> str:
 )
 def test_a_stop_that_ends_tokens_is_refused(settings: dict[str, str], loses: bool) -> None:
     # https://github.com/trinodb/trino/issues/10534
-    assert settings.keys() <= set(standing.METASTORE_CONF)
+    assert settings.keys() <= set(servers.METASTORE_CONF)
     obstacles = gates.gate_facts(changed(HEALTHY, M1, settings=settings)).obstacles
     assert [(one.rule, one.instances) for one in obstacles] == [("HIVE_TOKENS", {M1})] * loses
 

@@ -8,17 +8,17 @@ from datetime import timedelta
 import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.doris.gates import gate_facts
-from bdops.components.doris.lists import remains
+from bdops.components.doris.gates.rules import gate_facts
 from bdops.components.doris.state import Database, DorisState, Loads, Repair
-from bdops.components.hive.advice import reading, script, writing
+from bdops.components.doris.views.lists import remains
+from bdops.components.hive.advisor import reading, script, writing
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Lock
 from bdops.components.hive.tables.facts import Table
 from tests.field.test_hive_doris_before_an_alarm import WELL, first_be, looks
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.test_hive import HEALTHY, M2, changed
+from tests.unit.components.hive.test_hive import HEALTHY, M2, changed
 
 NO_TABLET = "tablet writer write failed, res = -215"
 COPIES = tuple(Repair(tablet=n, state="FINISHED") for n in range(9))

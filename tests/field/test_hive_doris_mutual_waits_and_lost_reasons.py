@@ -7,15 +7,15 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.doris.gates import gate_facts
+from bdops.components.doris.gates.rules import gate_facts
 from bdops.components.doris.state import DorisState
-from bdops.components.hive.causation import CAUSATION
+from bdops.components.hive.checks.causation import CAUSATION
 from bdops.core.gate import evaluate
 from tests.field.test_hive_doris_waits_and_leftovers import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.doris.answers import Cluster
-from tests.unit.doris.stand_in import served
-from tests.unit.hive.test_hive import GONE, HEALTHY, M1, changed
+from tests.support.doris.answers import Cluster
+from tests.support.doris.stand_in import served
+from tests.unit.components.hive.test_hive import GONE, HEALTHY, M1, changed
 
 MOVE = "FAILED: Execution Error, return code 1 from org.apache.hadoop.hive.ql.exec.MoveTask."
 

@@ -6,7 +6,7 @@ import pytest
 
 from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
-from bdops.core.log_messages import LogRules, explain, interpret_unknown_error
+from bdops.logs.matcher import LogRules, explain, interpret_unknown_error
 
 NO_CLIENT = "Unable to instantiate org.apache.hadoop.hive.ql.metadata.SessionHiveMetaStoreClient"
 BAD_NAME = "java.net.URISyntaxException Illegal character in hostname at index 13: thrift://hms.lake_default:9083"

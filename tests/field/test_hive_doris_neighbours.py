@@ -8,21 +8,21 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import CheckResult, Severity
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import Repair
-from bdops.components.hive.advice.advise import advice
-from bdops.components.hive.advice.sql import Statement
+from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.server import Answer
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Compaction
 from bdops.components.hive.state_database import DatabaseState, TableWaits
-from bdops.core.checks import CheckResult, Severity
-from bdops.core.component import Component
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
+from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import OLAP, result
-from tests.unit.hive.recorded import Recorded
-from tests.unit.hive.test_hive import HEALTHY, failing, measured
-from tests.unit.hive.test_hive_advice import KEPT
+from tests.support.hive.recorded import Recorded
+from tests.unit.components.hive.test_hive import HEALTHY, failing, measured
+from tests.unit.components.hive.test_hive_advice import KEPT
 
 STANDBY = "RemoteException(StandbyException): Operation category READ is not supported in state standby"
 

@@ -14,19 +14,19 @@ import pytest
 
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.hive import standing
 from bdops.components.hive.component import COMPONENT as HIVE
+from bdops.components.hive.facts import servers
 from bdops.components.hive.state import Heap, Process
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_reports_hive_doris import result
-from tests.unit.doris.answers import Cluster
-from tests.unit.doris.stand_in import served
-from tests.unit.hive.recorded import Recorded, printed
-from tests.unit.hive.test_hive import GONE, HANGS, HEALTHY, M1, S3, S4, changed
+from tests.support.doris.answers import Cluster
+from tests.support.doris.stand_in import served
+from tests.support.hive.recorded import Recorded, printed
+from tests.unit.components.hive.test_hive import GONE, HANGS, HEALTHY, M1, S3, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-one-gzip-file.json.gz"
-MOVED = {standing.URIS: "thrift://old1:9083"}
+MOVED = {servers.URIS: "thrift://old1:9083"}
 
 
 def doris_advice(text: str) -> str:
@@ -58,7 +58,7 @@ def test_a_server_that_fails_and_asks_an_unknown_metastore_is_told_so(failure: s
     state = changed(HEALTHY, S4, settings=MOVED, **{**HANGS, "failure": failure})
     first = (result(state, "HIVE_SERVER_DOWN").hint or "").splitlines()[0]
     assert "old1:9083" in first
-    assert standing.URIS in first
+    assert servers.URIS in first
 
 
 def test_an_address_through_which_another_server_works_is_not_blamed() -> None:

@@ -6,15 +6,15 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Heap, HiveState, Process, Query
-from bdops.core.checks import Severity
 from tests.field.test_hive_doris_before_an_alarm import POOL, WELL, looks, with_rows
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.test_hive import HEALTHY, M1, S4, changed
+from tests.unit.components.hive.test_hive import HEALTHY, M1, S4, changed
 
 GROUP = doris.Colocation(id="11.7", name="11_old", is_stable=False)
 FEED = doris.RoutineLoad(name="shop.feed", lag=0, committed=52_000, aborted=900)

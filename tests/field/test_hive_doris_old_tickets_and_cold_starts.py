@@ -15,9 +15,9 @@ from tests.field.test_hive_doris_before_an_alarm import HOUR
 from tests.field.test_hive_doris_hung_workers_and_untold_limits import read
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.doris.answers import Cluster
-from tests.unit.hive.test_hive import HEALTHY, S4, changed, failing
-from tests.unit.hive.test_hive_folders import BY_DAY, FLAT, folder
+from tests.support.doris.answers import Cluster
+from tests.unit.components.hive.test_hive import HEALTHY, S4, changed, failing
+from tests.unit.components.hive.test_hive_folders import BY_DAY, FLAT, folder
 
 NO_CLIENT = "RuntimeException Unable to instantiate org.apache.hadoop.hive.ql.metadata.SessionHiveMetaStoreClient"
 

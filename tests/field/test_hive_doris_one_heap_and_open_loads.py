@@ -8,12 +8,12 @@ from datetime import timedelta
 import pytest
 
 from bdops.components.doris import state as doris
-from bdops.components.hive.advice import reading, reports
-from bdops.components.hive.advice.advise import Advice, Tip
-from bdops.components.hive.advice.explained import Explained
-from bdops.components.hive.advice.plan import plan_of
-from bdops.components.hive.advice.sql import Statement
-from bdops.components.hive.advice.writing import kept_by_overwrite
+from bdops.components.hive.advisor import reading, reports
+from bdops.components.hive.advisor.advise import Advice, Tip
+from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.plan import plan_of
+from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.advisor.writing import kept_by_overwrite
 from bdops.components.hive.checks.statements import IF_NO_JOB
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.tables.facts import Table

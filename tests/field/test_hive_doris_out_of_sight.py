@@ -8,18 +8,18 @@ from pathlib import Path
 
 import pytest
 
+from bdops.checks.engine import Severity, run_checks
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import Commit
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Compaction
 from bdops.components.hive.state_database import Blocker, DatabaseState
-from bdops.core.checks import Severity, run_checks
-from bdops.core.log_messages import explain
-from bdops.core.why import unseen_notes
+from bdops.diagnosis.causes import unseen_notes
+from bdops.logs.matcher import explain
 from tests.field.test_reports_hive_doris import OLAP, result
-from tests.unit.hive.queries import BAD
-from tests.unit.hive.test_hive import HEALTHY, NOW, failing
-from tests.unit.hive.test_hive_advice import advised
+from tests.support.hive.queries import BAD
+from tests.unit.components.hive.test_hive import HEALTHY, NOW, failing
+from tests.unit.components.hive.test_hive_advice import advised
 
 
 def test_rows_that_are_missing_after_the_database_was_restored() -> None:

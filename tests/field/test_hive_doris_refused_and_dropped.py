@@ -7,15 +7,15 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import Database, Repair
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Compaction, HiveState, Session
-from bdops.core.checks import Severity
-from bdops.core.component import Component
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
+from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import result, with_backend
-from tests.unit.hive.test_hive import HEALTHY, S4, changed, failing, measured
+from tests.unit.components.hive.test_hive import HEALTHY, S4, changed, failing, measured
 
 CALL = "FAILED: SemanticException java.net.ConnectException: Call From new/10.0.0.4 to old:8020 failed on"
 NO_TAG = "no proper tag is chose for tablet 10657"

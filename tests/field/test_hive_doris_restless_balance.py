@@ -7,17 +7,17 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.components.doris import parse
+from bdops.checks.engine import Severity
+from bdops.components.doris.collect import parse
 from bdops.components.doris.state import Commit, DorisState, Job, Loads, OpenLoad, Repair
-from bdops.components.hive.causation import CAUSATION
+from bdops.components.hive.checks.causation import CAUSATION
 from bdops.components.hive.state import HiveState, Lock
 from bdops.components.hive.state_database import Blocker, DatabaseState
-from bdops.core.checks import Severity
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_hive_doris_gaps_and_single_disks import told
 from tests.field.test_hive_doris_waits_and_leftovers import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.test_hive import HEALTHY, M1, M2, NOW, changed
+from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, NOW, changed
 
 COUNTS = "DORIS_TABLET_COUNTS"
 BES = WELL.backends or ()

@@ -19,12 +19,12 @@ from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.kafka.component import COMPONENT as KAFKA
 from bdops.components.trino.component import COMPONENT as TRINO
 from bdops.components.zk.component import COMPONENT as ZK
-from bdops.core.component import Component
-from bdops.core.log_messages import describe_error, explain, find_exit_cause
-from tests.contract.cli import bdops
+from bdops.logs.matcher import describe_error, explain, find_exit_cause
+from bdops.plugin.component import Component
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.recorded import Recorded, load, printed
+from tests.support.cli import bdops
+from tests.support.hive.recorded import Recorded, load, printed
 
 FILE = Path(__file__).with_name("data") / "hive-reused-queries.json.gz"
 WITH = "WITH t AS (SELECT uid, grp, get_json_object(js, '$.b') b, score FROM logs) "

@@ -12,13 +12,13 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.core.java_traces import parse_trace
-from bdops.core.log_messages import find_rule
-from bdops.core.log_text import plain, searchable, shorten_line, unwrapped
-from bdops.core.thread_dumps import without_margin
+from bdops.logs.matcher import find_rule
+from bdops.logs.stack_traces import parse_trace
+from bdops.logs.text import plain, searchable, shorten_line, unwrapped
+from bdops.logs.thread_dumps import without_margin
 from bdops.registry import component
 from bdops.render.logs import SAME_ERROR, log_report
-from tests.contract.cli import bdops
+from tests.support.cli import bdops
 
 FOLDER = Path(__file__).parent / "data" / "hive-doris"
 CASES = yaml.load((FOLDER / "cases.yaml").read_text(), Loader=yaml.CSafeLoader)

@@ -9,18 +9,18 @@ from pathlib import Path
 import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.doris.lists import tablets
 from bdops.components.doris.state import Database, DorisState
+from bdops.components.doris.views.lists import tablets
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Lock
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_hive_slow_queries_and_tables import notes
 from tests.field.test_reports_hive_doris import result
-from tests.unit.doris.answers import Be, Cluster
-from tests.unit.doris.stand_in import served
-from tests.unit.hive.test_hive import HEALTHY
-from tests.unit.hive.test_hive_tables import table
+from tests.support.doris.answers import Be, Cluster
+from tests.support.doris.stand_in import served
+from tests.unit.components.hive.test_hive import HEALTHY
+from tests.unit.components.hive.test_hive_tables import table
 
 
 def refused(path: str) -> str:

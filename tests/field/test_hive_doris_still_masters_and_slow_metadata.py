@@ -11,17 +11,17 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.doris import parse
+from bdops.checks.engine import Severity
 from bdops.components.doris import state as doris
+from bdops.components.doris.collect import parse
 from bdops.components.doris.log_lines import LOG_RULES as OF_DORIS
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state import HiveState, Query
-from bdops.core.checks import Severity
-from bdops.core.log_messages import describe_error
+from bdops.logs.matcher import describe_error
 from tests.field.test_hive_doris_before_an_alarm import WELL, looks
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.recorded import Recorded, load, printed
-from tests.unit.hive.test_hive import HEALTHY, S4, changed
+from tests.support.hive.recorded import Recorded, load, printed
+from tests.unit.components.hive.test_hive import HEALTHY, S4, changed
 
 FILE = Path(__file__).with_name("data") / "hive-buckets-and-crumbs.json.gz"
 TOLD = {

@@ -8,17 +8,17 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.doris.gates import gate_facts as doris_facts
-from bdops.components.hive.gates import gate_facts
+from bdops.components.doris.gates.rules import gate_facts as doris_facts
+from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.state import Metrics, Session
-from bdops.core.checks import Severity
 from bdops.core.gate import evaluate
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_before_an_alarm import HOUR, WELL, looks, running, with_rows
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.test_hive import HEALTHY, M1, M2, S4, changed
+from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, S4, changed
 
 KEPT = Session(id="s", user="hue", operations=0, age_s=600, idle_s=30)
 ABANDONED = "WARN 37 ROUTINE_LOAD_TASK=fa-b6, error_msg={task has been abandoned when scheduling task}"

@@ -9,15 +9,15 @@ import pytest
 
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.hive.advice import reports
+from bdops.components.hive.advisor import reports
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.state import Heap, Process
 from tests.field.test_hive_doris_before_an_alarm import WELL, first_be
 from tests.field.test_hive_doris_sound_disks_and_other_clients import said
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.queries import BAD
-from tests.unit.hive.test_hive import HEALTHY, M1
-from tests.unit.hive.test_hive_advice import advised
+from tests.support.hive.queries import BAD
+from tests.unit.components.hive.test_hive import HEALTHY, M1
+from tests.unit.components.hive.test_hive_advice import advised
 
 GIB = 1 << 30
 YESTERDAY = WELL.taken_at - timedelta(days=1)

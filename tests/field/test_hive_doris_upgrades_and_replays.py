@@ -8,18 +8,19 @@ from typing import Any
 import pytest
 
 from bdops.components.doris.component import COMPONENT as DORIS
-from bdops.components.hive import parse, standing
 from bdops.components.hive.client.metastore import shapes
+from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.gates import gate_facts
+from bdops.components.hive.facts import servers
+from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.state import HiveState
-from bdops.core.component import Component
 from bdops.core.gate import Permission
-from bdops.core.log_messages import entries_since_start, explain, most_severe
+from bdops.logs.matcher import entries_since_start, explain, most_severe
+from bdops.plugin.component import Component
 from tests.field.test_reports_hive_doris import OLAP, result
-from tests.unit.hive.queries import BAD
-from tests.unit.hive.test_hive import HEALTHY, M1, M2, S3, changed, failing
-from tests.unit.hive.test_hive_advice import advised
+from tests.support.hive.queries import BAD
+from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, S3, changed, failing
+from tests.unit.components.hive.test_hive_advice import advised
 
 NO_ROOM_FOR_LOCKS = "java.sql.SQLException: The total number of locks exceeds the lock table size"
 TABLES_EXIST = 'Error: ERROR: relation "BUCKETING_COLS" already exists (state=42P07,code=0)'
@@ -104,8 +105,8 @@ def test_a_metastore_waits_for_a_compaction_that_its_start_would_hand_out_again(
         compacting(SHARED, "node4.example.com-61"),
         compacting(SHARED, "node1-61", "ready for cleaning"),
         compacting(changed(HEALTHY, S3, names=("node2:10000",)), "node2-61"),
-        compacting(changed(SHARED, S3, settings={standing.WORKERS: "0"}), None),
-        compacting(changed(SHARED, M1, M2, settings={standing.WORKERS_IN: "metastore"}), "node1-61"),
+        compacting(changed(SHARED, S3, settings={servers.WORKERS: "0"}), None),
+        compacting(changed(SHARED, M1, M2, settings={servers.WORKERS_IN: "metastore"}), "node1-61"),
     ],
 )
 def test_other_compactions_hold_no_metastore_up(state: HiveState) -> None:

@@ -9,10 +9,10 @@ import pytest
 from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.doris.state import Job
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
-from bdops.core.log_messages import LogRules, explain
+from bdops.logs.matcher import LogRules, explain
 from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import OLAP, result
-from tests.unit.hive.test_hive import HEALTHY, M1, changed
+from tests.unit.components.hive.test_hive import HEALTHY, M1, changed
 
 NOT_MADE = "Create replicas failed. Error: Error replicas: 10001=501, 10001=502"
 TAKEN = "NodeConflictException: New or moved node:a_9010_2. It conflicts with the socket already used by the member: a"

@@ -6,7 +6,7 @@ import pytest
 
 from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
-from bdops.core.log_messages import LogRules, explain
+from bdops.logs.matcher import LogRules, explain
 
 NOT_MADE = "ERROR XJ041: Failed to create database 'metastore_db', see the next exception for details.\n"
 NO_FOLDER = "\tERROR XBM0H: Directory /tmp/jobs/7/metastore_db cannot be created."

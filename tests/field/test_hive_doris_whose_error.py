@@ -11,10 +11,10 @@ import pytest
 from bdops.components.doris.log_lines import LOG_RULES as DORIS
 from bdops.components.hive.log_lines import LOG_RULES as HIVE
 from bdops.components.hive.state import Lock
-from bdops.core.log_messages import LogRules, explain
+from bdops.logs.matcher import LogRules, explain
 from bdops.render.logs import log_report
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.test_hive import HEALTHY, failing
+from tests.unit.components.hive.test_hive import HEALTHY, failing
 
 NO_COLUMN = (
     "FAILED: SemanticException org.apache.hadoop.hive.ql.metadata.HiveException: The column KEY._col6:0._col0 is not "

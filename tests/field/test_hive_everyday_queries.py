@@ -11,15 +11,15 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hive.advice import reports, script, versions
-from bdops.components.hive.advice.advise import advice
-from bdops.components.hive.advice.examine import Hive
+from bdops.components.hive.advisor import reports, script, versions
+from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.tables import definition, folders
 from bdops.components.hive.tables.facts import Part, Table
 from bdops.components.hive.tables.listing import Entry, Folder
-from tests.unit.hive import recorded
-from tests.unit.hive.test_hive_definition import TEXT
-from tests.unit.hive.test_hive_timeline import told
+from tests.support.hive import recorded
+from tests.unit.components.hive.test_hive_definition import TEXT
+from tests.unit.components.hive.test_hive_timeline import told
 
 FILE = Path(__file__).parent / "data" / "hive-everyday-queries.json.gz"
 SAID = [

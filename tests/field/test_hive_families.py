@@ -8,13 +8,15 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.components.hive import parse, standing
-from bdops.components.hive.advice.advise import Advice, advice
-from bdops.components.hive.advice.sql import Statement
+from bdops.checks.engine import WORTH_A_LOOK, Severity
+from bdops.components.hive.advisor.advise import Advice, advice
+from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.server import Answer
-from bdops.components.hive.gates import gate_facts
+from bdops.components.hive.collect import parse
+from bdops.components.hive.collect.collector import _table_waits
+from bdops.components.hive.facts import servers
+from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.log_lines import LOG_RULES
-from bdops.components.hive.read import _table_waits
 from bdops.components.hive.settings import Database
 from bdops.components.hive.state import (
     Compaction,
@@ -27,13 +29,25 @@ from bdops.components.hive.state import (
     Transactions,
 )
 from bdops.components.hive.tables.facts import Table
-from bdops.core.checks import WORTH_A_LOOK, Severity
-from bdops.core.log_messages import explain
 from bdops.core.model import SecretRef
+from bdops.logs.matcher import explain
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive import recorded
-from tests.unit.hive.recorded import Recorded
-from tests.unit.hive.test_hive import GONE, HANGS, HEALTHY, M1, M2, NOW, S3, S4, changed, failing, found, measured
+from tests.support.hive import recorded
+from tests.support.hive.recorded import Recorded
+from tests.unit.components.hive.test_hive import (
+    GONE,
+    HANGS,
+    HEALTHY,
+    M1,
+    M2,
+    NOW,
+    S3,
+    S4,
+    changed,
+    failing,
+    found,
+    measured,
+)
 
 KEPT = recorded.load()
 CODE = "Error: Error while processing statement: FAILED: Execution Error, return code"
@@ -203,7 +217,7 @@ def test_a_compaction_that_waits_is_put_down_to_its_workers() -> None:
     queued = Compaction(table="a.t", state="initiated", queued_at=NOW - timedelta(hours=2))
     state = replace(HEALTHY, compactions=(queued,))
     assert "more workers do not help" in hint(state, "COMPACTION_AGE")
-    assert "above 0" in hint(changed(state, S3, S4, settings={standing.WORKERS: "0"}), "COMPACTION_AGE")
+    assert "above 0" in hint(changed(state, S3, S4, settings={servers.WORKERS: "0"}), "COMPACTION_AGE")
     busy = Compaction(table="a.u", state="working", started_at=NOW)
     assert "raise" in hint(replace(state, compactions=(queued, busy)), "COMPACTION_AGE")
 
@@ -221,7 +235,7 @@ def test_a_healthy_hive_stays_ok() -> None:
 
 
 def test_an_initiator_that_is_on_in_a_metastore_that_does_not_lead() -> None:
-    assert "leader.hostname" in hint(changed(HEALTHY, M1, M2, settings={standing.LEADER: "gone"}), "COMPACTOR")
+    assert "leader.hostname" in hint(changed(HEALTHY, M1, M2, settings={servers.LEADER: "gone"}), "COMPACTOR")
 
 
 def test_znodes_that_lead_clients_nowhere() -> None:

@@ -6,15 +6,15 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hive.advice import reading, reports, script, sql
-from bdops.components.hive.advice.advise import Advice, advice
-from bdops.components.hive.advice.examine import Hive
-from bdops.components.hive.advice.plan import Counters
-from bdops.components.hive.advice.prove import Proof
-from bdops.components.hive.advice.sql import Statement
+from bdops.components.hive.advisor import reading, reports, script, sql
+from bdops.components.hive.advisor.advise import Advice, advice
+from bdops.components.hive.advisor.examine import Hive
+from bdops.components.hive.advisor.plan import Counters
+from bdops.components.hive.advisor.prove import Proof
+from bdops.components.hive.advisor.sql import Statement
 from bdops.errors import UsageError
-from tests.unit.hive.recorded import Recorded, load
-from tests.unit.hive.test_hive_proof import QUERY, Warehouse
+from tests.support.hive.recorded import Recorded, load
+from tests.unit.components.hive.test_hive_proof import QUERY, Warehouse
 
 FILE = Path(__file__).with_name("data") / "hive-hostile-scripts.json.gz"
 GOOD = (

@@ -14,12 +14,12 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive import lists
-from bdops.components.hive.read import read_state
+from bdops.components.hive.collect.collector import read_state
 from bdops.components.hive.settings import METASTORE, SERVER, Settings
 from bdops.components.hive.state import HiveState
+from bdops.components.hive.views import lists
 from bdops.core.model import Deployment, Host, Instance
-from tests.unit.hive.test_hive import found
+from tests.unit.components.hive.test_hive import found
 
 Reply = Callable[[bytes], bytes | None]
 """What a server says to a client's first bytes before it closes; None: it waits for more."""

@@ -7,21 +7,21 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive import standing
+from bdops.checks.engine import WORTH_A_LOOK, Severity, run_checks
+from bdops.components.hive.collect.metastore_load import load_of
 from bdops.components.hive.component import COMPONENT
-from bdops.components.hive.read_load import load_of
+from bdops.components.hive.facts import servers
 from bdops.components.hive.state import Heap, HiveState, Process
 from bdops.components.hive.state_database import DatabaseLoad
-from bdops.core.checks import WORTH_A_LOOK, Severity, run_checks
-from bdops.core.why import CauseGraph, find_problems
+from bdops.diagnosis.causes import CauseGraph, find_problems
 from bdops.errors import StateUnknown
-from bdops.hosts.listeners import collections_of, parse_listener
+from bdops.transport.listeners import collections_of, parse_listener
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.test_hive import HANGS, HEALTHY, M1, M2, changed, found
+from tests.unit.components.hive.test_hive import HANGS, HEALTHY, M1, M2, changed, found
 
 GB = 2**30
 CALM = Heap(uptime_s=86400, gc_s=100, old_max_bytes=4 * GB)
-TOLD = changed(HEALTHY, M1, M2, settings={standing.METASTORE_THREADS: "1000"})
+TOLD = changed(HEALTHY, M1, M2, settings={servers.METASTORE_THREADS: "1000"})
 
 
 def seen(state: HiveState = TOLD, **fields: Any) -> HiveState:
@@ -42,7 +42,7 @@ def test_a_busy_metastore_is_no_alarm() -> None:
 @pytest.mark.parametrize("code", ["HIVE_SESSIONS", "HIVE_HEAP"])
 def test_without_ssh_the_summary_says_what_was_not_read(code: str) -> None:
     state = replace(TOLD, processes=tuple(Process(name=name, error="no login") for name in (M1, M2)))
-    alone = replace(state, servers=tuple(standing.servers(state, "metastore")))
+    alone = replace(state, servers=tuple(servers.servers(state, "metastore")))
     for one in (result(state, code), result(alone, code)):
         assert (one.severity.value, "not read" in one.summary, "no login" in one.summary) == ("ok", True, True)
 

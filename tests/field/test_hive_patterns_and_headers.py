@@ -6,11 +6,11 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.hive.advice import reports
+from bdops.components.hive.advisor import reports
 from bdops.components.hive.tables.definition import rows_lost_in_blocks
 from bdops.components.hive.tables.facts import Part, Table
-from tests.unit.hive.queries import BAD
-from tests.unit.hive.test_hive_advice import advised
+from tests.support.hive.queries import BAD
+from tests.unit.components.hive.test_hive_advice import advised
 
 
 def test_a_gain_below_two_is_not_rounded_up_to_two() -> None:

@@ -11,18 +11,18 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import DorisState
 from bdops.components.hive.component import COMPONENT as HIVE
-from bdops.components.hive.metadata import why_it_took_long
+from bdops.components.hive.facts.metadata_statements import why_it_took_long
 from bdops.components.hive.state import Query
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from tests.field.test_hive_doris_before_an_alarm import WELL
 from tests.field.test_hive_families import remark
 from tests.field.test_reports_hive_doris import result
-from tests.unit.hive.recorded import Recorded, load, printed
-from tests.unit.hive.test_hive import HANGS, HEALTHY, S3, changed
+from tests.support.hive.recorded import Recorded, load, printed
+from tests.unit.components.hive.test_hive import HANGS, HEALTHY, S3, changed
 
 FILE = Path(__file__).with_name("data") / "hive-products.json.gz"
 FIRST = "SELECT id, x, y FROM reg LATERAL VIEW explode(a1) e1 AS x LATERAL VIEW "

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.unit.hive import recorded
+from tests.support.hive import recorded
 
 FILE = Path(__file__).parent / "data" / "hive-reported-queries.json.gz"
 # The database, the statement, and words that the advice has.

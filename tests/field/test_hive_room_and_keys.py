@@ -11,15 +11,15 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hive.advice import reports
-from bdops.components.hive.advice.advise import advice
-from bdops.components.hive.advice.script import statements
+from bdops.components.hive.advisor import reports
+from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.script import statements
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.problems import MIB
 from bdops.components.hive.tables.statements import copy
 from tests.field.test_hive_slow_queries_and_tables import notes
-from tests.unit.hive.recorded import Recorded, load
-from tests.unit.hive.test_hive_tables import table
+from tests.support.hive.recorded import Recorded, load
+from tests.unit.components.hive.test_hive_tables import table
 
 FILE = Path(__file__).with_name("data") / "hive-room-and-keys.json.gz"
 TEXT_KEY = "SELECT t1.id, t2.sname, t3.uname FROM t1 LEFT JOIN t2 ON t1.sid = t2.sid LEFT JOIN t3 ON t1.uid = t3.uid"

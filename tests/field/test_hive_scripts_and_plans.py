@@ -10,16 +10,16 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hive.advice import reports, script
-from bdops.components.hive.advice.advise import Advice, advice
+from bdops.components.hive.advisor import reports, script
+from bdops.components.hive.advisor.advise import Advice, advice
 from bdops.components.hive.tables.facts import Table
 from bdops.components.hive.tables.problems import MIB, problems
 from bdops.errors import OperationFailed, UsageError
 from tests.field.test_hive_slow_queries_and_tables import notes, seen
-from tests.unit.hive import recorded
-from tests.unit.hive.queries import GOOD
-from tests.unit.hive.recorded import Recorded, load
-from tests.unit.hive.test_hive_tables import table
+from tests.support.hive import recorded
+from tests.support.hive.queries import GOOD
+from tests.support.hive.recorded import Recorded, load
+from tests.unit.components.hive.test_hive_tables import table
 
 FILE = Path(__file__).with_name("data") / "hive-scripts-and-plans.json.gz"
 DAY = "dt = '2026-01-07'"

@@ -14,8 +14,8 @@ import pytest
 from bdops.components.hive.tables import overview
 from bdops.components.hive.tables.facts import Part, Table
 from bdops.components.hive.tables.problems import MIB
-from tests.unit.hive.recorded import Recorded, load, printed
-from tests.unit.hive.test_hive_tables import table
+from tests.support.hive.recorded import Recorded, load, printed
+from tests.unit.components.hive.test_hive_tables import table
 
 FILE = Path(__file__).with_name("data") / "hive-slow-queries.json.gz"
 BY_USER = "SELECT o.order_id, c.total FROM dd o {} JOIN cc c ON o.user_id = c.user_id AND "

@@ -7,17 +7,17 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.doris import parse_work
-from bdops.components.flink import parse as flink
-from bdops.components.hive import parse as hive
-from bdops.components.trino import parse as trino
-from bdops.core.log_evidence import LogTail, running_server_evidence
-from bdops.core.log_messages import find_rule
+from bdops.components.doris.collect import parse_jobs
+from bdops.components.flink.collect import parse as flink
+from bdops.components.hive.collect import parse as hive
+from bdops.components.trino.collect import parse as trino
+from bdops.logs.evidence import LogTail, running_server_evidence
+from bdops.logs.matcher import find_rule
 from bdops.registry import component
 from bdops.render.logs import log_report
-from tests.contract.cli import bdops
+from tests.support.cli import bdops
 
-WELL = Path(__file__).parents[1] / "unit/yarn/data/healthy.json"
+WELL = Path(__file__).parents[1] / "unit/components/yarn/data/healthy.json"
 SECRETS = (
     "jdbc:mysql://db/shop?user=ana&password=hunter2&useSSL=false",
     "jdbc:sqlserver://db;uid=ana;pwd=hunter2",
@@ -53,7 +53,7 @@ def test_no_quote_of_a_log_or_an_error_has_a_secret(secret: str) -> None:
         log_report([ERROR, thrown], known),
         log_report([ERROR + full], known),
         find_rule([ERROR + full], (*known.ends, *known.others)),
-        parse_work.one_line(thrown),
+        parse_jobs.one_line(thrown),
         hive.root_error(thrown),
         trino.message({"message": thrown}),
         trino.message({"message": "it failed", "cause": {"message": thrown}}),
@@ -113,7 +113,7 @@ def test_a_name_that_no_file_can_have_is_wrong_usage(tmp_path: Path) -> None:
 @pytest.mark.parametrize("unit", ["a.", " ", "\n"])
 def test_no_error_that_an_interface_tells_takes_long(unit: str) -> None:
     error, began = f"x{unit * (SIZE // len(unit))}x", time.process_time()
-    parse_work.one_line(error)
+    parse_jobs.one_line(error)
     hive.root_error(error)
     flink.failures({"timestamp": 0, "root-exception": error}, 0)
     assert time.process_time() - began < 8

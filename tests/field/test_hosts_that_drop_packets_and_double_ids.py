@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from bdops.registry import component
 from bdops.render.logs import log_report
 

@@ -19,21 +19,21 @@ from kafka.protocol.broker_version_data import BrokerVersionData
 from kafka.protocol.consumer import ListOffsetsRequest, ListOffsetsResponse
 from kafka.protocol.metadata import ApiVersionsResponse
 
-from bdops.components.kafka.causation import CAUSATION
+from bdops.checks.engine import Severity
+from bdops.components.kafka.checks.causation import CAUSATION
 from bdops.components.kafka.checks.coordinators import keeper
-from bdops.components.kafka.connection import Endpoint, connect
-from bdops.components.kafka.largest import judged
+from bdops.components.kafka.client.connection import Endpoint, connect
+from bdops.components.kafka.client.queries import EARLIEST, LATEST
+from bdops.components.kafka.collect.largest_logs import judged
+from bdops.components.kafka.collect.sampling import Sampler
 from bdops.components.kafka.log_lines import LOG_RULES
-from bdops.components.kafka.questions import EARLIEST, LATEST
-from bdops.components.kafka.sampling import Sampler
 from bdops.components.kafka.settings import Security
 from bdops.components.kafka.state import Group, GroupSample, KafkaState, LogDir, OpenTransaction, Term, Topic
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain, find_exit_cause
-from bdops.core.why import CauseGraph, find_problems
+from bdops.diagnosis.causes import CauseGraph, find_problems
+from bdops.logs.matcher import explain, find_exit_cause
 from tests.field.test_common_kafka import GIB, OFFSETS, check, disk, large_log, said
-from tests.servers import serving
-from tests.unit.kafka.kit import cluster, partition, running, topic
+from tests.support.kafka.builders import cluster, partition, running, topic
+from tests.support.servers import serving
 
 TRANSACTIONS = "__transaction_state"
 

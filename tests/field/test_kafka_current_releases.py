@@ -10,20 +10,20 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.kafka import lists
-from bdops.components.kafka.planner.disks import propose_disks
-from bdops.components.kafka.planner.files import layout_of, read_layout
-from bdops.components.kafka.planner.plan_file import write_files
-from bdops.components.kafka.planner.request import Asked, planned, request_of
-from bdops.components.kafka.reassign import throttle
-from bdops.components.kafka.reassign.moves import PartitionMove
-from bdops.components.kafka.reassign.obstacles import obstacles
-from bdops.components.kafka.reassign.planned import moves_of
+from bdops.checks.engine import Severity
+from bdops.components.kafka.operations.planner.disks import propose_disks
+from bdops.components.kafka.operations.planner.files import layout_of, read_layout
+from bdops.components.kafka.operations.planner.plan_file import write_files
+from bdops.components.kafka.operations.planner.request import Asked, planned, request_of
+from bdops.components.kafka.operations.reassign import throttle
+from bdops.components.kafka.operations.reassign.gate import obstacles
+from bdops.components.kafka.operations.reassign.moves import PartitionMove
+from bdops.components.kafka.operations.reassign.planned import moves_of
 from bdops.components.kafka.state import Group, GroupSample, KafkaState, LogDir, Reassignment
-from bdops.core.checks import Severity
+from bdops.components.kafka.views import lists
 from bdops.errors import UsageError
 from tests.field.test_common_kafka import check
-from tests.unit.kafka.kit import cluster, running, topic
+from tests.support.kafka.builders import cluster, running, topic
 
 
 def moves(state: KafkaState, **options: object) -> list[PartitionMove]:

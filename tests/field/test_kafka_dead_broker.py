@@ -9,21 +9,21 @@ from typing import Any
 
 import pytest
 
-from bdops.components.kafka.gates import gate_facts
-from bdops.components.kafka.planner.files import layout_of
-from bdops.components.kafka.planner.propose import propose
-from bdops.components.kafka.reassign import throttle
-from bdops.components.kafka.reassign.moves import PartitionMove, still_held
-from bdops.components.kafka.reassign.obstacles import obstacles
-from bdops.components.kafka.reassign.targets import MoveLimits, decommission_target, emptied, move_targets
-from bdops.components.kafka.standing import KafkaView
+from bdops.components.kafka.facts.servers import KafkaView
+from bdops.components.kafka.gates.stop import gate_facts
+from bdops.components.kafka.operations.planner.files import layout_of
+from bdops.components.kafka.operations.planner.propose import propose
+from bdops.components.kafka.operations.reassign import throttle
+from bdops.components.kafka.operations.reassign.gate import obstacles
+from bdops.components.kafka.operations.reassign.moves import PartitionMove, still_held
+from bdops.components.kafka.operations.reassign.targets import MoveLimits, decommission_target, emptied, move_targets
 from bdops.components.kafka.state import KafkaState, LogDir
 from bdops.core.gate import evaluate
 from bdops.core.plan import TAKEN_DOWN
 from bdops.errors import UsageError
 from bdops.placement.model import Request
-from tests.answers import check_of
-from tests.unit.kafka.kit import cluster, name, topic
+from tests.support.answers import check_of
+from tests.support.kafka.builders import cluster, name, topic
 
 DEAD = 4
 FIRST = PartitionMove(partition="orders-0", old=(1, 2, 4), new=(1, 2, 3), size_bytes=100)

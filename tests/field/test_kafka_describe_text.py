@@ -6,18 +6,18 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bdops.components.kafka import lists
-from bdops.components.kafka.described import described, is_described
-from bdops.components.kafka.planner.tool_formats import read_describe
+from bdops.checks.engine import Severity
+from bdops.components.kafka.collect.describe_output import described, is_described
+from bdops.components.kafka.operations.planner.tool_formats import read_describe
 from bdops.components.kafka.state import KafkaState
-from bdops.core.checks import Severity
+from bdops.components.kafka.views import lists
 from bdops.errors import ConfigError, StateUnknown
 from tests.field.test_common_kafka import check
 
 HEADER = (
     "Topic: orders\tTopicId: 5mT6uJbQRgKk1m9rL0aZxw\tPartitionCount: 2\tReplicationFactor: 2\tConfigs: "
     "min.insync.replicas=2\n"
-)  # noqa: E501
+)
 FIRST = "\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\n"
 SECOND = "\tTopic: orders\tPartition: 1\tLeader: 2\tReplicas: 2,1\tIsr: 2,1\n"
 TEXT = HEADER + FIRST + SECOND

@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
+from bdops.checks.engine import Severity, run_checks
 from bdops.cli.can_stop import answer_can_stop
 from bdops.cli.session import Session
-from bdops.components.kafka import lists
+from bdops.collect.state_file import load_state
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.state import KafkaState
-from bdops.core.checks import Severity, run_checks
+from bdops.components.kafka.views import lists
 from bdops.errors import ConfigError, StateUnknown, UsageError
-from bdops.readings.state_file import load_state
 
 TEXT = """Topic: orders	TopicId: x	PartitionCount: 2	ReplicationFactor: 3	Configs: a=b,min.insync.replicas=2
 	Topic: orders	Partition: 1	Leader: 2	Replicas: 2,3,4	Isr: 2	Offline: 4

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.kafka.planner.files import layout_of
-from bdops.components.kafka.planner.plan_file import write_reassignment
-from bdops.components.kafka.planner.propose import possible, propose
-from bdops.components.kafka.planner.report import plan_report
+from bdops.components.kafka.operations.planner.files import layout_of
+from bdops.components.kafka.operations.planner.plan_file import write_reassignment
+from bdops.components.kafka.operations.planner.propose import possible, propose
+from bdops.components.kafka.operations.planner.report import plan_report
 from bdops.components.kafka.state import Broker, KafkaState, LogDir, Partition, Topic
 from bdops.errors import Refused
 from bdops.placement.figures import PlanFigures, peak_bytes, plan_figures

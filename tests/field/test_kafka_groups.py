@@ -14,14 +14,21 @@ import pytest
 from kafka.protocol.admin import DescribeGroupsRequest, DescribeGroupsResponse
 from kafka.protocol.consumer.metadata import ConsumerProtocolAssignment
 
-from bdops.components.kafka import history
+from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.components.kafka.client.groups import left_topics, passed_over
+from bdops.components.kafka.collect import history
+from bdops.components.kafka.collect.history import (
+    Observation,
+    behind,
+    grown,
+    read_history,
+    without_offset,
+    write_history,
+)
 from bdops.components.kafka.component import COMPONENT
-from bdops.components.kafka.group_questions import left_topics, passed_over
-from bdops.components.kafka.history import Observation, behind, grown, read_history, without_offset, write_history
-from bdops.components.kafka.lag import Condition, GroupLag, Rules, judged_groups
+from bdops.components.kafka.facts.lag import Condition, GroupLag, Rules, judged_groups
 from bdops.components.kafka.state import Group, GroupSample, KafkaState, OpenTransaction
-from bdops.core.checks import CheckResult, Severity, run_checks
-from tests.unit.kafka.kit import topic
+from tests.support.kafka.builders import topic
 
 T0 = datetime(2026, 11, 23, 12, 0, tzinfo=UTC)
 MEMBERS = Group(name="g", state="Stable", protocol="consumer", left=())

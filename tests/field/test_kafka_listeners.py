@@ -9,16 +9,16 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from bdops.checks.engine import CheckResult, Severity, run_checks
 from bdops.components.kafka.checks.common import down_brokers
 from bdops.components.kafka.component import COMPONENT
-from bdops.components.kafka.gates import gate_facts
-from bdops.components.kafka.lists import status
-from bdops.components.kafka.reassign.targets import decommission_target
-from bdops.components.kafka.standing import KafkaView, Standing
+from bdops.components.kafka.facts.servers import KafkaView, Standing
+from bdops.components.kafka.gates.stop import gate_facts
+from bdops.components.kafka.operations.reassign.targets import decommission_target
 from bdops.components.kafka.state import KafkaState, with_unlisted
-from bdops.core.checks import CheckResult, Severity, run_checks
+from bdops.components.kafka.views.lists import status
 from bdops.core.gate import evaluate
-from tests.unit.kafka.kit import cluster, name, partition, topic
+from tests.support.kafka.builders import cluster, name, partition, topic
 
 HIDDEN = 4
 

@@ -10,14 +10,14 @@ from typing import Any
 
 import pytest
 
-from bdops.components.kafka.reassign import throttle
-from bdops.components.kafka.reassign.losses import Losses
-from bdops.components.kafka.reassign.moves import PartitionMove
-from bdops.components.kafka.reassign.watch import Watch
+from bdops.components.kafka.operations.reassign import throttle
+from bdops.components.kafka.operations.reassign.losses import Losses
+from bdops.components.kafka.operations.reassign.moves import PartitionMove
+from bdops.components.kafka.operations.reassign.progress import Watch
 from bdops.components.kafka.state import KafkaState, LogDir, Reassignment
 from bdops.core.moves import startable
 from bdops.errors import BdopsError, StateUnknown
-from tests.unit.kafka.kit import cluster, name, partition, topic
+from tests.support.kafka.builders import cluster, name, partition, topic
 
 MOVE = PartitionMove(partition="orders-0", old=(1, 2), new=(1, 4), size_bytes=100)
 FLYING = (Reassignment(partition="orders-0", adding=(4,), removing=(2,)),)

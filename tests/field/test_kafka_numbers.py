@@ -2,7 +2,7 @@
 
 What a report leaves out is healthy.
 """
-# ruff: noqa: E501 - true lines of logs are long
+
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ import pytest
 
 from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.state import Broker, LogDir, Reassignment, ReassignmentSample
-from bdops.core.log_messages import explain, find_exit_cause
+from bdops.logs.matcher import explain, find_exit_cause
 from tests.field.test_common_kafka import GIB, said
-from tests.unit.kafka.kit import cluster, partition, topic
+from tests.support.kafka.builders import cluster, partition, topic
 
 FETCHER = "[ReplicaFetcher replicaId=2, leaderId=1, fetcherId=0]"
 NODE = "Connection to node 1 (c1/10.42.0.43:9093)"

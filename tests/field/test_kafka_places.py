@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bdops.components.kafka.reassign.moves import PartitionMove, stands
-from bdops.components.kafka.reassign.places import places
+from bdops.components.kafka.operations.reassign.log_dir_choice import places
+from bdops.components.kafka.operations.reassign.moves import PartitionMove, stands
 from bdops.components.kafka.state import LogDir
-from tests.unit.kafka.kit import cluster, topic
+from tests.support.kafka.builders import cluster, topic
 
 GB = 1_000_000_000
 

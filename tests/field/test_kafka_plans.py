@@ -10,15 +10,15 @@ import numpy as np
 import pytest
 from numpy.typing import NDArray
 
-from bdops.components.kafka.planner import propose as propose_module
-from bdops.components.kafka.planner.compact import write_compact
-from bdops.components.kafka.planner.files import Loaded, layout_of, read_layout
-from bdops.components.kafka.planner.propose import EXACT_PAIRS_APART, propose
-from bdops.components.kafka.planner.request import Asked, request_of
+from bdops.components.kafka.operations.planner import propose as propose_module
+from bdops.components.kafka.operations.planner.compact import write_compact
+from bdops.components.kafka.operations.planner.files import Loaded, layout_of, read_layout
+from bdops.components.kafka.operations.planner.propose import EXACT_PAIRS_APART, propose
+from bdops.components.kafka.operations.planner.request import Asked, request_of
 from bdops.placement.model import Layout, Measure, Request
 from bdops.placement.rows import added
-from tests.unit.kafka.kit import cluster, partition, topic
-from tests.unit.kafka.planner.layouts import layout, replicas_of
+from tests.support.kafka.builders import cluster, partition, topic
+from tests.support.kafka.layouts import layout, replicas_of
 
 
 def _most_in_a_rack(found: Layout, rows: list[list[int]]) -> int:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from bdops.checks.engine import Severity, run_checks
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.state import KafkaState
-from bdops.core.checks import Severity, run_checks
-from tests.unit.kafka.kit import cluster, name, topic
+from tests.support.kafka.builders import cluster, name, topic
 
 RACKS = {1: "a", 2: "a", 3: "b", 4: "b"}
 

@@ -11,15 +11,15 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from kafka.protocol.metadata import MetadataResponse
 
-from bdops.components.kafka.gates import gate_facts
-from bdops.components.kafka.planner.tool_formats import read_reassignment
-from bdops.components.kafka.questions import partition_of
+from bdops.checks.engine import Severity
+from bdops.components.kafka.client.queries import partition_of
+from bdops.components.kafka.gates.stop import gate_facts
+from bdops.components.kafka.operations.planner.tool_formats import read_reassignment
 from bdops.components.kafka.state import Broker, Group, GroupSample, KafkaState, LogDir, MetadataQuorum
-from bdops.core.checks import Severity
 from bdops.core.gate import GateResult, evaluate
 from bdops.errors import ConfigError
-from tests.answers import check_of
-from tests.unit.kafka.kit import cluster, name, partition, running, topic
+from tests.support.answers import check_of
+from tests.support.kafka.builders import cluster, name, partition, running, topic
 
 GIB = 1 << 30
 

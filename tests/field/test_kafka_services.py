@@ -13,15 +13,15 @@ from kafka.protocol.broker_version_data import BrokerVersionData
 from kafka.protocol.consumer import ListOffsetsResponse, OffsetFetchResponse
 from kafka.protocol.metadata import ApiVersionsResponse, MetadataResponse
 
-from bdops.components.kafka.gates import gate_facts
-from bdops.components.kafka.read import read_state
-from bdops.components.kafka.services import kept_back
+from bdops.checks.engine import Severity
+from bdops.components.kafka.collect.collector import read_state
+from bdops.components.kafka.facts.services import kept_back
+from bdops.components.kafka.gates.stop import gate_facts
 from bdops.components.kafka.state import KafkaState
-from bdops.core.checks import Severity
 from bdops.core.gate import Permission, evaluate
-from tests.answers import checks_of
 from tests.field.test_reports_kafka_brokers import old_cluster, speaking
-from tests.servers import serving
+from tests.support.answers import checks_of
+from tests.support.servers import serving
 
 EVENT_HUBS = {0: (3, 7), 1: (4, 6), 2: (1, 2), 3: (0, 5), 8: (2, 3), 9: (1, 3), 15: (0, 1), 16: (0, 1), 18: (0, 1)}
 """No DescribeCluster, DescribeQuorum, DescribeLogDirs or ListPartitionReassignments."""

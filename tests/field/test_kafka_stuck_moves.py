@@ -2,7 +2,7 @@
 
 What a report leaves out is healthy.
 """
-# ruff: noqa: E501 - true lines of logs are long
+
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from datetime import timedelta
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.state import MetadataQuorum, Reassignment, ReassignmentSample
-from bdops.core.checks import Severity
-from bdops.core.log_messages import find_exit_cause
+from bdops.logs.matcher import find_exit_cause
 from tests.field.test_common_kafka import GIB, check, disk, said
-from tests.unit.kafka.kit import cluster, partition, topic
+from tests.support.kafka.builders import cluster, partition, topic
 
 DIRS = (
     "\nINFO Stopping serving logs in dir /data (kafka.log.LogManager)\nERROR Shutdown broker because all log "

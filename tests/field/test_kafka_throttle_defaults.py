@@ -5,11 +5,11 @@
 
 from __future__ import annotations
 
-from bdops.components.kafka.checks.moves import throttles
-from bdops.components.kafka.leftovers import still_in_force
+from bdops.components.kafka.checks.reassignments import throttles
+from bdops.components.kafka.operations.stale_throttles import still_in_force
 from bdops.components.kafka.state import KafkaState
-from bdops.core.actor import StaleSetting
-from tests.unit.kafka.kit import cluster
+from bdops.plugin.driver import StaleSetting
+from tests.support.kafka.builders import cluster
 
 KEY = "follower.replication.throttled.rate"
 

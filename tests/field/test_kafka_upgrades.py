@@ -10,15 +10,15 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.kafka import questions
-from bdops.components.kafka.largest import judged
+from bdops.checks.engine import Severity
+from bdops.components.kafka.client import queries
+from bdops.components.kafka.collect.largest_logs import judged
 from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.snapshots.content import quota_text
 from bdops.components.kafka.state import Broker, KafkaState, LargeLog, LogDir
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from tests.field.test_common_kafka import GIB, OFFSETS, check, disk, said, servers
-from tests.unit.kafka.kit import cluster, name, partition, topic
+from tests.support.kafka.builders import cluster, name, partition, topic
 
 MIB = 1 << 20
 PROTOCOL = "inter.broker.protocol.version"
@@ -225,10 +225,10 @@ def test_a_log_that_waits_for_the_remote_storage_fills_the_disk(
     https://github.com/Aiven-Open/tiered-storage-for-apache-kafka/issues/820 https://github.com/apache/kafka/pull/21049
     """
     told = {
-        questions.EARLIEST: 0,
-        questions.LATEST: 1100,
-        questions.EARLIEST_LOCAL: 100,
-        questions.LATEST_TIERED: copied,
+        queries.EARLIEST: 0,
+        queries.LATEST: 1100,
+        queries.EARLIEST_LOCAL: 100,
+        queries.LATEST_TIERED: copied,
     }
 
     def ask(times: Mapping[str, int]) -> dict[str, tuple[int, int]]:
@@ -245,7 +245,7 @@ def test_a_log_that_waits_for_the_remote_storage_fills_the_disk(
 
 def test_a_remote_storage_that_never_took_anything_is_told() -> None:
     """Its credentials were wrong from the first day on. A new leader does not know at once what is copied, either."""
-    told = {questions.EARLIEST: 0, questions.LATEST: 1100, questions.EARLIEST_LOCAL: 0}
+    told = {queries.EARLIEST: 0, queries.LATEST: 1100, queries.EARLIEST_LOCAL: 0}
 
     def ask(times: Mapping[str, int]) -> dict[str, tuple[int, int]]:
         return {name: (told[at], -1) for name, at in times.items() if at in told}
@@ -253,7 +253,7 @@ def test_a_remote_storage_that_never_took_anything_is_told() -> None:
     tiered = {"t": {"remote.storage.enable": "true", "retention.ms": "1"}}
     assert [log.uncopied for log in judged({"t-0": (1, 100 * GIB)}, tiered, ask, 1_800_000_000_000)] == [1.0]
     # What is no longer on the disk was copied once.
-    told[questions.EARLIEST_LOCAL] = 100
+    told[queries.EARLIEST_LOCAL] = 100
     assert [log.uncopied for log in judged({"t-0": (1, 100 * GIB)}, tiered, ask, 1_800_000_000_000)] == [None]
 
 

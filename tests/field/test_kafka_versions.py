@@ -20,12 +20,12 @@ from kafka.protocol.admin import (
 from kafka.protocol.consumer import OffsetFetchRequest
 from kafka.protocol.metadata import ApiVersionsRequest, FindCoordinatorRequest
 
-from bdops.components.kafka.connection import lost_field
-from bdops.components.kafka.planner.from_state import source_of
+from bdops.checks.engine import Severity
+from bdops.components.kafka.client.connection import lost_field
+from bdops.components.kafka.operations.planner.from_state import source_of
 from bdops.components.kafka.state import LogDir
-from bdops.core.checks import Severity
-from tests.answers import check_of
-from tests.unit.kafka.kit import cluster, topic
+from tests.support.answers import check_of
+from tests.support.kafka.builders import cluster, topic
 
 GROUP = OffsetFetchRequest.OffsetFetchRequestGroup(group_id="shipping", topics=None, version=9)
 BY_ID = DeleteTopicsRequest.DeleteTopicState(name=None, topic_id=uuid.uuid4())

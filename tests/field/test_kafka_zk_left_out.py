@@ -9,20 +9,20 @@ import numpy as np
 import pytest
 from numpy.typing import NDArray
 
-from bdops.components.kafka.gates import gate_facts
-from bdops.components.kafka.lag import Condition, Rules, judged_groups
-from bdops.components.kafka.lists import groups
-from bdops.components.kafka.planner.files import layout_of
-from bdops.components.kafka.planner.propose import propose
+from bdops.checks.engine import Severity, run_checks
+from bdops.components.kafka.facts.lag import Condition, Rules, judged_groups
+from bdops.components.kafka.gates.stop import gate_facts
+from bdops.components.kafka.operations.planner.files import layout_of
+from bdops.components.kafka.operations.planner.propose import propose
 from bdops.components.kafka.state import Broker, Group, GroupSample, KafkaState, MetadataQuorum, Partition, Topic
+from bdops.components.kafka.views.lists import groups
 from bdops.components.zk.checks.quorum import GROW
 from bdops.components.zk.component import COMPONENT as ZK
-from bdops.core.checks import Severity, run_checks
 from bdops.core.gate import Permission, evaluate
 from bdops.placement.model import Layout, Request
 from tests.field.test_common_kafka import check, said
-from tests.unit.kafka.kit import cluster, name, topic
-from tests.unit.zk.kit import change, state_of
+from tests.support.kafka.builders import cluster, name, topic
+from tests.support.zk.builders import change, state_of
 
 T0 = datetime(2026, 11, 23, 12, 0, tzinfo=UTC)
 

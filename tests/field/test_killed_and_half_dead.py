@@ -11,17 +11,17 @@ from datetime import timedelta
 import pytest
 
 from bdops.components.es.state import PendingTask, PendingTasks, Repository, Snapshot
-from bdops.components.hdfs.read import _unheard
+from bdops.components.hdfs.collect.collector import _unheard
 from bdops.components.hdfs.state import DataNodeProbe, HdfsState
 from bdops.components.zk.state import ServerFiles
-from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
+from bdops.logs.matcher import ServerLog, explain, relevant_log_lines
 from bdops.registry import component
-from tests.answers import check_of
 from tests.field.test_common_zk import NO_QUORUM, ensemble
 from tests.field.test_kafka_advice import stopped
 from tests.field.test_reports_hdfs_datanodes import cluster, with_datanode
 from tests.field.test_unreadable_and_unresolved import KAFKA_ENDS, ZK_ENDS, ended
-from tests.unit.es import states as es
+from tests.support.answers import check_of
+from tests.support.es import states as es
 
 ENDS = {
     "es": "[ERROR][o.e.b.Elasticsearch] [node1] fatal exception while booting Elasticsearch\n",

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.log_messages import explain, find_exit_cause, relevant_log_lines
+from bdops.logs.matcher import explain, find_exit_cause, relevant_log_lines
 from bdops.registry import component
 
 PAGES = sorted((Path(__file__).parent / "logs").glob("*.md"))

@@ -18,20 +18,20 @@ import pytest
 from kafka.protocol.metadata import ApiVersionsResponse, MetadataResponse
 from kafka.protocol.sasl import SaslAuthenticateResponse, SaslHandshakeResponse
 
-from bdops.components.kafka.ports import DOORS
-from bdops.components.kafka.sasl import aws_region
-from bdops.core.checks import CheckResult, Severity
+from bdops.checks.engine import CheckResult, Severity
+from bdops.components.kafka.client.sasl import aws_region
+from bdops.components.kafka.collect.endpoints import DOORS
 from bdops.core.model import Deployment, Host, Kerberos, Ssh
 from bdops.errors import ConfigError, Unreachable
-from bdops.hosts.kerberos import SERVER_UNKNOWN, refusal
-from bdops.hosts.ssh import SshPool
-from bdops.hosts.ssh_config import settings_of
 from bdops.inventory.discovered import SeedAddress, discover_from_seed, seed_instance
 from bdops.registry import component
-from tests.answers import checks_of
-from tests.servers import Handler, answers, certificate, serving
-from tests.unit.hdfs.servers import error, hadoop
-from tests.unit.readings.test_doors import doors_of, unused_port, visit, visits
+from bdops.transport.kerberos.login import SERVER_UNKNOWN, refusal
+from bdops.transport.ssh.config import settings_of
+from bdops.transport.ssh.pool import SshPool
+from tests.support.answers import checks_of
+from tests.support.hdfs.servers import error, hadoop
+from tests.support.servers import Handler, answers, certificate, serving
+from tests.unit.collect.test_doors import doors_of, unused_port, visit, visits
 
 
 def listener(mechanisms: Sequence[str], refusal: str = "", also: Sequence[int] = ()) -> Handler:

@@ -9,16 +9,16 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import Severity, run_checks
+from bdops.collect.server_logs import named_in, since_started
+from bdops.components.es.collect.collector import with_logs
 from bdops.components.es.component import COMPONENT
 from bdops.components.es.log_lines import LOG_RULES
-from bdops.components.es.read import with_logs
-from bdops.core.checks import Severity, run_checks
-from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
-from bdops.readings.server_logs import named_in, since_started
+from bdops.logs.matcher import ServerLog, explain, relevant_log_lines
 from bdops.render.logs import log_report
-from tests.answers import checks_of
-from tests.unit.es.states import GONE, UP, cluster
-from tests.unit.es.test_es_client import deployment, instance
+from tests.support.answers import checks_of
+from tests.support.es.states import GONE, UP, cluster
+from tests.unit.components.es.test_es_client import deployment, instance
 
 MEMORY_MAPS = r"""
 [2020-09-27T02:43:19,179][INFO ][o.e.b.BootstrapChecks    ] [elk] bound or publishing to a non-loopback address, enforcing bootstrap checks

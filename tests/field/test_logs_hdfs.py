@@ -10,13 +10,13 @@ import subprocess
 from dataclasses import replace
 from pathlib import Path
 
+from bdops.checks.engine import CheckResult, Severity, run_checks
 from bdops.components.hdfs.component import COMPONENT
+from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.settings import Settings
-from bdops.components.hdfs.standing import HdfsView
-from bdops.core.checks import CheckResult, Severity, run_checks
-from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
-from bdops.hosts.services import own_log_argv
+from bdops.logs.matcher import ServerLog, explain, relevant_log_lines
+from bdops.transport.services.managers import own_log_argv
 from tests.field.test_log_lines import PAGES, cases
 from tests.field.test_reports import load
 from tests.field.test_reports_hdfs_datanodes import cluster, with_datanode

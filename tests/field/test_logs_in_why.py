@@ -8,10 +8,12 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import WORTH_A_LOOK, CheckResult, Severity
 from bdops.cli.why_logs import in_order
+from bdops.collect.state_file import save_state
 from bdops.components.trino.state import Query
-from bdops.core.checks import WORTH_A_LOOK, CheckResult, Severity
-from bdops.core.log_evidence import (
+from bdops.core.model import Host, Instance
+from bdops.logs.evidence import (
     LogEvidence,
     LogTail,
     merge_evidence,
@@ -19,14 +21,12 @@ from bdops.core.log_evidence import (
     stopped_server_evidence,
     without_error,
 )
-from bdops.core.log_text import shorten_line
-from bdops.core.model import Host, Instance
-from bdops.readings.state_file import save_state
+from bdops.logs.text import shorten_line
 from bdops.registry import COMPONENTS, component
 from bdops.render.logs import log_report
 from bdops.render.why import why_report, worth_a_look
-from tests.contract.cli import bdops
-from tests.unit.trino import kit as trino
+from tests.support.cli import bdops
+from tests.support.trino import builders as trino
 
 UNIT = Path(__file__).parents[1] / "unit"
 WELL, BROKER_DOWN = UNIT / "yarn/data/healthy.json", UNIT / "kafka/data/two_brokers_down.json"

@@ -11,18 +11,18 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.kafka.gates import GATE_READINGS
+from bdops.checks.engine import Severity
+from bdops.components.kafka.collect.collector import read_state
+from bdops.components.kafka.gates.stop import GATE_READINGS
 from bdops.components.kafka.log_lines import LOG_RULES
-from bdops.components.kafka.read import read_state
 from bdops.components.kafka.settings import Settings
 from bdops.components.kafka.state import KafkaState, Server
-from bdops.core.checks import Severity
-from bdops.core.log_messages import ServerLog, relevant_log_lines
 from bdops.core.model import Deployment, Host, Instance, Service, Ssh
+from bdops.logs.matcher import ServerLog, relevant_log_lines
 from bdops.render.logs import log_report
-from tests.answers import checks_of
-from tests.unit.kafka.kit import cluster, name
-from tests.unit.zk.test_client import unused_port
+from tests.support.answers import checks_of
+from tests.support.kafka.builders import cluster, name
+from tests.unit.components.zk.test_client import unused_port
 
 FATAL = "[2024-06-17 04:55:46,504] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)\n"
 STARTUP = (

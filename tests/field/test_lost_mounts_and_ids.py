@@ -11,9 +11,9 @@ from pathlib import Path
 
 import pytest
 
+from bdops.components.es.collect.schedules import retentions, undeleted
 from bdops.components.es.gates import gate_facts
-from bdops.components.es.schedules import retentions, undeleted
-from bdops.components.es.snapshot_failures import DAMAGED, mended_by
+from bdops.components.es.snapshots.failures import DAMAGED, mended_by
 from bdops.components.es.state import (
     Lifecycle,
     Repository,
@@ -25,17 +25,17 @@ from bdops.components.es.state import (
 from bdops.components.hdfs.state import DataNodeProbe
 from bdops.components.kafka.state import Group, GroupSample
 from bdops.core.gate import Permission, evaluate
-from bdops.core.log_messages import ServerLog, explain, relevant_log_lines
+from bdops.logs.matcher import ServerLog, explain, relevant_log_lines
 from bdops.registry import component
-from tests.answers import check_of
 from tests.field import test_reports_hdfs_datanodes as hdfs
 from tests.field.test_common_zk import HEALTHY, ensemble, with_log
 from tests.field.test_logs_kafka import down
 from tests.field.test_reports_hdfs_namenodes import can_stop, state_of
 from tests.field.test_zk_causes import LEADS_ONE
 from tests.field.test_zk_ensembles import NO_QUORUM, server
-from tests.unit.es import states as es
-from tests.unit.kafka import kit as kafka
+from tests.support.answers import check_of
+from tests.support.es import states as es
+from tests.support.kafka import builders as kafka
 
 NOW = datetime(2026, 11, 25, tzinfo=UTC)
 NOT_WRITABLE = (

@@ -17,25 +17,25 @@ from typing import Any
 
 import pytest
 
+from bdops.collect.state_file import save_state
 from bdops.components.es.state import ClusterSettings, MasterStability
-from bdops.components.hdfs import restart as hdfs_restart
-from bdops.components.hdfs.standing import HdfsView
+from bdops.components.hdfs.facts.status import HdfsView
+from bdops.components.hdfs.operations import restart as hdfs_restart
 from bdops.components.hdfs.state import Leaving, Pending
-from bdops.components.kafka.history import Observation, history_file, write_history
-from bdops.components.kafka.sampling import Sampler
+from bdops.components.kafka.collect.history import Observation, history_file, write_history
+from bdops.components.kafka.collect.sampling import Sampler
 from bdops.components.kafka.state import KafkaState, MetadataQuorum, Reassignment, Term
-from bdops.components.zk import restart as zk_restart
-from bdops.readings.state_file import save_state
-from tests.contract.cli import bdops
+from bdops.components.zk.operations import restart as zk_restart
 from tests.field.test_common_hdfs import hint as hdfs_hint
 from tests.field.test_common_kafka import GIB, disk, said
 from tests.field.test_reports_hdfs_datanodes import cluster as hdfs
 from tests.field.test_reports_hdfs_datanodes import with_datanode
-from tests.unit.es.states import REFUSED, UP, WATERMARKS, copies
-from tests.unit.es.states import cluster as es
-from tests.unit.kafka.kit import cluster as kafka
-from tests.unit.kafka.kit import partition, topic
-from tests.unit.zk.kit import name_of, state_of
+from tests.support.cli import bdops
+from tests.support.es.states import REFUSED, UP, WATERMARKS, copies
+from tests.support.es.states import cluster as es
+from tests.support.kafka.builders import cluster as kafka
+from tests.support.kafka.builders import partition, topic
+from tests.support.zk.builders import name_of, state_of
 
 Ask = Callable[..., tuple[int, str]]
 

@@ -6,15 +6,15 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import timedelta
 
+from bdops.checks.engine import Severity
 from bdops.components.es.state import EsState, Health, MasterStability
 from bdops.components.hdfs.state import HdfsState
-from bdops.core.checks import Severity
 from bdops.core.gate import Permission
-from tests.answers import check_of
 from tests.field.test_reports_es_shards import explained, hint, stop, without_node
 from tests.field.test_reports_hdfs_datanodes import can_stop, cluster, with_datanode
-from tests.unit.es.states import cluster as es_cluster
-from tests.unit.es.test_es_states import assert_live_run_tells_as_much
+from tests.support.answers import check_of
+from tests.support.es.states import cluster as es_cluster
+from tests.unit.components.es.test_es_states import assert_live_run_tells_as_much
 
 
 def without_master(minutes_since_last_start: int) -> EsState:

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from pydantic import TypeAdapter
 
-from bdops.components.es.drain.proof import obstacles
+from bdops.components.es.operations.drain.feasibility import obstacles
 from bdops.components.es.state import (
     Decision,
     Disk,
@@ -27,11 +27,11 @@ from bdops.components.es.state import (
     StuckIndex,
     Unassigned,
 )
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field.test_moving_data import GB
 from tests.field.test_moving_unheeded import sized
-from tests.unit.es.states import GONE, UP, cluster, copies
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import GONE, UP, cluster, copies
 
 THREE = ("node1", "node2", "node3")
 NOW = cluster().taken_at
@@ -40,7 +40,7 @@ PINNED = {"index.routing.allocation.require._id": "id-node1"}
 
 def whole(nodes: Sequence[str], shards: Sequence[Shard], version: str, *, gb: int = 10, **more: Any) -> EsState:
     """With all that the recorded healthy cluster has, and the empty lists of a live reading."""
-    recorded = json.loads((Path(__file__).parents[1] / "unit/es/data/healthy.json").read_text())
+    recorded = json.loads((Path(__file__).parents[1] / "unit/components/es/data/healthy.json").read_text())
     healthy = TypeAdapter(EsState).validate_python(
         {k: v for k, v in recorded.items() if k not in ("component", "version")}
     )

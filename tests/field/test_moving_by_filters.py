@@ -6,18 +6,18 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from bdops.components.es.drain.proof import obstacles
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.collect.state_file import save_state
+from bdops.components.es.operations.drain.feasibility import obstacles
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import EsState, Index, Recovery, Shard
 from bdops.components.hdfs.state import HdfsState
-from bdops.readings.state_file import save_state
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field.test_moving_and_coming_back import THREE, allocating, hint, same, waiting, whole
 from tests.field.test_moving_data import GB, used
 from tests.field.test_moving_new_nodes import built, spread
 from tests.field.test_moving_uneven import plan_of
-from tests.unit.es.states import GONE, copies, server
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import GONE, copies, server
 
 RULE = "index.routing.allocation."
 SIX = tuple(f"node{n}" for n in range(1, 7))

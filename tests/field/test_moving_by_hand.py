@@ -8,26 +8,26 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import as_json
-from bdops.components.es.drain.proof import obstacles as against_drain
-from bdops.components.es.rebalance.moves import obstacles as against_moves
-from bdops.components.es.rebalance.uneven import why_uneven
-from bdops.components.es.reroute import orders
+from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
+from bdops.components.es.operations.rebalance.moves import obstacles as against_moves
+from bdops.components.es.operations.reroute import plan
 from bdops.components.es.state import Decision, EsState, Explanation, Index
-from bdops.components.hdfs.balancing.uneven import uneven
-from bdops.components.hdfs.decommission import leaving
-from bdops.components.hdfs.decommission.proof import obstacles as against_leaving
-from bdops.components.hdfs.disks.evening import EVEN, Evener, Evening
-from bdops.components.hdfs.disks.moves import VolumeMove, moves
-from bdops.components.hdfs.disks.rules import badly_mounted
+from bdops.components.hdfs.operations.decommission import steps
+from bdops.components.hdfs.operations.decommission.feasibility import obstacles as against_leaving
+from bdops.components.hdfs.operations.disks.balance import EVEN, Evener, Evening
+from bdops.components.hdfs.operations.disks.moves import VolumeMove, moves
+from bdops.components.hdfs.operations.disks.rules import badly_mounted
+from bdops.components.hdfs.operations.rebalance.imbalance import uneven
 from bdops.components.hdfs.state import HdfsState, Leaving, RollingUpgrade
 from bdops.core.plan import Step
+from bdops.core.step_arguments import as_json
 from bdops.errors import UsageError
-from tests.answers import check_of
 from tests.field.test_moving_data import GB, TEN, holding, used
 from tests.field.test_reports_hdfs_datanodes import at, with_datanode
-from tests.unit.es.states import cluster, copies
-from tests.unit.hdfs.test_decommission import THREE, wanting
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
+from tests.unit.components.hdfs.test_decommission import THREE, wanting
 
 ALLOW = "cluster.routing.allocation.allow_rebalance"
 
@@ -85,14 +85,14 @@ def test_a_limit_of_shards_leaves_a_replica_out_until_another_copy_is_moved() ->
         explanations=kept_off("l", 2, "shards_limit", f"too many, index setting [{limit}=2]"),
     )
     assert f"{limit}=2" in (check_of(state, "ES_UNASSIGNED_SHARDS").hint or "")
-    move = orders.move_of(state, "l", 0, "node1", "node3")
+    move = plan.move_of(state, "l", 0, "node1", "node3")
     assert against_moves(state, [move], [move]) == ()
 
 
 def test_a_stale_primary_is_asked_for_on_a_node_without_a_copy() -> None:
     """https://github.com/elastic/elasticsearch/issues/37098"""
     with pytest.raises(UsageError) as refused:
-        orders.the_one(cluster(), "node3", ("node2",), "has a stale copy", "--node")
+        plan.the_one(cluster(), "node3", ("node2",), "has a stale copy", "--node")
     assert "node2" in (refused.value.hint or "")
 
 
@@ -100,8 +100,8 @@ def test_one_of_three_datanodes_may_rest_though_it_cannot_leave() -> None:
     """https://sleeplessbeastie.eu/2022/01/10/how-to-use-json-based-configuration-format-for-hadoop-datanodes/"""
     state = wanting(used([11], [16], [14]), THREE)
     files: Any = SimpleNamespace(found=lambda **_: ())
-    leaver = leaving.Leaver(files, lambda: state, lambda: [state], lambda: [()])
-    assert leaver.obstacles(leaving.Leaving(datanodes=tuple(at(3)), for_s=7200.0)) == ()
+    leaver = steps.Leaver(files, lambda: state, lambda: [state], lambda: [()])
+    assert leaver.obstacles(steps.Leaving(datanodes=tuple(at(3)), for_s=7200.0)) == ()
     assert [r.rule for r in against_leaving(state, at(3), copies=3)] == ["HDFS_LEAVE_COPIES"]
 
 

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from bdops.components.es.drain.proof import obstacles as against_drain
-from bdops.components.es.rebalance.uneven import why_uneven
-from bdops.components.es.reroute import orders
+from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
+from bdops.components.es.operations.reroute import plan
 from bdops.components.es.state import Disk, EsState, Index, Recovery, Shard, ShardSize
-from bdops.components.hdfs.balancing.report import plan_report
-from tests.answers import check_of
+from bdops.components.hdfs.operations.rebalance.report import plan_report
 from tests.field.test_moving_data import GB, TEN, holding, used
 from tests.field.test_moving_uneven import having, plan_of
-from tests.unit.es.states import GONE, UP, cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, UP, cluster, copies
 
 
 def of(nodes: int, shards: Iterable[Shard], each_gb: int) -> EsState:
@@ -125,7 +125,7 @@ def test_opensearch_evens_out_primaries_at_the_cost_of_the_rest() -> None:
 
 def test_a_move_is_cancelled_where_it_goes() -> None:
     """https://github.com/elastic/elasticsearch/issues/29517"""
-    assert orders.getting(moving("i", 0, ["n2", "n3"], "n1")) == ["n1"]
+    assert plan.getting(moving("i", 0, ["n2", "n3"], "n1")) == ["n1"]
 
 
 def test_a_node_that_never_joined_needs_no_drain() -> None:

@@ -4,23 +4,23 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bdops.components.es.drain.proof import obstacles as against_drain
-from bdops.components.es.rebalance.aims import Asked
-from bdops.components.es.rebalance.plan import planned
-from bdops.components.es.rebalance.report import plan_report as es_plan
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
+from bdops.components.es.operations.rebalance.plan import planned
+from bdops.components.es.operations.rebalance.report import plan_report as es_plan
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, ShardSize
-from bdops.components.hdfs.balancing.report import plan_report
-from bdops.components.hdfs.balancing.uneven import Aim, obstacles, uneven
-from bdops.components.hdfs.decommission.proof import obstacles as against_leaving
+from bdops.components.hdfs.operations.decommission.feasibility import obstacles as against_leaving
+from bdops.components.hdfs.operations.rebalance.imbalance import Aim, obstacles, uneven
+from bdops.components.hdfs.operations.rebalance.report import plan_report
 from bdops.components.hdfs.state import HdfsState, Leaving, RollingUpgrade, VolumeState
-from tests.answers import check_of
 from tests.field.test_reports_hdfs_datanodes import at, with_datanode
 from tests.field.test_reports_hdfs_datanodes import cluster as hdfs
-from tests.unit.es.states import WATERMARKS, cluster, copies
-from tests.unit.es.test_es_drain import of_versions
-from tests.unit.hdfs.test_balancing import of_version
-from tests.unit.hdfs.test_decommission import THREE, wanting
+from tests.support.answers import check_of
+from tests.support.es.states import WATERMARKS, cluster, copies
+from tests.unit.components.es.test_es_drain import of_versions
+from tests.unit.components.hdfs.test_balancing import of_version
+from tests.unit.components.hdfs.test_decommission import THREE, wanting
 
 GB = 1 << 30
 BY_COUNT = {"shard": "0.45", "index": "0.55", "threshold": "1.0"}

@@ -8,18 +8,18 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import parse
+from bdops.components.es.collect import parse
 from bdops.components.es.log_lines import LOG_RULES
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import EsState, Index, Recovery
 from bdops.components.hdfs.state import Leaving
-from bdops.core.log_messages import explain
-from tests.answers import check_of
+from bdops.logs.matcher import explain
 from tests.field.test_moving_data import holding
 from tests.field.test_moving_uneven import having, plan_of
 from tests.field.test_moving_unheeded import mounted, of_log, sized, skewed
 from tests.field.test_reports_hdfs_datanodes import with_datanode
-from tests.unit.es.states import copies
+from tests.support.answers import check_of
+from tests.support.es.states import copies
 
 THREE, FOUR = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4"]
 FAILED = (

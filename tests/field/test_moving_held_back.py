@@ -5,22 +5,22 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-from bdops.components.es import parse
-from bdops.components.es.drain.proof import obstacles as against_drain
-from bdops.components.es.lists import why
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.collect.state_file import save_state
+from bdops.components.es.collect import parse
+from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import EsState, Index
-from bdops.components.hdfs.balancing.uneven import obstacles, uneven
-from bdops.components.hdfs.decommission.proof import obstacles as against_leaving
+from bdops.components.es.views.tables import why
+from bdops.components.hdfs.operations.decommission.feasibility import obstacles as against_leaving
+from bdops.components.hdfs.operations.rebalance.imbalance import obstacles, uneven
 from bdops.components.hdfs.state import HdfsState
-from bdops.readings.state_file import save_state
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field.test_moving_data import TEN, holding, used
 from tests.field.test_moving_uneven import ALLOCATION, having, in_zones
 from tests.field.test_reports_hdfs_datanodes import at, with_datanode
-from tests.unit.es.states import cluster, copies
-from tests.unit.hdfs.test_decommission import THREE, wanting
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import cluster, copies
+from tests.unit.components.hdfs.test_decommission import THREE, wanting
 
 
 def test_an_exclusion_that_was_given_as_a_list_moves_nothing() -> None:

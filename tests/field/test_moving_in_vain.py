@@ -9,22 +9,22 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.es.drain.proof import obstacles
-from bdops.components.es.rebalance.aims import Asked
-from bdops.components.es.rebalance.plan import planned
-from bdops.components.es.rebalance.pools import pools
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.components.es.operations.drain.feasibility import obstacles
+from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
+from bdops.components.es.operations.rebalance.plan import planned
+from bdops.components.es.operations.rebalance.pools import pools
 from bdops.components.es.state import EsState, Index, PendingTask, PendingTasks, Shard
 from bdops.components.hdfs.state import Leaving
 from bdops.registry import component
 from bdops.render.logs import log_report
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field.test_moving_data import hdfs, with_datanode
 from tests.field.test_moving_uneven import having, plan_of
 from tests.field.test_moving_unheeded import sized, spread
-from tests.unit.es.states import cluster, copies
-from tests.unit.hdfs.test_balancing import of_version
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import cluster, copies
+from tests.unit.components.hdfs.test_balancing import of_version
 
 NODES = ["n0", "n1", "n2"]
 

@@ -7,23 +7,23 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.es.drain.proof import obstacles as against_drain
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import EsState, Index, Shutdown
-from bdops.components.hdfs.balancing.balancer import failure
-from bdops.components.hdfs.gates import gate_facts
-from bdops.components.hdfs.progress import baseline
-from bdops.components.hdfs.standing import HdfsView
+from bdops.components.hdfs.facts.status import HdfsView
+from bdops.components.hdfs.gates.stop import gate_facts
+from bdops.components.hdfs.operations.progress import baseline
+from bdops.components.hdfs.operations.rebalance.balancer import failure
 from bdops.components.hdfs.state import BlockState, HdfsState, Leaving, NameNodeState, Pending
 from bdops.core.gate import evaluate
-from bdops.hosts.acts import DetachedState
-from tests.answers import check_of
+from bdops.transport.detached import DetachedState
 from tests.field.test_moving_by_hand import kept_off
 from tests.field.test_moving_data import TEN, holding, used
 from tests.field.test_moving_unheeded import of_log, sized, spread
 from tests.field.test_reports_hdfs_datanodes import WHOLE, at, with_block, with_datanode
 from tests.field.test_reports_hdfs_datanodes import cluster as hdfs
-from tests.unit.es.states import copies
+from tests.support.answers import check_of
+from tests.support.es.states import copies
 
 LOCKED = "java.io.IOException: Another Balancer is running..  Exiting ..."
 

@@ -10,20 +10,20 @@ from pathlib import Path
 
 import pytest
 
+from bdops.checks.engine import Severity
+from bdops.collect.state_file import save_state
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.state import Decision, EsState, Explanation, Index, Shutdown, Unassigned
 from bdops.components.hdfs.state import HdfsState
 from bdops.components.kafka.state import KafkaState, LogDir, Reassignment
-from bdops.core.checks import Severity
 from bdops.placement.model import Request
-from bdops.readings.state_file import save_state
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field.test_kafka_disk_room import cluster as kafka
 from tests.field.test_kafka_disk_room import peaks, planned
 from tests.field.test_moving_data import GB, used
 from tests.field.test_reports_hdfs_datanodes import with_datanode
-from tests.unit.es.states import GONE, REFUSED, UP, cluster, copies, instance
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import GONE, REFUSED, UP, cluster, copies, instance
 
 NODES = ["n1", "n2", "n3"]
 DIRS_RATE = "replica.alter.log.dirs.io.max.bytes.per.second"

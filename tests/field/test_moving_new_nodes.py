@@ -8,17 +8,17 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.components.es.drain import exclusion
-from bdops.components.es.drain.proof import obstacles
-from bdops.components.es.rebalance.aims import Asked
-from bdops.components.es.rebalance.plan import planned
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.checks.engine import Severity
+from bdops.components.es.operations.drain import exclusion
+from bdops.components.es.operations.drain.feasibility import obstacles
+from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
+from bdops.components.es.operations.rebalance.plan import planned
 from bdops.components.es.state import Disk, EsState, ShardSize
-from bdops.core.checks import Severity
-from tests.answers import check_of
 from tests.field.test_moving_data import GB, holding
 from tests.field.test_moving_uneven import plan_of
-from tests.unit.es.states import cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
 
 Held = Mapping[str, Sequence[tuple[int, Sequence[int]]]]
 """Of each index the shards: GiB, and the numbers of their nodes."""

@@ -8,16 +8,16 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import Disk, EsState, Explanation, Index, Recovery, Unassigned
 from bdops.components.hdfs.state import HdfsState, Leaving, Pending
-from tests.answers import check_of
 from tests.field.test_moving_data import GB
 from tests.field.test_moving_uneven import having, plan_of
 from tests.field.test_moving_unheeded import of_log, sized, spread
 from tests.field.test_reports_hdfs_datanodes import cluster as hdfs
 from tests.field.test_reports_hdfs_datanodes import with_datanode
-from tests.unit.es.states import GONE, cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, cluster, copies
 
 NODES = ["n1", "n2", "n3"]
 

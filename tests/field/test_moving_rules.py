@@ -8,27 +8,27 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.drain.proof import obstacles as against_drain
+from bdops.collect.state_file import save_state
 from bdops.components.es.gates import gate_facts
-from bdops.components.es.lists import why
-from bdops.components.es.rebalance.aims import Asked
-from bdops.components.es.rebalance.plan import planned, refused_by_rules
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
+from bdops.components.es.operations.rebalance.plan import planned, refused_by_rules
 from bdops.components.es.state import EsState, Index, Recovery, Shutdown
-from bdops.components.hdfs.balancing.report import plan_report
+from bdops.components.es.views.tables import why
+from bdops.components.hdfs.operations.rebalance.report import plan_report
 from bdops.components.hdfs.state import BlockState, HdfsState, Leaving, SingleCopies, WantedCopies
 from bdops.core.gate import evaluate
-from bdops.readings.state_file import save_state
-from tests.answers import check_of
-from tests.contract.cli import bdops
-from tests.es_clusters import cluster as large_cluster
 from tests.field.test_moving_data import GB, TEN, used
 from tests.field.test_moving_uneven import having, plan_of
 from tests.field.test_moving_unheeded import of_log, sized, spread
 from tests.field.test_moving_waits import NODES, running, with_closed_index
 from tests.field.test_reports_hdfs_datanodes import TB, at, with_block, with_datanode
 from tests.field.test_reports_hdfs_datanodes import cluster as hdfs
-from tests.unit.es.states import copies, instance
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.clusters import cluster as large_cluster
+from tests.support.es.states import copies, instance
 
 OF_INDEX = "index.routing.allocation."
 

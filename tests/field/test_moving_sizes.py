@@ -7,24 +7,24 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.es.drain.proof import obstacles
-from bdops.components.es.rebalance.aims import Asked
-from bdops.components.es.rebalance.plan import planned
-from bdops.components.es.rebalance.report import plan_report
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.components.es.operations.drain.feasibility import obstacles
+from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
+from bdops.components.es.operations.rebalance.plan import planned
+from bdops.components.es.operations.rebalance.report import plan_report
 from bdops.components.es.state import EsState, Index
-from bdops.components.kafka.planner.disks import propose_disks
-from bdops.components.kafka.planner.files import layout_of
-from bdops.components.kafka.planner.report import disks_report
+from bdops.components.kafka.operations.planner.disks import propose_disks
+from bdops.components.kafka.operations.planner.files import layout_of
+from bdops.components.kafka.operations.planner.report import disks_report
 from bdops.components.kafka.state import KafkaState
 from bdops.errors import Refused
+from bdops.placement.capacity import new_dirs
 from bdops.placement.model import Request
-from bdops.placement.room import new_dirs
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field import test_kafka_disk_room as kafka
 from tests.field.test_moving_data import holding
-from tests.unit.es.states import cluster, copies
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import cluster, copies
 
 
 def nodes_after(state: EsState) -> dict[str, tuple[float, float]]:

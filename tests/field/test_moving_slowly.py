@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.es import parse
-from bdops.components.es.drain.proof import obstacles as against_drain
-from bdops.components.es.rebalance.pools import pools
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.components.es.collect import parse
+from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
+from bdops.components.es.operations.rebalance.pools import pools
 from bdops.components.es.state import (
     Decision,
     Disk,
@@ -23,13 +23,13 @@ from bdops.components.es.state import (
     Unassigned,
 )
 from bdops.components.hdfs.state import HdfsState
-from tests.answers import check_of
 from tests.field.test_moving_data import GB, used
 from tests.field.test_moving_uneven import having, plan_of
 from tests.field.test_moving_unheeded import notes, of_log, sized, spread
 from tests.field.test_reports_hdfs_datanodes import with_datanode
-from tests.unit.es.states import copies
-from tests.unit.es.test_es_drain import of_versions
+from tests.support.answers import check_of
+from tests.support.es.states import copies
+from tests.unit.components.es.test_es_drain import of_versions
 
 BALANCER = "org.apache.hadoop.hdfs.server.balancer.Dispatcher: "
 NO_THREADS = (

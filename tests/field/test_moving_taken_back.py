@@ -6,21 +6,21 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
-from bdops.components.es.drain.exclusion import DRAIN, taken_back, target
-from bdops.components.es.drain.proof import obstacles as against_drain
-from bdops.components.es.leftovers import stale_settings
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.checks.engine import WORTH_A_LOOK, Severity
+from bdops.collect.state_file import save_state
+from bdops.components.es.facts.stale_settings import stale_settings
+from bdops.components.es.operations.drain.exclusion import DRAIN, taken_back, target
+from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import Disk, EsState, Index, Unassigned
 from bdops.components.hdfs.state import HdfsState
-from bdops.core.checks import WORTH_A_LOOK, Severity
-from bdops.readings.state_file import save_state
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field.test_moving_data import GB, used
 from tests.field.test_moving_unheeded import of_log, sized, spread
 from tests.field.test_moving_zones_and_turns import NODES, refused, set_to
 from tests.field.test_reports_hdfs_datanodes import with_datanode
-from tests.unit.es.states import GONE, UP, cluster, copies
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import GONE, UP, cluster, copies
 
 THREE = NODES[:3]
 PAIRS = [s for k in range(12) for s in copies("logs", k, [THREE[k % 3], THREE[(k + 1) % 3]])]

@@ -5,27 +5,27 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-from bdops.components.es.drain.proof import obstacles as against_drain
-from bdops.components.es.rebalance.aims import Asked
-from bdops.components.es.rebalance.moves import obstacles as against_moves
-from bdops.components.es.rebalance.plan import planned
-from bdops.components.es.rebalance.report import plan_report as es_plan
-from bdops.components.es.rebalance.uneven import why_uneven
-from bdops.components.es.reroute import orders
+from bdops.collect.state_file import load_state, save_state
+from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
+from bdops.components.es.operations.rebalance.moves import obstacles as against_moves
+from bdops.components.es.operations.rebalance.plan import planned
+from bdops.components.es.operations.rebalance.report import plan_report as es_plan
+from bdops.components.es.operations.reroute import plan
 from bdops.components.es.state import Disk, EsState, ShardSize
-from bdops.components.hdfs.balancing.report import plan_report
-from bdops.components.hdfs.balancing.uneven import uneven
-from bdops.components.hdfs.decommission.proof import obstacles as against_leaving
+from bdops.components.hdfs.operations.decommission.feasibility import obstacles as against_leaving
+from bdops.components.hdfs.operations.rebalance.imbalance import uneven
+from bdops.components.hdfs.operations.rebalance.report import plan_report
 from bdops.components.hdfs.state import HdfsState
-from bdops.core.log_messages import ServerLog
-from bdops.core.result import Report
-from bdops.readings.state_file import load_state, save_state
-from tests.answers import check_of
-from tests.contract.cli import bdops
+from bdops.core.report import Report
+from bdops.logs.matcher import ServerLog
 from tests.field.test_moving_data import GB, TEN, holding, used
 from tests.field.test_reports_hdfs_datanodes import at, with_datanode
-from tests.unit.es.states import cluster, copies
-from tests.unit.hdfs.test_decommission import THREE, wanting
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import cluster, copies
+from tests.unit.components.hdfs.test_decommission import THREE, wanting
 
 ALLOCATION = "cluster.routing.allocation."
 
@@ -98,10 +98,10 @@ def test_a_move_that_never_ends_holds_a_rebalance_up() -> None:
     first, second = state.shards or ()
     stuck = replace(first, state="RELOCATING", relocating_to="node3")
     state = replace(state, shards=(stuck, second))
-    move = orders.move_of(state, "b", 0, "node1", "node2")
+    move = plan.move_of(state, "b", 0, "node1", "node2")
     (reason,) = against_moves(state, [move], [move])
     assert "`bdops es reroute cancel a 0`" in reason.harm
-    assert orders.getting([stuck]) == ["node3"]
+    assert plan.getting([stuck]) == ["node3"]
 
 
 def test_one_of_four_datanodes_may_leave_and_two_may_not() -> None:

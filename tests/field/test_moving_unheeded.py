@@ -11,18 +11,18 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.drain.exclusion import DRAIN, UNDRAIN, target
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.components.es.operations.drain.exclusion import DRAIN, UNDRAIN, target
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import Disk, EsState, Index, Queue, Shard, ShardSize
-from bdops.components.hdfs.balancing.report import plan_report
-from bdops.components.hdfs.balancing.uneven import obstacles, uneven, why_it_stays
+from bdops.components.hdfs.operations.rebalance.imbalance import obstacles, uneven, why_it_stays
+from bdops.components.hdfs.operations.rebalance.report import plan_report
 from bdops.components.hdfs.state import HdfsState
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field.test_moving_data import GB, TEN, holding, used
 from tests.field.test_moving_uneven import having, plan_of
 from tests.field.test_reports_hdfs_datanodes import with_datanode
-from tests.unit.es.states import cluster, copies
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import cluster, copies
 
 
 def of_log(tmp_path: Path, *lines: str) -> str:

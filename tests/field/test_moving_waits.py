@@ -6,22 +6,22 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
-from bdops.components.es.drain.proof import obstacles as against_drain
+from bdops.collect.state_file import save_state
 from bdops.components.es.gates import gate_facts
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import Decision, EsState, Explanation, Index, RunningSnapshot, Shutdown
-from bdops.components.hdfs.balancing.report import plan_report
-from bdops.components.hdfs.disks.moves import moves
+from bdops.components.hdfs.operations.disks.moves import moves
+from bdops.components.hdfs.operations.rebalance.report import plan_report
 from bdops.components.hdfs.state import BlockState, HdfsState, Leaving
-from bdops.readings.state_file import save_state
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field.test_moving_data import GB, TEN, used
 from tests.field.test_moving_uneven import having, plan_of
 from tests.field.test_moving_unheeded import sized, spread
 from tests.field.test_reports_hdfs_datanodes import cluster as hdfs
 from tests.field.test_reports_hdfs_datanodes import with_block, with_datanode
-from tests.unit.es.states import copies
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import copies
 
 NODES = ["n1", "n2", "n3"]
 

@@ -10,22 +10,22 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.drain.proof import obstacles
+from bdops.collect.state_file import save_state
+from bdops.components.es.operations.drain.feasibility import obstacles
 from bdops.components.es.state import EsState, Index, Lifecycle, Shard, StuckIndex
-from bdops.components.kafka.planner.files import layout_of
+from bdops.components.kafka.operations.planner.files import layout_of
 from bdops.components.kafka.state import KafkaState, LogDir, Reassignment
 from bdops.placement.model import Request
-from bdops.readings.state_file import save_state
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field.test_common_kafka import check
 from tests.field.test_kafka_disk_room import planned
 from tests.field.test_moving_data import GB, used
 from tests.field.test_moving_uneven import having
 from tests.field.test_moving_unheeded import of_log, sized
 from tests.field.test_reports_hdfs_datanodes import with_datanode
-from tests.unit.es.states import copies
-from tests.unit.kafka import kit
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import copies
+from tests.support.kafka import builders
 
 NODES = ["node1", "node2", "node3", "node4"]
 PINNED = {"index.routing.allocation.require._id": "id-node2"}
@@ -116,7 +116,7 @@ def with_logs(state: KafkaState, larger: Mapping[tuple[int, int], int] = {}) -> 
 def test_nothing_of_a_log_is_deleted_since_it_went_to_another_directory(policy: str, told_by: str) -> None:
     """https://github.com/apache/kafka/pull/13847"""
     configs = {"events": {"min.insync.replicas": "2", "cleanup.policy": policy}}
-    state = kit.cluster(3, kit.topic("events", (1, 2, 3), (2, 3, 1)), topic_configs=configs)
+    state = builders.cluster(3, builders.topic("events", (1, 2, 3), (2, 3, 1)), topic_configs=configs)
     one = with_logs(state, {(2, 0): 870})
     assert "events-0 is far larger here" in (check(one, "KAFKA_DISK_USE").hint or "")
     assert "between its directories" in (check(one, told_by).hint or "")
@@ -129,14 +129,14 @@ def test_a_partition_that_is_being_moved_has_more_replicas_than_there_are_racks(
     rows = [(5, 6, 3, 4, 1, 2), *(tuple((k + n) % 8 + 1 for n in range(4)) for k in range(1, 16))]
     racks = {b: f"r{b % 4}" for b in range(1, 9)}
     moving = [Reassignment(partition="events-0", adding=(5, 6), removing=(1, 2))]
-    state = with_logs(kit.cluster(8, kit.topic("events", *rows), racks=racks, reassignments=moving))
+    state = with_logs(builders.cluster(8, builders.topic("events", *rows), racks=racks, reassignments=moving))
     assert any("being moved now (events-0)" in note for note in layout_of(state).warnings)
     assert not any("being moved" in note for note in layout_of(replace(state, reassignments=())).warnings)
 
 
 def test_a_drain_of_a_dead_broker_is_planned() -> None:
     """https://github.com/apache/kafka/pull/21222"""
-    state = with_logs(kit.cluster(4, kit.topic("events", (3, 4), (2, 4)), refused=[4], fenced=[4], minimum=1))
+    state = with_logs(builders.cluster(4, builders.topic("events", (3, 4), (2, 4)), refused=[4], fenced=[4], minimum=1))
     assert 3 not in planned(state, Request(drain=frozenset({3}))).solution.copies
 
 

@@ -7,18 +7,18 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
-from bdops.components.es.drain.proof import obstacles as against_drain
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import Disk, EsState, Recovery, Shard, Shutdown
-from bdops.components.hdfs.decommission.proof import obstacles
+from bdops.components.hdfs.operations.decommission.feasibility import obstacles
 from bdops.components.hdfs.state import HdfsState, Leaving, Pending, SingleCopies, VolumeState
-from tests.answers import check_of
 from tests.field.test_moving_data import GB, used
 from tests.field.test_moving_uneven import having, plan_of
 from tests.field.test_moving_unheeded import of_log, sized, spread
 from tests.field.test_reports_hdfs_datanodes import at, with_datanode
-from tests.unit.es.states import copies
-from tests.unit.hdfs.test_decommission import THREE, wanting
+from tests.support.answers import check_of
+from tests.support.es.states import copies
+from tests.unit.components.hdfs.test_decommission import THREE, wanting
 
 
 def filled(disks: Mapping[str, int], shards: Sequence[Shard], gb: Mapping[str, float]) -> EsState:

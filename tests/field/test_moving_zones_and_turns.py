@@ -6,16 +6,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from bdops.components.es.drain.proof import obstacles as against_drain
-from bdops.components.es.rebalance.uneven import why_uneven
+from bdops.collect.state_file import save_state
+from bdops.components.es.operations.drain.feasibility import obstacles as against_drain
+from bdops.components.es.operations.rebalance.imbalance import why_uneven
 from bdops.components.es.state import Decision, EsState, Explanation, Shard
 from bdops.components.hdfs.state import HdfsState
-from bdops.readings.state_file import save_state
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field.test_moving_data import used
 from tests.field.test_moving_unheeded import notes, of_log, sized
-from tests.unit.es.states import GONE, UP, cluster, copies
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es.states import GONE, UP, cluster, copies
 
 NODES = ("node1", "node2", "node3", "node4")
 SPOT = {"a": "a", "b": "b", "spot1": "spot", "spot2": "spot"}

@@ -7,15 +7,15 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
 
+from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.survey import Survey
+from bdops.collect.survey import check_states
 from bdops.components.es import state as es
 from bdops.components.hdfs import state as hdfs
 from bdops.components.kafka import state as kafka
-from bdops.core.checks import CheckResult, Severity
-from bdops.core.conclusion import Survey
-from bdops.readings.survey import check_states
 from bdops.registry import component
 from bdops.render.checks import show_survey
-from tests.unit.zk.kit import state_of
+from tests.support.zk.builders import state_of
 
 NOW = datetime(2026, 3, 1, tzinfo=UTC)
 REFUSED = "connection refused"

@@ -11,19 +11,19 @@ from typing import Any
 import pytest
 
 from bdops.components.flink import gates as flink_gates
-from bdops.components.flink import parse as flink_parse
+from bdops.components.flink.collect import parse as flink_parse
 from bdops.components.flink.state import Job
-from bdops.components.hive.read import NO_TOKEN, doubting_do_as
+from bdops.components.hive.collect.collector import NO_TOKEN, doubting_do_as
 from bdops.components.hive.state import Server
 from bdops.components.trino import gates as trino_gates
 from bdops.components.yarn import gates as yarn_gates
-from bdops.components.yarn import parse as yarn_parse
+from bdops.components.yarn.collect import parse as yarn_parse
 from bdops.components.yarn.state import App, Expected, Node
-from tests.unit.flink import kit as flink
-from tests.unit.flink.test_read import RUNS, read, served
-from tests.unit.trino import kit as trino
-from tests.unit.yarn import kit as yarn
-from tests.unit.yarn.test_parse import said
+from tests.support.flink import builders as flink
+from tests.support.trino import builders as trino
+from tests.support.yarn import builders as yarn
+from tests.unit.components.flink.test_read import RUNS, read, served
+from tests.unit.components.yarn.test_parse import said
 
 ODD = (None, "NaN", float("nan"), float("inf"), -1)
 Pages = dict[str, Any]

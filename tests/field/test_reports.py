@@ -8,24 +8,24 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
+from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.collect.state_file import load_state
 from bdops.components.es.component import COMPONENT as ES
 from bdops.components.es.gates import gate_facts as es_gate
 from bdops.components.es.state import EsState
 from bdops.components.hdfs.component import COMPONENT as HDFS
-from bdops.components.hdfs.gates import gate_facts as hdfs_gate
+from bdops.components.hdfs.gates.stop import gate_facts as hdfs_gate
 from bdops.components.hdfs.state import HdfsState
 from bdops.components.kafka.component import COMPONENT as KAFKA
-from bdops.components.kafka.gates import gate_facts as kafka_gate
-from bdops.components.kafka.reassign.targets import decommission_target
-from bdops.components.kafka.standing import KafkaView
+from bdops.components.kafka.facts.servers import KafkaView
+from bdops.components.kafka.gates.stop import gate_facts as kafka_gate
+from bdops.components.kafka.operations.reassign.targets import decommission_target
 from bdops.components.kafka.state import KafkaState
-from bdops.components.zk import lists
 from bdops.components.zk.component import COMPONENT as ZK
-from bdops.components.zk.gates import gate_facts as zk_gate
+from bdops.components.zk.gates.rules import gate_facts as zk_gate
 from bdops.components.zk.state import ZkState
-from bdops.core.checks import CheckResult, Severity, run_checks
+from bdops.components.zk.views import reports
 from bdops.core.gate import GateResult, Permission, evaluate
-from bdops.readings.state_file import load_state
 
 DATA = Path(__file__).parent / "data"
 KINDS: dict[str, tuple[Any, Any, Any]] = {
@@ -194,4 +194,4 @@ def test_the_server_that_has_all_the_data_is_not_restarted_into_an_empty_ensembl
 
 def test_a_server_that_stands_alone_has_not_caught_up_with_an_ensemble() -> None:
     """The same three: `status` has the old one among those that are in step, 0 transactions behind."""
-    assert "zk-0" not in lists.status(load("zk-grown-from-one-to-three")).facts["caught_up"]
+    assert "zk-0" not in reports.status(load("zk-grown-from-one-to-three")).facts["caught_up"]

@@ -10,19 +10,19 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import parse
-from bdops.components.es.restart import targets
+from bdops.checks.engine import Severity
+from bdops.components.es.collect import parse
+from bdops.components.es.operations.restart import targets
 from bdops.components.es.snapshots import parse as snapshots
 from bdops.components.es.snapshots.indices import mounts_in
-from bdops.components.es.snapshots.vault import with_mounts
-from bdops.core.checks import Severity
+from bdops.components.es.snapshots.repository import with_mounts
 from bdops.core.gate import Permission, evaluate
 from bdops.errors import OperationFailed
 from bdops.snapshots.arguments import DeleteArgs
 from bdops.snapshots.targets import require_unneeded
-from tests.answers import check_of
 from tests.field.test_reports import KINDS, can_stop, check, load
 from tests.field.test_reports_es_hdfs import why
+from tests.support.answers import check_of
 
 
 def read_of(indices: dict[str, Any], routing: dict[str, Any] | None = None) -> parse.ClusterState:

@@ -10,12 +10,12 @@ from datetime import timedelta
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.es.state import Disk, EsState, Index, Lifecycle, Repository, Snapshot
-from bdops.core.checks import Severity
-from tests.answers import check_of
 from tests.field.test_reports_es_shards import hint, without_node
 from tests.field.test_reports_es_slow import GIB, NOW, advice, with_loads
-from tests.unit.es.states import cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
 
 BLOCK = "ES_READ_ONLY_BLOCK"
 

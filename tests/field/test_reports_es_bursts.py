@@ -11,13 +11,13 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import parse
+from bdops.checks.engine import Severity
+from bdops.components.es.collect import parse
 from bdops.components.es.state import Breaker, Disk, EsState, Index, ShardSize
-from bdops.core.checks import Severity
-from tests.answers import check_of
 from tests.field.test_reports_es_shards import explained, hint, without_node
 from tests.field.test_reports_es_slow import NOW, advice
-from tests.unit.es.states import cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
 
 GIB = 2**30
 START = "org.opensearch.bootstrap.StartupException: "

@@ -10,14 +10,14 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.components.es.lifecycle import lifecycle
+from bdops.components.es.collect.lifecycle import lifecycle
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import ClusterSettings, EsState, Repository
-from bdops.core.log_messages import explain
-from tests.answers import check_of
+from bdops.logs.matcher import explain
 from tests.field.test_reports_es_shards import explained, hint, without_node
 from tests.field.test_reports_es_slow import NOW, advice
-from tests.unit.es.states import cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
 
 BOOT = "[ERROR][o.e.b.ElasticsearchUncaughtExceptionHandler] [n1] uncaught exception in thread [main]"
 AWARENESS = "cluster.routing.allocation.awareness"

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bdops.core.checks import Severity, run_checks
+from bdops.checks.engine import Severity, run_checks
 from bdops.core.gate import Permission
-from bdops.core.why import CauseGraph, Explanation, find_problems
+from bdops.diagnosis.causes import CauseGraph, Explanation, find_problems
 from bdops.registry import causation
-from tests.answers import check_of
 from tests.field.test_reports import KINDS, can_stop, check, load
+from tests.support.answers import check_of
 
 
 def why(name: str, code: str) -> Explanation:

@@ -11,11 +11,11 @@ from importlib import import_module
 import pytest
 
 from bdops.components.es.state import Breaker, Repository
-from bdops.core.log_messages import explain, find_exit_cause
-from tests.answers import check_of
+from bdops.logs.matcher import explain, find_exit_cause
 from tests.field.test_reports_es_shards import explained, hint, without_node
 from tests.field.test_reports_es_slow import GIB, advice
-from tests.unit.es.states import cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
 
 HOST_FILES = "java.nio.file.FileSystemException: /data/0/_2vr.fdx: Too many open files in system"
 

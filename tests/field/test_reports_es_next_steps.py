@@ -11,11 +11,11 @@ import pytest
 
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, Repository, SnapshotPolicy
-from bdops.core.log_messages import ServerLog, find_exit_cause
-from tests.answers import check_of
+from bdops.logs.matcher import ServerLog, find_exit_cause
 from tests.field.test_reports_es_shards import HELD, explained, hint, without_node
 from tests.field.test_reports_es_slow import advice
-from tests.unit.es.states import GONE, UP, WATERMARKS, cluster, copies, instance
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, UP, WATERMARKS, cluster, copies, instance
 
 NEW = {"reason": "INDEX_CREATED"}
 CLASH = (

@@ -11,15 +11,15 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.read import with_logs
+from bdops.checks.engine import Severity
+from bdops.components.es.collect.collector import with_logs
 from bdops.components.es.state import NOT_INITIALIZED, Decision, Disk, EsState, Explanation, Index, Repository
-from bdops.core.checks import Severity
-from bdops.core.log_messages import ServerLog
-from tests.answers import check_of
+from bdops.logs.matcher import ServerLog
 from tests.field.test_reports_es_shards import explained, hint, without_node
 from tests.field.test_reports_es_slow import advice
-from tests.unit.es.states import GONE, UP, cluster
-from tests.unit.es.test_es_client import deployment, instance
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, UP, cluster
+from tests.unit.components.es.test_es_client import deployment, instance
 
 OTHER_NAME = "java.lang.IllegalStateException: handshake failed, mismatched cluster name [Cluster [<nil>]] - {a}"
 NO_ADDRESS = [

@@ -9,13 +9,13 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.es.state import Disk, Index, Lifecycle, Recovery, StuckIndex
-from bdops.core.checks import Severity
-from tests.answers import check_of
 from tests.field.test_es_stop import rules
 from tests.field.test_reports_es_shards import explained, hint, without_node
 from tests.field.test_reports_es_slow import advice
-from tests.unit.es.states import cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
 
 
 def test_the_only_node_has_an_index_with_a_replica() -> None:

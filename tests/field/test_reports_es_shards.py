@@ -10,16 +10,16 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
-from bdops.components.es import parse
+from bdops.checks.engine import Severity
+from bdops.components.es.collect import parse
+from bdops.components.es.collect.collector import with_own
+from bdops.components.es.facts.nodes import zen_voters
+from bdops.components.es.facts.stale_settings import stale_settings
 from bdops.components.es.gates import gate_facts
-from bdops.components.es.leftovers import stale_settings
-from bdops.components.es.read import with_own
-from bdops.components.es.standing import zen_voters
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Explanation, Health, Index, Shard
-from bdops.core.checks import Severity
 from bdops.core.gate import GateResult, evaluate
-from tests.answers import check_of
-from tests.unit.es.states import GONE, UP, WATERMARKS, cluster, copies, instance
+from tests.support.answers import check_of
+from tests.support.es.states import GONE, UP, WATERMARKS, cluster, copies, instance
 
 HELD = "a copy of this shard is already allocated to this node"
 

@@ -10,13 +10,13 @@ from datetime import timedelta
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Disk, EsState, Lifecycle, Repository, Shutdown, Snapshot, StuckIndex
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain
-from tests.answers import check_of
+from bdops.logs.matcher import explain
 from tests.field.test_reports_es_shards import explained, hint, without_node
-from tests.unit.es.states import cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
 
 NOW = cluster().taken_at
 GIB = 2**30

@@ -12,19 +12,19 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import parse
-from bdops.components.es.lifecycle import lifecycle
-from bdops.components.es.refusals import trust_hint
-from bdops.components.es.repositories import NEWEST_FIRST, described
+from bdops.checks.engine import CheckResult, Severity
+from bdops.components.es.client.errors import trust_hint
+from bdops.components.es.collect import parse
+from bdops.components.es.collect.lifecycle import lifecycle
+from bdops.components.es.collect.repositories import NEWEST_FIRST, described
 from bdops.components.es.snapshots import parse as snapshots
 from bdops.components.es.snapshots.indices import LiveIndex
+from bdops.components.es.snapshots.registration import asked_again
 from bdops.components.es.snapshots.replacement import Replacement, policy_notes
-from bdops.components.es.snapshots.repository import asked_again
 from bdops.components.es.snapshots.restore import requests_over, without_aliases
 from bdops.components.es.state import Breaker, EsState, Repository, RunningSnapshot, SnapshotPolicy
-from bdops.core.checks import CheckResult, Severity
-from tests.answers import check_of
-from tests.unit.es.states import cluster, copies, instance
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies, instance
 
 NOW = datetime(2026, 12, 17, 14, tzinfo=UTC)
 GIB = 1 << 30

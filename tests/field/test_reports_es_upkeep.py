@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bdops.components.es.refusals import no_json
+from bdops.components.es.client.errors import no_json
 from bdops.components.es.state import ClusterSettings, Lifecycle, Queue, Repository, Shard, StuckIndex
-from tests.answers import check_of
 from tests.field.test_es_stop import asked, rules, with_settings
 from tests.field.test_reports_es_shards import explained, hint, without_node
 from tests.field.test_reports_es_slow import advice
-from tests.unit.es.states import cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import cluster, copies
 
 
 def after_failing(error: str, ilm: str | None = None) -> str:

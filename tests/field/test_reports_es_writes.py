@@ -10,15 +10,15 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.components.es.lifecycle import lifecycle
-from bdops.components.es.lists import why
+from bdops.checks.engine import Severity
+from bdops.components.es.collect.lifecycle import lifecycle
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, Repository
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain, find_exit_cause
-from tests.answers import check_of
+from bdops.components.es.views.tables import why
+from bdops.logs.matcher import explain, find_exit_cause
 from tests.field.test_reports_es_shards import LOCKED, explained, hint, without_node
-from tests.unit.es.states import WATERMARKS, cluster, copies
+from tests.support.answers import check_of
+from tests.support.es.states import WATERMARKS, cluster, copies
 
 NOW = cluster().taken_at
 GIB = 2**30

@@ -6,13 +6,13 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import CheckResult
 from bdops.components.flink.gates import gate_facts
 from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.state import Checkpoint, ExpectedServer, Failure, FlinkState, Job
-from bdops.core.checks import CheckResult
 from bdops.core.gate import evaluate
-from tests.unit.flink.kit import BUSY, IDLE, LEADER, ORDERS, OTHER_IDLE, STANDBY, cluster, job, results, wrong
-from tests.unit.flink.test_checks import chain
+from tests.support.flink.builders import BUSY, IDLE, LEADER, ORDERS, OTHER_IDLE, STANDBY, cluster, job, results, wrong
+from tests.unit.components.flink.test_checks import chain
 
 NO_SLOTS = "NoResourceAvailableException: Could not acquire the minimum required resources."
 BUFFERS = "IOException: Insufficient number of network buffers: required 65, but only 33 available."

@@ -8,14 +8,14 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from bdops.components.hdfs import beans
-from bdops.components.hdfs.safe_mode import safe_mode_of
-from bdops.components.hdfs.standing import HdfsView
+from bdops.checks.engine import Severity
+from bdops.components.hdfs.collect import parse
+from bdops.components.hdfs.facts.safe_mode import safe_mode_of
+from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.state import BlockCounts
-from bdops.core.checks import Severity
 from bdops.core.gate import Permission
-from tests.answers import check_of
 from tests.field.test_reports import can_stop, check, load
+from tests.support.answers import check_of
 
 
 def test_a_rolling_upgrade_that_was_forgotten_is_why_deleting_gives_no_room() -> None:
@@ -34,7 +34,7 @@ def test_a_rolling_upgrade_that_was_forgotten_is_why_deleting_gives_no_room() ->
 
 def test_since_when_a_rolling_upgrade_is_under_way_is_in_jmx() -> None:
     status = {"blockPoolId": "BP-1", "createdRollbackImages": True, "finalizeTime": 0, "startTime": 1488358800000}
-    upgrade = beans.rolling_upgrade({"RollingUpgradeStatus": status})
+    upgrade = parse.rolling_upgrade({"RollingUpgradeStatus": status})
     assert (upgrade.under_way, upgrade.started_at) == (True, datetime(2017, 3, 1, 9, tzinfo=UTC))
 
 

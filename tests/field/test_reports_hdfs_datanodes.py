@@ -5,12 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from bdops.components.hdfs.gates import gate_facts
-from bdops.components.hdfs.progress import baseline, datanode_is_whole
-from bdops.components.hdfs.read import read_exactly
-from bdops.components.hdfs.restart import consequences
+from bdops.checks.engine import Severity
+from bdops.components.hdfs.collect.collector import read_exactly
+from bdops.components.hdfs.facts.status import HdfsView
+from bdops.components.hdfs.gates.stop import gate_facts
+from bdops.components.hdfs.operations.progress import baseline, datanode_is_whole
+from bdops.components.hdfs.operations.restart import consequences
 from bdops.components.hdfs.settings import Settings
-from bdops.components.hdfs.standing import HdfsView
 from bdops.components.hdfs.state import (
     RUNS,
     BlockCounts,
@@ -28,12 +29,11 @@ from bdops.components.hdfs.state import (
     SingleCopies,
     VolumeState,
 )
-from bdops.core.checks import Severity
 from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.core.model import Deployment, Host, Instance
-from bdops.snapshots.standing import SnapshotStatus
-from tests.answers import check_of
+from bdops.snapshots.status import SnapshotStatus
 from tests.field.test_reports import load
+from tests.support.answers import check_of
 
 TB = 1 << 40
 WHOLE = BlockCounts(low_redundancy=0, missing=0, corrupt=0, highest_priority=0, badly_distributed=0, total=0)

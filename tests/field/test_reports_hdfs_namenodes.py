@@ -13,18 +13,18 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs import beans
-from bdops.components.hdfs.gates import gate_facts
-from bdops.components.hdfs.progress import verify_started
-from bdops.components.hdfs.read import starting_state
-from bdops.components.hdfs.standing import HdfsView
+from bdops.checks.engine import CheckResult, Severity
+from bdops.components.hdfs.collect import parse
+from bdops.components.hdfs.collect.collector import starting_state
+from bdops.components.hdfs.facts.status import HdfsView
+from bdops.components.hdfs.gates.stop import gate_facts
+from bdops.components.hdfs.operations.progress import verify_started
 from bdops.components.hdfs.state import HdfsState, NameNodeState
-from bdops.core.checks import CheckResult, Severity
 from bdops.core.gate import GateResult, Permission, evaluate
-from bdops.hadoop.http import HttpServer
-from tests.answers import checks_of
-from tests.servers import answers, serving
-from tests.unit.hdfs.test_states import DATA, state_of
+from bdops.transport.hadoop.http import HttpServer
+from tests.support.answers import checks_of
+from tests.support.servers import answers, serving
+from tests.unit.components.hdfs.test_states import DATA, state_of
 
 HEALTHY = json.loads((DATA / "healthy.json").read_text())
 OF_ACTIVE = (
@@ -102,7 +102,7 @@ def test_the_web_server_of_a_namenode_tells_that_it_starts() -> None:
 def test_a_namenode_that_has_loaded_all_does_not_start() -> None:
     """Then a refused port is a wrong port in the inventory."""
     done = dict.fromkeys(("LoadingFsImagePercentComplete", "LoadingEditsPercentComplete"), 1.0)
-    assert beans.starting({**done, "SavingCheckpointPercentComplete": 1.0, "SafeModePercentComplete": 0.3}) is None
+    assert parse.starting({**done, "SavingCheckpointPercentComplete": 1.0, "SafeModePercentComplete": 0.3}) is None
 
 
 def test_two_standbys_whose_failover_controllers_run(tmp_path: Path) -> None:
@@ -247,7 +247,7 @@ def test_calls_that_wait_are_why_namenodes_fail_over(tmp_path: Path) -> None:
     """
     clients = {"name": "RpcActivityForPort8020", "RpcQueueTimeAvgTime": 12500.5, "CallQueueLength": 6400}
     service = {"name": "RpcActivityForPort8021", "RpcQueueTimeAvgTime": 0.2, "CallQueueLength": 0}
-    wait_ms, waiting = beans.rpc_queue([service, clients])
+    wait_ms, waiting = parse.rpc_queue([service, clients])
     assert (wait_ms, waiting) == (12500.5, 6400)
     found = check(
         state_of({"namenodes.0.rpc_wait_ms": wait_ms, "namenodes.0.rpc_waiting": waiting}, tmp_path), "HDFS_RPC_QUEUE"

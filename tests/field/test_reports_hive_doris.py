@@ -12,25 +12,26 @@ from typing import Any
 
 import pytest
 
-from bdops.components.doris import parse as doris_parse
+from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.collect.state_file import load_state
+from bdops.components.doris.collect import parse as doris_parse
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import DorisState
-from bdops.components.hive import parse, standing
-from bdops.components.hive.advice.advise import advice
-from bdops.components.hive.advice.sql import Statement
+from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.metastore import shapes
 from bdops.components.hive.client.server import Answer
+from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
+from bdops.components.hive.facts import servers
 from bdops.components.hive.state import HiveState, Query
-from bdops.core.checks import CheckResult, Severity, run_checks
-from bdops.core.component import Component
-from bdops.core.log_messages import explain
-from bdops.readings.state_file import load_state
-from tests.unit.hive import recorded
-from tests.unit.hive.queries import BAD
-from tests.unit.hive.test_hive import HEALTHY, M1, M2, NOW, S3, S4, changed
+from bdops.logs.matcher import explain
+from bdops.plugin.component import Component
+from tests.support.hive import recorded
+from tests.support.hive.queries import BAD
+from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, NOW, S3, S4, changed
 
-OLAP: DorisState = load_state(Path(__file__).parents[1] / "unit/doris/data/backend_down.json", {"doris": DorisState})
+OLAP: DorisState = load_state(Path(__file__).parents[1] / "unit/components/doris/data/backend_down.json", {"doris": DorisState})
 NO_LOCK = "FAILED: Error in acquiring locks: Locks on the underlying objects cannot be acquired. retry after some time"
 LOGS = [
     # http://qna.dwh4u.com/index.php?qa=11770
@@ -108,10 +109,10 @@ def test_locks_that_were_not_read_are_not_none() -> None:
 
 def test_compaction_that_was_never_turned_on() -> None:
     # https://github.com/bloomberg/chef-bach/issues/730
-    state = changed(HEALTHY, M1, M2, conf={standing.INITIATOR: "false", standing.WORKERS: "0"})
+    state = changed(HEALTHY, M1, M2, conf={servers.INITIATOR: "false", servers.WORKERS: "0"})
     found = result(state, "HIVE_COMPACTOR")
     assert [one.object for one in found.objects] == ["initiator", "workers"]
-    assert standing.INITIATOR in (found.hint or "")
+    assert servers.INITIATOR in (found.hint or "")
 
 
 def test_a_server_that_hangs_names_the_statement_that_it_compiles() -> None:

@@ -13,25 +13,25 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import step_arguments
+from bdops.checks.engine import Severity
 from bdops.components.kafka.checks.partitions import left_alone
-from bdops.components.kafka.planner.files import read_layout
-from bdops.components.kafka.planner.plan_file import write_reassignment
-from bdops.components.kafka.planner.propose import possible, propose
-from bdops.components.kafka.planner.report import plan_report
-from bdops.components.kafka.planner.request import Asked, request_of
-from bdops.components.kafka.reassign.carry import Reassigner
-from bdops.components.kafka.reassign.moves import Batch, PartitionMove
-from bdops.components.kafka.reassign.targets import MoveLimits, move_targets
-from bdops.core.checks import Severity
+from bdops.components.kafka.operations.planner.files import read_layout
+from bdops.components.kafka.operations.planner.plan_file import write_reassignment
+from bdops.components.kafka.operations.planner.propose import possible, propose
+from bdops.components.kafka.operations.planner.report import plan_report
+from bdops.components.kafka.operations.planner.request import Asked, request_of
+from bdops.components.kafka.operations.reassign.execute import Reassigner
+from bdops.components.kafka.operations.reassign.moves import Batch, PartitionMove
+from bdops.components.kafka.operations.reassign.targets import MoveLimits, move_targets
 from bdops.core.gate import Permission
 from bdops.core.plan import Step
-from bdops.core.result import Report
+from bdops.core.report import Report
+from bdops.core.step_arguments import step_arguments
 from bdops.errors import OperationFailed, UsageError
 from bdops.placement.figures import plan_figures
 from bdops.placement.model import Request
-from tests.answers import check_of
 from tests.field.test_reports import DATA, can_stop, check, load
+from tests.support.answers import check_of
 
 
 def planned(name: str, asked: Asked) -> Report:

@@ -18,13 +18,14 @@ from kafka.protocol.admin import ListPartitionReassignmentsResponse
 from kafka.protocol.broker_version_data import BrokerVersionData
 from kafka.protocol.metadata import ApiVersionsResponse, MetadataResponse
 
-from bdops.components.kafka import restart
-from bdops.components.kafka.actor import KafkaActor
+from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.components.kafka.collect.collector import read_state
 from bdops.components.kafka.component import COMPONENT
-from bdops.components.kafka.gates import gate_facts
-from bdops.components.kafka.read import read_state
+from bdops.components.kafka.facts.servers import KafkaView
+from bdops.components.kafka.gates.stop import gate_facts
+from bdops.components.kafka.operations import restart
+from bdops.components.kafka.operations.driver import KafkaActor
 from bdops.components.kafka.settings import Settings
-from bdops.components.kafka.standing import KafkaView
 from bdops.components.kafka.state import (
     Broker,
     ExpectedServer,
@@ -35,11 +36,10 @@ from bdops.components.kafka.state import (
     MetadataQuorum,
     Server,
 )
-from bdops.core.checks import CheckResult, Severity, run_checks
 from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.core.model import Deployment, Host, Instance
-from tests.servers import Handler, serving
-from tests.unit.kafka.kit import cluster, name, partition, running, topic
+from tests.support.kafka.builders import cluster, name, partition, running, topic
+from tests.support.servers import Handler, serving
 
 
 def check(state: KafkaState, code: str) -> CheckResult:

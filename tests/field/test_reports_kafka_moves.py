@@ -9,29 +9,29 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from bdops.components.kafka.gates import gate_facts
-from bdops.components.kafka.history import copied_bytes
-from bdops.components.kafka.planner.files import Loaded, layout_of, read_layout
-from bdops.components.kafka.planner.propose import possible, propose
-from bdops.components.kafka.planner.report import plan_report
-from bdops.components.kafka.planner.request import Asked, request_of
-from bdops.components.kafka.reassign import throttle
-from bdops.components.kafka.reassign.moves import PartitionMove, still_held
-from bdops.components.kafka.reassign.targets import MoveLimits
+from bdops.checks.engine import Severity
+from bdops.components.kafka.collect.history import copied_bytes
+from bdops.components.kafka.gates.stop import gate_facts
+from bdops.components.kafka.operations.planner.files import Loaded, layout_of, read_layout
+from bdops.components.kafka.operations.planner.propose import possible, propose
+from bdops.components.kafka.operations.planner.report import plan_report
+from bdops.components.kafka.operations.planner.request import Asked, request_of
+from bdops.components.kafka.operations.reassign import throttle
+from bdops.components.kafka.operations.reassign.moves import PartitionMove, still_held
+from bdops.components.kafka.operations.reassign.targets import MoveLimits
 from bdops.components.kafka.snapshots.offsets import Logs, times_wanted
-from bdops.components.kafka.snapshots.wish import Wish
+from bdops.components.kafka.snapshots.selection import Wish
 from bdops.components.kafka.state import KafkaState, LogDir, Reassignment, ReassignmentSample
-from bdops.core.checks import Severity
 from bdops.core.gate import Permission, evaluate
 from bdops.core.moves import batches
-from bdops.core.result import Report
+from bdops.core.report import Report
 from bdops.placement.figures import plan_figures
-from tests.answers import check_of
-from tests.unit.kafka.kit import cluster, partition, topic
-from tests.unit.kafka.planner.layouts import replicas_of
-from tests.unit.kafka.test_snapshot import broker, group, metadata
-from tests.unit.kafka.test_snapshot import planned as restored
-from tests.unit.kafka.test_snapshot import topic as backed_up
+from tests.support.answers import check_of
+from tests.support.kafka.builders import cluster, partition, topic
+from tests.support.kafka.layouts import replicas_of
+from tests.unit.components.kafka.test_snapshot import broker, group, metadata
+from tests.unit.components.kafka.test_snapshot import planned as restored
+from tests.unit.components.kafka.test_snapshot import topic as backed_up
 
 GB = 1_000_000_000
 AT = datetime(2026, 12, 1, tzinfo=UTC)

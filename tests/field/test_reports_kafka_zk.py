@@ -9,22 +9,22 @@ from typing import Any
 
 import pytest
 
-from bdops.components.zk import ensemble
+from bdops.checks.engine import Severity, run_checks
+from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.component import COMPONENT as ZK
-from bdops.components.zk.ensemble import short
-from bdops.components.zk.gates import gate_facts as zk_gate
-from bdops.components.zk.read import read_state
+from bdops.components.zk.facts import ensemble
+from bdops.components.zk.facts.ensemble import short
+from bdops.components.zk.facts.servers import znodes_missing
+from bdops.components.zk.gates.rules import gate_facts as zk_gate
 from bdops.components.zk.settings import Settings
-from bdops.components.zk.snapshots.vault import in_order
-from bdops.components.zk.standing import znodes_missing
+from bdops.components.zk.snapshots.repository import in_order
 from bdops.components.zk.state import ZkState
-from bdops.core.checks import Severity, run_checks
 from bdops.core.gate import Permission, evaluate
 from bdops.core.model import Deployment, Host, Instance
 from tests.field.test_reports import can_stop, check, load
-from tests.servers import http, serving
-from tests.unit.zk.kit import change, state_of
-from tests.unit.zk.test_client import admin_json, words
+from tests.support.servers import http, serving
+from tests.support.zk.builders import change, state_of
+from tests.unit.components.zk.test_client import admin_json, words
 
 # Kafka
 

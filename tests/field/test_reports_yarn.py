@@ -6,11 +6,11 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.yarn.failures import failure_of
+from bdops.components.yarn.checks.app_failures import failure_of
 from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.state import App
-from bdops.core.log_messages import explain
-from tests.unit.yarn.kit import HEALTHY, changed, results
+from bdops.logs.matcher import explain
+from tests.support.yarn.builders import HEALTHY, changed, results
 
 START = "FATAL Error starting ResourceManager\n"
 LOGS = [

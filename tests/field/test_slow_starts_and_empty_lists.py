@@ -9,21 +9,21 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.state import Index, Repository, Snapshot
 from bdops.components.hdfs.state import DataNodeProbe
 from bdops.components.kafka.state import LargeLog, LogDir
 from bdops.components.zk.state import ServerFiles
-from bdops.core.checks import Severity
 from bdops.core.gate import Permission, evaluate
-from bdops.core.log_messages import ServerLog, explain, find_exit_cause
+from bdops.logs.matcher import ServerLog, explain, find_exit_cause
 from bdops.registry import component
-from tests.answers import check_of
 from tests.field import test_reports_hdfs_datanodes as hdfs
 from tests.field.test_everyday_limits_and_copies import advice
-from tests.unit.es import states as es
-from tests.unit.kafka import kit as kafka
-from tests.unit.zk import kit as zk
+from tests.support.answers import check_of
+from tests.support.es import states as es
+from tests.support.kafka import builders as kafka
+from tests.support.zk import builders as zk
 
 EMPTY = Repository(name="moved", type="fs", location="/backup")
 REBUILDS = "WARN Found a corrupted index file due to requirement failed: Corrupt index found, rebuilding index..."

@@ -13,26 +13,26 @@ from urllib.parse import urlencode
 
 import pytest
 
-from bdops.components.es import parse
-from bdops.components.es.client import Node
-from bdops.components.es.lifecycle import lifecycle
-from bdops.components.es.policies import snapshot_schedules
+from bdops.components.es.client.http import Node
+from bdops.components.es.collect import parse
+from bdops.components.es.collect.lifecycle import lifecycle
+from bdops.components.es.collect.policies import snapshot_schedules
 from bdops.components.es.state import Disk, EsState, Lifecycle
-from bdops.components.hdfs.beans import NAMENODE_INFO
+from bdops.components.hdfs.client.webhdfs import WebFiles
+from bdops.components.hdfs.collect.parse import NAMENODE_INFO
 from bdops.components.hdfs.snapshots.deletion import why_oldest_alone
-from bdops.components.hdfs.snapshots.vault import HdfsVault
-from bdops.components.hdfs.web_files import WebFiles
-from bdops.hadoop.http import HttpServer
+from bdops.components.hdfs.snapshots.repository import HdfsVault
 from bdops.snapshots.planning import plan_prune
 from bdops.snapshots.record import SnapshotRecord
 from bdops.snapshots.retention import parse_keep
-from tests.answers import check_of
+from bdops.transport.hadoop.http import HttpServer
 from tests.field.test_es_stuck import NOW
 from tests.field.test_reports_es_shards import hint
-from tests.servers import http, serving
-from tests.unit.es.states import WATERMARKS, cluster, copies
-from tests.unit.es.test_es_client import instance
-from tests.unit.es.test_es_states import assert_live_run_tells_as_much
+from tests.support.answers import check_of
+from tests.support.es.states import WATERMARKS, cluster, copies
+from tests.support.servers import http, serving
+from tests.unit.components.es.test_es_client import instance
+from tests.unit.components.es.test_es_states import assert_live_run_tells_as_much
 
 RUNS = {"operation_mode": "RUNNING"}
 

@@ -6,12 +6,12 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.trino import parse
 from bdops.components.trino.client import Result
+from bdops.components.trino.collect import parse
 from bdops.components.trino.state import Ended, Failure, Memory, Query
-from tests.unit.trino.kit import GIB, results, state_of, with_server, wrong
-from tests.unit.trino.test_checks import chain
-from tests.unit.trino.test_restart import against
+from tests.support.trino.builders import GIB, results, state_of, with_server, wrong
+from tests.unit.components.trino.test_checks import chain
+from tests.unit.components.trino.test_restart import against
 
 QUERY = Query(id="q1", state="RUNNING", elapsed_s=200, memory_bytes=GIB)
 

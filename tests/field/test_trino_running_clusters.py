@@ -7,14 +7,15 @@ from typing import Any
 
 import pytest
 
-from bdops.components.trino import parse, restart
+from bdops.components.trino.collect import parse
 from bdops.components.trino.component import COMPONENT
 from bdops.components.trino.gates import gate_facts
-from bdops.components.trino.kill import kill_targets
+from bdops.components.trino.operations import restart
+from bdops.components.trino.operations.kill import kill_targets
 from bdops.components.trino.state import Ended, Failure, Group, Memory, Query, TrinoState
 from bdops.render.why import worth_a_look
-from tests.unit.trino.kit import GIB, LAKE, name_of, results, state_of, with_server, wrong
-from tests.unit.trino.test_restart import against
+from tests.support.trino.builders import GIB, LAKE, name_of, results, state_of, with_server, wrong
+from tests.unit.components.trino.test_restart import against
 
 FOUR = ("active",) * 4
 FIRST = "20260301_110000_00001_abcde"

@@ -7,14 +7,14 @@ from typing import Any
 
 import pytest
 
-from bdops.components.trino import parse
-from bdops.components.trino.failures import next_step
+from bdops.components.trino.checks.failures import next_step
+from bdops.components.trino.collect import parse
 from bdops.components.trino.log_lines import LOG_RULES
 from bdops.components.trino.state import Ended, Failure, Query
-from bdops.core.log_evidence import LogTail, new_log_lines
+from bdops.logs.evidence import LogTail, new_log_lines
 from bdops.render.logs import log_report
 from tests.field.test_yarn_unknown_errors import WELL, why
-from tests.unit.trino.kit import state_of
+from tests.support.trino.builders import state_of
 
 ODD = "java.lang.IllegalStateException: something odd"
 PLUGIN = "io.trino.plugin"

@@ -11,17 +11,17 @@ from typing import Any
 
 import pytest
 
+from bdops.collect.state_file import save_state
 from bdops.components.es.state import ClusterSettings, Repository, RunningSnapshot, SnapshotDeletion
-from bdops.core.log_messages import ServerLog, find_exit_cause, relevant_log_lines
-from bdops.readings.state_file import save_state
+from bdops.logs.matcher import ServerLog, find_exit_cause, relevant_log_lines
 from bdops.registry import component
-from tests.answers import check_of
-from tests.contract.cli import bdops
 from tests.field.test_reports_hdfs_namenodes import NOBODY_ACTIVE, gone
-from tests.unit.es import states as es
-from tests.unit.es.test_es_states import assert_live_run_tells_as_much
-from tests.unit.hdfs.test_states import state_of
-from tests.unit.kafka import kit as kafka
+from tests.support.answers import check_of
+from tests.support.cli import bdops
+from tests.support.es import states as es
+from tests.support.kafka import builders as kafka
+from tests.unit.components.es.test_es_states import assert_live_run_tells_as_much
+from tests.unit.components.hdfs.test_states import state_of
 
 NO_BUCKET = "The specified bucket does not exist (Status Code: 404; Error Code: NoSuchBucket)"
 NAMENODE_FAILS = "ERROR namenode.NameNode: Failed to start namenode.\njava.io.IOException: "

@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from tests.answers import check_of
-from tests.unit.kafka.kit import cluster
-from tests.unit.zk.kit import change, state_of
+from tests.support.answers import check_of
+from tests.support.kafka.builders import cluster
+from tests.support.zk.builders import change, state_of
 
 
 @pytest.mark.parametrize(

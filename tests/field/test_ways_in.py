@@ -19,30 +19,29 @@ import pytest
 from kafka.protocol.api_key import ApiKey
 from paramiko import AuthenticationException, SSHException
 
-from bdops.components.es.refusals import BY_KEY, JsonResponse, not_let_in, reason_of
-from bdops.components.host.actor import HostDriver
-from bdops.components.zk.snapshots.data_folders import DataFolders, tidy
-from bdops.core.checks import Severity
+from bdops.checks.engine import Severity
+from bdops.components.es.client.errors import BY_KEY, JsonResponse, not_let_in, reason_of
+from bdops.components.host.operations.driver import HostDriver
+from bdops.components.zk.snapshots.data_directories import DataFolders, tidy
 from bdops.core.model import Cluster, Instance
 from bdops.errors import NotAuthorised, Unreachable
-from bdops.hosts import acts
-from bdops.hosts.ssh import SshPool
-from bdops.hosts.ssh_auth import why_no_password
-from bdops.hosts.ssh_command import command_line
 from bdops.jobs import lease
 from bdops.jobs.launch import Site
-from bdops.jobs.remains import find_stale_state
+from bdops.jobs.stale import find_stale_state
 from bdops.jobs.store import JobStore
 from bdops.lab.hosts import user
-from bdops.net import listening
-from bdops.net.failures import disagreement_hint, no_connection
-from tests import needs
-from tests.contract.cli import Ran, bdops
+from bdops.transport import detached, port_probe
+from bdops.transport.http_errors import disagreement_hint, no_connection
+from bdops.transport.ssh.auth import why_no_password
+from bdops.transport.ssh.command import command_line
+from bdops.transport.ssh.pool import SshPool
 from tests.field.test_logins import checked, listener, with_file
-from tests.servers import answers, certificate, http, serving
-from tests.sshd import own_address, running_sshd
-from tests.unit.hdfs.servers import error, hadoop
-from tests.unit.readings.test_doors import doors_of, elasticsearch, unused_port, visit
+from tests.support import requirements
+from tests.support.cli import Ran, bdops
+from tests.support.hdfs.servers import error, hadoop
+from tests.support.servers import answers, certificate, http, serving
+from tests.support.sshd import own_address, running_sshd
+from tests.unit.collect.test_doors import doors_of, elasticsearch, unused_port, visit
 
 UNSUCCESSFUL = "additional_unsuccessful_credentials"
 
@@ -63,7 +62,7 @@ class TestAShellThatReadsQuotesOtherwise:
     @pytest.mark.parametrize("shell", ["sh", "bash", "zsh", "fish"])
     def test_gets_the_words_as_they_are(self, shell: str) -> None:
         line = command_line(["printf", "%s|", *self.ODD])
-        done = subprocess.run([needs.program(shell), "-c", line], capture_output=True, text=True, check=True)
+        done = subprocess.run([requirements.program(shell), "-c", line], capture_output=True, text=True, check=True)
         assert done.stdout == "".join(f"{word}|" for word in self.ODD)
 
     def test_a_long_script_is_not_too_long_for_its_quotes(self) -> None:
@@ -72,7 +71,7 @@ class TestAShellThatReadsQuotesOtherwise:
 
     def test_on_a_host(self, tmp_path: Path, eventually: Callable[..., object]) -> None:
         shell = tmp_path / "login"
-        shell.write_text(f'#!/bin/sh\nexec {needs.program("fish")} -c "$SSH_ORIGINAL_COMMAND"\n')
+        shell.write_text(f'#!/bin/sh\nexec {requirements.program("fish")} -c "$SSH_ORIGINAL_COMMAND"\n')
         shell.chmod(0o755)
         with running_sshd(tmp_path, own_address(4), eventually, f"ForceCommand {shell}") as host, SshPool() as pool:
             done = pool.run(host, ["sh", "-c", "echo 'it'\\''s' \"$1\"\n", "sh", "here"], timeout_s=10)
@@ -255,8 +254,8 @@ def test_a_shell_that_talks(tmp_path: Path, eventually: Callable[..., object]) -
     with running_sshd(tmp_path, own_address(4), eventually, f"ForceCommand {shell}") as host, SshPool() as pool:
         host = replace(host, work_dir=str(tmp_path / "work"))
         assert lease.call(pool, host, "prod", "take", token="a") == "taken"
-        acts.start_detached(pool, host, "one", ["true"], timeout_s=10)
-        assert acts.wait_detached(pool, host, "one", timeout_s=10).exit_status == 0
+        detached.start_detached(pool, host, "one", ["true"], timeout_s=10)
+        assert detached.wait_detached(pool, host, "one", timeout_s=10).exit_status == 0
         cluster = Cluster(name="prod", hosts=(host,), deployments=())
         boots = [HostDriver(cluster, pool).command(host.name, ["true"]).args for _ in range(2)]
         assert boots[0] == boots[1], "it has not restarted"
@@ -413,7 +412,7 @@ def test_a_proxy_that_only_curl_goes_through(monkeypatch: pytest.MonkeyPatch) ->
     https://github.com/elastic/kibana/issues/5211
     """
     monkeypatch.setenv("https_proxy", "http://proxy.example:3128")
-    monkeypatch.setattr(listening, "connected", no_route)
+    monkeypatch.setattr(port_probe, "connected", no_route)
     assert "does not go through the proxy of `https_proxy`" in (visit("es", 9200).hint or "")
 
 

@@ -7,10 +7,13 @@ from typing import Any
 
 import pytest
 
-from bdops.components.yarn import gates, killing, parse, restart, views
+from bdops.checks.engine import WORTH_A_LOOK
+from bdops.components.yarn import gates
+from bdops.components.yarn.collect import parse
+from bdops.components.yarn.operations import kill, restart
 from bdops.components.yarn.state import App, Ended, ExcludeFile, LabelShare, Queue, Totals, Want, YarnState
-from bdops.core.checks import WORTH_A_LOOK
-from tests.unit.yarn.kit import GONE, HEALTHY, changed, nm, not_ok, results, rm, with_setting
+from bdops.components.yarn.views import watch
+from tests.support.yarn.builders import GONE, HEALTHY, changed, nm, not_ok, results, rm, with_setting
 
 GIB, HOUR, DAY = 1024, 3600, 86400
 Json = dict[str, Any]
@@ -194,19 +197,19 @@ def test_a_small_reservation_explains_nothing() -> None:
 
 
 def test_an_application_that_only_seems_to_run_is_not_called_well() -> None:
-    (orphan,) = views.work(changed(cluster(), "nodemanagers", 1, **GONE), "job1")
+    (orphan,) = watch.work(changed(cluster(), "nodemanagers", 1, **GONE), "job1")
     assert not orphan.is_well
     assert "its master is on node1" in orphan.said
-    (well,) = views.work(cluster(), "job1")
+    (well,) = watch.work(cluster(), "job1")
     assert well.is_well
     assert "YARN does not see why" in well.said
 
 
 def test_why_takes_the_path_of_a_queue() -> None:
     state = cluster(app(), held(2, MASTERS))
-    (queue,) = views.work(state, "root.default")
+    (queue,) = watch.work(state, "root.default")
     assert "1 running, 1 waiting. What holds the first: the queue's limit for application masters" in queue.said
-    assert not views.work(state, "default")
+    assert not watch.work(state, "default")
 
 
 ONE_FILE = (ExcludeFile(instance=rm(1)), ExcludeFile(instance=rm(2), names=("node4",)))
@@ -245,5 +248,5 @@ def test_a_restart_that_drains_names_the_stream_that_it_would_wait_for() -> None
     ],
 )
 def test_the_plan_of_a_kill_says_what_is_lost(words: str, told: Json) -> None:
-    (target,) = killing.targets(cluster(app(**told)), ["application_1_0001"], "")
+    (target,) = kill.targets(cluster(app(**told)), ["application_1_0001"], "")
     assert words in target.note

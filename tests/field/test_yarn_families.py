@@ -13,28 +13,31 @@ from typing import Any
 
 import pytest
 
-from bdops.components.yarn import draining, gates, lists, parse, restart, standing
-from bdops.components.yarn.exclude import with_excluded
-from bdops.components.yarn.failures import advice_for, failure_of
+from bdops.components.yarn import facts, gates
+from bdops.components.yarn.checks.app_failures import advice_for, failure_of
+from bdops.components.yarn.collect import parse
+from bdops.components.yarn.collect.collector import read_state
 from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.components.yarn.read import read_state
+from bdops.components.yarn.operations import drain, restart
+from bdops.components.yarn.operations.exclude_files import with_excluded
 from bdops.components.yarn.state import App, Ended, IncludeFile, LabelShare, Want, YarnState
+from bdops.components.yarn.views import reports
 from bdops.core.gate import Permission, evaluate
-from bdops.core.log_messages import explain
 from bdops.core.plan import Step
 from bdops.errors import OperationFailed
-from bdops.hosts.ssh import SshPool
-from tests import servers
-from tests.answers import deployment_of
-from tests.sshd import running_sshd
-from tests.unit.yarn.kit import DATA, HEALTHY, changed, nm, not_ok, results, rm, with_setting
+from bdops.logs.matcher import explain
+from bdops.transport.ssh.pool import SshPool
+from tests.support import servers
+from tests.support.answers import deployment_of
+from tests.support.sshd import running_sshd
+from tests.support.yarn.builders import DATA, HEALTHY, changed, nm, not_ok, results, rm, with_setting
 
 ALL = tuple(f"node{n}.lab.test" for n in (1, 2, 3, 4))
 DEPLOYMENT = deployment_of("yarn", {"roles": {"resourcemanager": {"hosts": ["node1"]}}})
 
 
 def including(*names: str, manager: int = 2, error: str | None = None, state: YarnState = HEALTHY) -> YarnState:
-    state = with_setting(state, "managers", manager, standing.INCLUDE_PATH, "/etc/hadoop/include")
+    state = with_setting(state, "managers", manager, facts.INCLUDE_PATH, "/etc/hadoop/include")
     return replace(state, included=(IncludeFile(instance=rm(manager), names=names, error=error),))
 
 
@@ -54,14 +57,14 @@ def including(*names: str, manager: int = 2, error: str | None = None, state: Ya
 def test_a_drain_throws_out_no_node_that_the_include_file_lacks(names: tuple[str, ...], is_refused: bool) -> None:
     reasons = gates.drain_reasons(including(*names), [nm(4)])
     assert [r.rule for r in reasons] == [gates.EXCLUDE_DIFFERS] * is_refused
-    assert (draining.why_not_forced(including(*names), [nm(4)]) is not None) is is_refused
+    assert (drain.why_not_forced(including(*names), [nm(4)]) is not None) is is_refused
 
 
 def test_an_include_file_that_cannot_be_read_is_not_an_empty_one() -> None:
     for state in (including(error="no login"), replace(including(), included=None)):
         assert evaluate(gates.stop_facts(state), [rm(2)]).verdict is Permission.UNKNOWN
         assert gates.drain_reasons(state, [nm(4)])
-        assert draining.why_not_forced(state, [nm(4)])
+        assert drain.why_not_forced(state, [nm(4)])
 
 
 def test_the_include_file_of_the_standby_holds_a_failover_and_no_drain() -> None:
@@ -87,12 +90,12 @@ def test_an_act_stops_before_it_changes_a_file(state: YarnState, acts: tuple[str
     no_pool: Any = None
     context: Any = SimpleNamespace(accepts=lambda rule: False, has_override=lambda object, key: False, attempt=1)
     with pytest.raises(OperationFailed, match=said):
-        getattr(draining.Drainer(no_pool, DEPLOYMENT, lambda: state), acts[0])(step, context)
+        getattr(drain.Drainer(no_pool, DEPLOYMENT, lambda: state), acts[0])(step, context)
 
 
 def test_the_include_file_is_read_from_the_host(tmp_path: Path, eventually: Callable[..., object]) -> None:
     (file := tmp_path / "include").write_text("Node1 node2 # node3\n\n#node4\n")
-    manager = replace((HEALTHY.managers or ())[0], settings={standing.INCLUDE_PATH: str(file)})
+    manager = replace((HEALTHY.managers or ())[0], settings={facts.INCLUDE_PATH: str(file)})
     (folder := tmp_path / "sshd").mkdir()
     with running_sshd(folder, "127.77.34.2", eventually) as host, SshPool([host]) as pool:
         instance = replace(DEPLOYMENT.instances[0], host=host)
@@ -247,7 +250,7 @@ def test_a_quiet_cluster_has_nothing_to_look_at() -> None:
 
 
 def test_single_failures_are_listed_with_their_next_steps() -> None:
-    found, steps = lists.failed_apps(ended(failed("exited with exitCode: 1"), killed=(LIFETIME,)), "batch").tables
+    found, steps = reports.failed_apps(ended(failed("exited with exitCode: 1"), killed=(LIFETIME,)), "batch").tables
     assert len(list(found.rows)) == 2
     assert ["lifetime" in row["remedy"] for row in steps.rows] == [False, True]
 

@@ -11,21 +11,22 @@ from pathlib import Path
 
 import pytest
 
+from bdops.checks.engine import State, required_fields
+from bdops.collect.state_file import load_state, save_state
 from bdops.components.flink.state import FlinkState
-from bdops.components.yarn import parse, standing
+from bdops.components.yarn import facts
+from bdops.components.yarn.checks.app_failures import advice_for, failure_of
+from bdops.components.yarn.collect import parse
+from bdops.components.yarn.collect.collector import read_state
 from bdops.components.yarn.component import COMPONENT
-from bdops.components.yarn.failures import advice_for, failure_of
 from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.components.yarn.read import read_state
 from bdops.components.yarn.state import App, Ended, IncludeFile
-from bdops.core.checks import State, required_fields
-from bdops.core.log_evidence import LogTail, new_log_lines
-from bdops.readings.state_file import load_state, save_state
+from bdops.logs.evidence import LogTail, new_log_lines
 from bdops.render.logs import log_report
-from tests import servers
-from tests.answers import deployment_of
-from tests.sshd import running_sshd
-from tests.unit.yarn.kit import DATA, HEALTHY, changed, not_ok, results, rm, with_setting
+from tests.support import servers
+from tests.support.answers import deployment_of
+from tests.support.sshd import running_sshd
+from tests.support.yarn.builders import DATA, HEALTHY, changed, not_ok, results, rm, with_setting
 
 YARN = "org.apache.hadoop.yarn"
 RM, NM = f"{YARN}.server.resourcemanager", f"{YARN}.server.nodemanager"
@@ -173,7 +174,7 @@ def test_hosts_and_what_was_logged_before_the_error_are_not_its_settings(text: s
 def test_checks_read_the_include_file(tmp_path: Path, eventually: Callable[..., object]) -> None:
     (file := tmp_path / "include").write_text("node1\n")
     (folder := tmp_path / "sshd").mkdir()
-    conf = {"properties": [{"key": standing.INCLUDE_PATH, "value": str(file)}]}
+    conf = {"properties": [{"key": facts.INCLUDE_PATH, "value": str(file)}]}
     pages = {"info": (DATA / "server" / "info.json").read_text(), "conf": json.dumps(conf)}
     with servers.serving(servers.http(pages)) as port, running_sshd(folder, "127.0.0.1", eventually) as host:
         deployment = deployment_of("yarn", {"roles": {"resourcemanager": {"hosts": ["node1"], "http_port": port}}})
@@ -183,7 +184,7 @@ def test_checks_read_the_include_file(tmp_path: Path, eventually: Callable[..., 
 
 
 def test_a_working_node_that_the_include_file_lacks_is_worth_a_look() -> None:
-    state = with_setting(HEALTHY, "managers", 2, standing.INCLUDE_PATH, "/etc/hadoop/include")
+    state = with_setting(HEALTHY, "managers", 2, facts.INCLUDE_PATH, "/etc/hadoop/include")
     state = replace(state, included=(IncludeFile(instance=rm(2), names=("node1.lab.test", "node2.lab.test")),))
     assert "node3, node4: it works, and the include file lacks it" in results(state)["YARN_NODES_LOST"].summary
     assert not not_ok(state)

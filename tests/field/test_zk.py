@@ -7,14 +7,16 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.zk import ensemble, host_files, lists
-from bdops.components.zk.gates import gate_facts
+from bdops.checks.engine import Severity
+from bdops.collect.state_file import load_state
+from bdops.components.zk.collect import host_files
+from bdops.components.zk.facts import ensemble
+from bdops.components.zk.gates.rules import gate_facts
 from bdops.components.zk.state import DataFolder, Member, ServerFiles, ZkState
-from bdops.core.checks import Severity
+from bdops.components.zk.views import reports
 from bdops.core.gate import Permission, evaluate
-from bdops.readings.state_file import load_state
-from tests.answers import checks_of
-from tests.unit.zk.kit import change, name_of, state_of
+from tests.support.answers import checks_of
+from tests.support.zk.builders import change, name_of, state_of
 
 DATA = Path(__file__).parent / "data"
 
@@ -22,7 +24,7 @@ DATA = Path(__file__).parent / "data"
 def test_status_does_not_count_a_voter_that_has_much_to_catch_up_with() -> None:
     """Three voters, one 5,000 transactions behind: `status` said that one may stop, `can-stop` that none may."""
     state = state_of("leader", "follower", "behind", missing=5000)
-    facts = lists.status(state).facts
+    facts = reports.status(state).facts
     assert (facts["caught_up"], facts["may_stop"]) == (["node1", "node2"], 0)
     assert "node3: 5000 transactions behind" in facts["why_no_more"]
     assert checks_of(state)["ZK_QUORUM"].severity is Severity.WARNING
@@ -31,7 +33,7 @@ def test_status_does_not_count_a_voter_that_has_much_to_catch_up_with() -> None:
 def test_weights_that_are_not_told_are_no_spare_and_the_risk_can_be_accepted() -> None:
     """Weights 1, 1, 0 in zoo.cfg: `status` said that one may stop, and it was the last that held the quorum."""
     state = load_state(DATA / "zk-weight-zero.json", {"zk": ZkState})
-    assert lists.status(state).facts["may_stop"] is None
+    assert reports.status(state).facts["may_stop"] is None
     assert checks_of(state)["ZK_QUORUM"].severity is Severity.UNKNOWN
     answer = evaluate(gate_facts(state), ["prod/zk/node1"])
     assert answer.verdict is Permission.UNKNOWN
@@ -44,7 +46,7 @@ def test_weights_that_are_not_told_are_unknown_to_status_too_and_no_shut_way_in(
     hint = checks_of(state)["ZK_QUORUM"].hint or ""
     assert "way in" not in hint
     assert "--accept-risk ZK_WEIGHTED" in hint
-    report = lists.status(state)
+    report = reports.status(state)
     assert report.status == "unknown"
     assert report.summary == "3 of 3 servers serving; whether all votes count alike is not told"
 

@@ -9,17 +9,17 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.zk import host_files
-from bdops.components.zk.read import read_state
-from bdops.core.checks import Severity
+from bdops.checks.engine import Severity
+from bdops.components.zk.collect import host_files
+from bdops.components.zk.collect.collector import read_state
 from bdops.core.gate import Permission
-from tests.answers import check_of
 from tests.field.test_zk_ensembles import can_stop, checks, deployment, files_of, host, lines, read, server
 from tests.field.test_zk_other_data import hints
 from tests.field.test_zk_servers import MODES, THREE, instances, judged
-from tests.servers import serving
-from tests.unit.zk.kit import state_of
-from tests.unit.zk.test_client import unused_port, words
+from tests.support.answers import check_of
+from tests.support.servers import serving
+from tests.support.zk.builders import state_of
+from tests.unit.components.zk.test_client import unused_port, words
 
 
 def test_a_server_that_began_an_ensemble_of_its_own_is_no_example_for_the_others() -> None:

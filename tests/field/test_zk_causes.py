@@ -6,8 +6,8 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.zk.state import Server, ZkState
-from bdops.core.checks import Severity
 from bdops.core.gate import Permission
 from tests.field.test_common_zk import HEALTHY, ensemble, with_log
 from tests.field.test_zk_ensembles import NO_QUORUM, Words, can_stop, server

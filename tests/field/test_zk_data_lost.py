@@ -8,14 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.zk.snapshot_marks import marks_of
+from bdops.checks.engine import Severity
+from bdops.collect.state_file import load_state
+from bdops.components.zk.collect.snapshot_history import marks_of
 from bdops.components.zk.state import ZkState
-from bdops.core.checks import Severity
-from bdops.readings.state_file import load_state
+from bdops.snapshots.pre_restore import pre_restore_reason
 from bdops.snapshots.record import SnapshotRecord
-from bdops.snapshots.resuming import pre_restore_reason
-from tests.answers import check_of, checks_of
-from tests.unit.zk.kit import change, state_of
+from tests.support.answers import check_of, checks_of
+from tests.support.zk.builders import change, state_of
 
 WIPED: ZkState = load_state(Path(__file__).parent / "data" / "zk-wiped.json", {"zk": ZkState})
 

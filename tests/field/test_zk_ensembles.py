@@ -17,20 +17,22 @@ from typing import Any
 
 import pytest
 
-from bdops.components.zk import host_files, lists, log_lines
-from bdops.components.zk import read as reader
+from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.components.zk import log_lines
 from bdops.components.zk.checks.files import CHECKS as OF_FILES
+from bdops.components.zk.collect import collector as reader
+from bdops.components.zk.collect import host_files
 from bdops.components.zk.component import COMPONENT
-from bdops.components.zk.gates import gate_facts
+from bdops.components.zk.gates.rules import gate_facts
 from bdops.components.zk.settings import Settings
-from bdops.components.zk.snapshots import vault
+from bdops.components.zk.snapshots import repository
 from bdops.components.zk.state import ServerFiles, ZkState
-from bdops.core.checks import CheckResult, Severity, run_checks
+from bdops.components.zk.views import reports
 from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.core.model import Deployment, Host, Instance
 from bdops.errors import OperationFailed
-from tests.servers import Handler, serving
-from tests.unit.zk.test_client import words
+from tests.support.servers import Handler, serving
+from tests.unit.components.zk.test_client import words
 
 Words = Mapping[str, str]
 
@@ -161,9 +163,9 @@ def test_three_servers_without_the_others_in_their_files_are_no_ensemble() -> No
 def test_no_snapshot_of_one_tree_passes_for_one_of_all(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     """The same three: the one with the most writes was taken, and the backup was good."""
     state = alone()
-    monkeypatch.setattr(vault, "read_state", lambda *_, **__: state)
+    monkeypatch.setattr(repository, "read_state", lambda *_, **__: state)
     with pytest.raises(OperationFailed, match="not one ensemble: node1, node2, node3 alone"):
-        vault.ZkVault.of(tmp_path, deployment())._servers()
+        repository.ZkVault.of(tmp_path, deployment())._servers()
 
 
 def test_members_that_do_not_exist_take_the_spare_away() -> None:
@@ -317,7 +319,7 @@ def test_refused_connections_are_counted() -> None:
     https://github.com/linkedin/kafka-monitor/issues/192
     """
     state = read(server("standalone", 0, "", connection_rejected=4711))
-    (row,) = lists.status(state).tables[0].rows
+    (row,) = reports.status(state).tables[0].rows
     assert row["connections_refused"] == 4711
 
 
@@ -349,7 +351,7 @@ def test_an_observer_needs_to_be_in_no_file_but_its_own() -> None:
         observer=4,
     )
     assert checks(state) == {}
-    assert lists.config(state).facts["differences"] == 0
+    assert reports.config(state).facts["differences"] == 0
 
 
 @pytest.mark.parametrize(("voters", "severity"), [(3, None), (5, Severity.WARNING)])

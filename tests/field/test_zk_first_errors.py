@@ -6,13 +6,13 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain
+from bdops.checks.engine import Severity
+from bdops.logs.matcher import explain
 from bdops.registry import component
-from tests.answers import check_of, checks_of
 from tests.field.test_common_zk import HEALTHY, ensemble, with_log
 from tests.field.test_zk_causes import LEADS_ONE
 from tests.field.test_zk_ensembles import NO_QUORUM
+from tests.support.answers import check_of, checks_of
 
 
 @pytest.mark.parametrize(

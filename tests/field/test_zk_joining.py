@@ -15,13 +15,13 @@ import pytest
 from bdops.components.zk.log_lines import LOG_RULES
 from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
 from bdops.core.gate import Permission
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from bdops.render.logs import log_report
 from tests.field.test_common_zk import ensemble, with_log
 from tests.field.test_zk_ensembles import NO_QUORUM, Words, can_stop, checks, found_running, host, read, server
 from tests.field.test_zk_other_data import hints, told
 from tests.field.test_zk_servers import MODES, THREE
-from tests.servers import silent
+from tests.support.servers import silent
 
 # Stops that would have been an outage
 

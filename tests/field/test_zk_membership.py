@@ -13,14 +13,15 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.zk import host_files, lists
-from bdops.components.zk.advice import KEEP_TREES
+from bdops.checks.engine import Severity
+from bdops.components.zk.checks.diagnosis import KEEP_TREES
 from bdops.components.zk.checks.elections import OWN_HOST, THESE_FIRST, TOO_MANY
+from bdops.components.zk.collect import host_files
 from bdops.components.zk.log_lines import LOG_RULES
 from bdops.components.zk.state import ServerFiles, ZkState
-from bdops.core.checks import Severity
+from bdops.components.zk.views import reports
 from bdops.core.gate import Permission
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from bdops.render.why import why_report
 from tests.field.test_zk_ensembles import (
     NO_QUORUM,
@@ -36,8 +37,8 @@ from tests.field.test_zk_ensembles import (
     told_by_its_host,
 )
 from tests.field.test_zk_servers import MODES, THREE
-from tests.servers import Handler
-from tests.unit.zk.test_client import words
+from tests.support.servers import Handler
+from tests.unit.components.zk.test_client import words
 
 
 def old(mode: str, number: int, **more: int) -> Words:
@@ -319,14 +320,14 @@ def test_servers_that_stand_alone_are_not_behind_each_other() -> None:
     state = read(*(server("standalone", 0, "", zxid=zxid, znodes=znodes) for zxid, znodes in trees))
     assert not any("behind" in r.harm for r in can_stop(state, 2).reasons)
     assert checks(state)["ZK_QUORUM"].hint == KEEP_TREES  # not "no server is missing"
-    report = lists.status(state)
+    report = reports.status(state)
     assert (report.facts["leader"], report.facts["voters"]) == (None, None)
     assert {row["behind"] for row in report.tables[0].rows} == {None}
 
 
 def test_a_server_that_looks_for_a_quorum_is_not_down() -> None:
     """Whoever reads "down" starts it, and it runs."""
-    report = lists.status(read(NO_QUORUM, NO_QUORUM, NO_QUORUM, hosts={n: host(THREE, n) for n in MODES}))
+    report = reports.status(read(NO_QUORUM, NO_QUORUM, NO_QUORUM, hosts={n: host(THREE, n) for n in MODES}))
     assert {row["mode"] for row in report.tables[0].rows} == {"no quorum"}
     assert report.facts["why_no_more"] == "0 of 3 voters in step, 2 needed"
 

@@ -6,16 +6,16 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.zk.gates import gate_facts
+from bdops.checks.engine import Severity
+from bdops.components.zk.gates.rules import gate_facts
 from bdops.components.zk.state import ServerFiles
-from bdops.core.checks import Severity
-from bdops.core.why import CauseGraph, find_problems
+from bdops.diagnosis.causes import CauseGraph, find_problems
 from bdops.registry import causation
-from tests.answers import checks_of
 from tests.field.test_common_zk import HEALTHY, ensemble, with_log
 from tests.field.test_zk_causes import LEADS_ONE
 from tests.field.test_zk_ensembles import NO_QUORUM
 from tests.field.test_zk_with_hosts import FIRST, logged, managed
+from tests.support.answers import checks_of
 
 FSYNC = "WARN fsync-ing the write ahead log in SyncThread:1 took {}ms which will adversely effect operation latency"
 TLS = "java.io.IOException: Len error. A message from /10.0.0.9:50708 with advertised length of 369296128 is"

@@ -10,11 +10,11 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.zk import log_lines
 from bdops.components.zk.state import ZkState
-from bdops.core.checks import Severity
 from bdops.core.gate import Permission
-from bdops.core.log_messages import explain
+from bdops.logs.matcher import explain
 from tests.field.test_common_zk import ensemble, with_log
 from tests.field.test_zk_ensembles import NO_QUORUM, Words, can_stop, checks, lines, read, server
 from tests.field.test_zk_membership import ITSELF, listening, with_ports

@@ -13,12 +13,12 @@ from typing import Any
 
 import pytest
 
-from bdops.components.zk import parse
+from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.components.zk.collect import parse
+from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.component import COMPONENT
-from bdops.components.zk.read import read_state
 from bdops.components.zk.snapshots import rebuild
 from bdops.components.zk.state import ZkState
-from bdops.core.checks import CheckResult, Severity, run_checks
 from bdops.core.gate import Permission
 from tests.field.test_zk_ensembles import (
     NO_QUORUM,
@@ -31,8 +31,8 @@ from tests.field.test_zk_ensembles import (
     server,
 )
 from tests.field.test_zk_servers import MODES, THREE, by_admin, instances, read_with_admin
-from tests.servers import Handler, serving
-from tests.unit.zk.test_client import unused_port, words
+from tests.support.servers import Handler, serving
+from tests.unit.components.zk.test_client import unused_port, words
 
 # Servers that tell little
 

@@ -14,16 +14,16 @@ from typing import Any
 
 import pytest
 
-from bdops.components.zk import host_files, parse
+from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.pages import with_texts
 from bdops.components.zk.checks.files import CHECKS as OF_FILES
+from bdops.components.zk.collect import host_files, parse
+from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.component import COMPONENT
-from bdops.components.zk.read import read_state
 from bdops.components.zk.settings import Settings
 from bdops.components.zk.state import ServerFiles, ZkState
-from bdops.core.checks import CheckResult, Severity, run_checks
 from bdops.core.gate import Permission
 from bdops.core.model import Host, Instance
-from bdops.readings.check_texts import with_texts
 from tests.field.test_zk_ensembles import (
     NO_QUORUM,
     Words,
@@ -37,8 +37,8 @@ from tests.field.test_zk_ensembles import (
     server,
     with_sasl_alone,
 )
-from tests.servers import http, serving
-from tests.unit.zk.test_client import admin_json, unused_port, words
+from tests.support.servers import http, serving
+from tests.unit.components.zk.test_client import admin_json, unused_port, words
 
 THREE = lines(1, 2, 3)
 MODES = {1: "follower", 2: "follower", 3: "leader"}

@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import run_checks
+from bdops.checks.pages import with_texts
 from bdops.components.zk.checks.config_files import CHECKS
-from bdops.components.zk.zoo_cfg import instead
-from bdops.core.checks import run_checks
-from bdops.readings.check_texts import with_texts
+from bdops.components.zk.collect.zoo_cfg import instead
 from tests.field.test_zk_ensembles import alone, checks, files_of, host, read, server
 
 

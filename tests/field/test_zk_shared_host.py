@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 
-from bdops.components.zk import host_files
+from bdops.components.zk.collect import host_files
 from bdops.components.zk.settings import Settings
 from bdops.components.zk.state import ServerFiles
 from bdops.core.model import Host, Instance
-from tests.answers import check_of
-from tests.unit.zk.kit import state_of
+from tests.support.answers import check_of
+from tests.support.zk.builders import state_of
 
 LISTENS = "@listens 00000000:0F30\n@log /var/log/zookeeper/zookeeper.log\n"
 

@@ -6,15 +6,15 @@ from dataclasses import replace
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.zk.state import ServerFiles
-from bdops.core.checks import Severity
-from bdops.core.log_messages import explain, find_exit_cause, relevant_log_lines
+from bdops.logs.matcher import explain, find_exit_cause, relevant_log_lines
 from bdops.registry import component
-from tests.answers import check_of
 from tests.field.test_common_zk import HEALTHY, ensemble, with_log
 from tests.field.test_zk_causes import LEADS_ONE
 from tests.field.test_zk_ensembles import NO_QUORUM, server
 from tests.field.test_zk_with_hosts import FIRST, logged, why
+from tests.support.answers import check_of
 
 STOP = "systemd[1]: x.service: Main process exited, code=exited, status=143/n/a"
 

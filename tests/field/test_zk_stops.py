@@ -9,14 +9,14 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.zk.restart import consequences
+from bdops.components.zk.operations.restart import consequences
 from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
 from bdops.core.gate import Permission
 from tests.field.test_zk_ensembles import NO_QUORUM, can_stop, lines, read, server
 from tests.field.test_zk_joining import may_stop
 from tests.field.test_zk_other_data import FIVE, hints, trees
 from tests.field.test_zk_servers import MODES, THREE
-from tests.servers import silent
+from tests.support.servers import silent
 
 GIB = 1 << 30
 

@@ -8,13 +8,13 @@ import pytest
 
 from bdops.components.host.state import HostService
 from bdops.components.zk.state import ServerFiles, ZkState
-from bdops.core.why import CauseGraph, Explanation, find_problems
+from bdops.diagnosis.causes import CauseGraph, Explanation, find_problems
 from bdops.registry import causation
-from tests.answers import check_of, checks_of
 from tests.field.test_common_zk import HEALTHY, ensemble, with_log
 from tests.field.test_zk_causes import LEADS_ONE
 from tests.field.test_zk_ensembles import NO_QUORUM, server
-from tests.unit.host import test_checks as hosts
+from tests.support.answers import check_of, checks_of
+from tests.unit.components.host import test_checks as hosts
 
 FIRST = "meta/zk/node1"
 

@@ -17,10 +17,10 @@ import pytest
 
 from bdops.core.model import Host, Service
 from bdops.errors import OperationFailed, StateUnknown, Unreachable
-from bdops.hosts.acts import DetachedState, forget_detached, read_detached, start_detached, wait_detached
-from bdops.hosts.processes import read_processes, read_stale
-from bdops.hosts.services import restart_argv, start_argv, stop_argv
-from bdops.hosts.ssh import SshPool
+from bdops.transport.detached import DetachedState, forget_detached, read_detached, start_detached, wait_detached
+from bdops.transport.processes import read_processes, read_stale
+from bdops.transport.services.managers import restart_argv, start_argv, stop_argv
+from bdops.transport.ssh.pool import SshPool
 
 pytestmark = pytest.mark.lab("zk")
 TIMEOUT_S = 20.0
@@ -124,8 +124,8 @@ class TestActs:
         script = f"echo ran >>{tmp_path}/log; while [ ! -e {tmp_path}/go ]; do sleep 0.05; done; exit 4"
         program = f"""
 from bdops.core.model import Host, Ssh
-from bdops.hosts.acts import start_act, wait_act
-from bdops.hosts.ssh import SshPool
+from bdops.transport.detached import start_act, wait_act
+from bdops.transport.ssh.pool import SshPool
 host = {host!r}
 with SshPool([host]) as pool:
     start_act(pool, host, {act!r}, ["sh", "-c", {script!r}], timeout_s=20)

@@ -27,10 +27,10 @@ from bdops.components.kafka.lab import servers as kafka
 from bdops.components.zk.lab import servers as zk
 from bdops.lab import security
 from bdops.registry import COMPONENTS
-from tests.canaries import CANARY, FILES, ODD_INDEX, ODD_NAME, suggested_commands, texts_of, unsafe_commands
-from tests.contract.cli import Ran
-from tests.labs import UP_TIMEOUT_S, own_lab
-from tests.secured import Secured
+from tests.support.canaries import CANARY, FILES, ODD_INDEX, ODD_NAME, suggested_commands, texts_of, unsafe_commands
+from tests.support.cli import Ran
+from tests.support.labs import UP_TIMEOUT_S, own_lab
+from tests.support.secured import Secured
 
 pytestmark = pytest.mark.timeout(UP_TIMEOUT_S)
 

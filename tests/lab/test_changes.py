@@ -12,12 +12,12 @@ import yaml
 from kazoo.security import make_acl
 
 from bdops.components.kafka.lab import client as kafka_client
+from bdops.components.zk.client.permissions import missing_right
 from bdops.components.zk.client.session import session
-from bdops.components.zk.rights import missing_right
 from bdops.inventory.load import load_inventory
 from bdops.lab.lab import Lab
 from bdops.registry import COMPONENTS, settings
-from tests.contract.cli import bdops
+from tests.support.cli import bdops
 
 pytestmark = pytest.mark.lab("zk", "kafka")
 

@@ -18,8 +18,8 @@ import pytest
 import yaml
 
 from bdops.errors import OperationFailed
-from bdops.hosts.files import local_file, push
-from bdops.hosts.ssh import SshPool
+from bdops.transport.file_transfer import local_file, push
+from bdops.transport.ssh.pool import SshPool
 
 pytestmark = pytest.mark.lab("zk")
 

@@ -16,12 +16,12 @@ from typing import Any
 
 import pytest
 
-from bdops.components.host.read import read_host
+from bdops.components.host.collect.collector import read_host
 from bdops.core.model import Host, Service, Ssh
 from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
-from bdops.hosts.ssh import MAX_CONNECTS_PER_JUMP, MAX_SESSIONS_PER_HOST, CommandTimeout, Completed, SshPool
 from bdops.registry import component
-from tests.unit.hosts.test_ssh import Silent
+from bdops.transport.ssh.pool import MAX_CONNECTS_PER_JUMP, MAX_SESSIONS_PER_HOST, CommandTimeout, Completed, SshPool
+from tests.unit.transport.test_ssh import Silent
 
 pytestmark = pytest.mark.lab("zk")
 

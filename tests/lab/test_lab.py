@@ -17,12 +17,12 @@ from pathlib import Path
 import pytest
 
 from bdops.components.zk.lab import servers as zk
-from bdops.folders import cache_dir, runtime_dir
 from bdops.lab import processes, store, volumes
 from bdops.lab.lab import Lab
-from tests import needs
-from tests.contract.cli import Ran
-from tests.contract.cli import bdops as run_bdops
+from bdops.storage.directories import cache_dir, runtime_dir
+from tests.support import requirements
+from tests.support.cli import Ran
+from tests.support.cli import bdops as run_bdops
 
 pytestmark = pytest.mark.lab("zk")
 
@@ -295,7 +295,7 @@ def test_the_running_lab_is_the_default_inventory(running: Own) -> None:
 
 @pytest.mark.thorough
 def test_a_small_volume_fills_up_keeps_its_data_and_is_unmounted(running: Own, monkeypatch: pytest.MonkeyPatch) -> None:
-    needs.root("mounting a small volume")
+    requirements.root("mounting a small volume")
     lab = running.open(monkeypatch)
     folder = lab.small_volume("zk", "node1", 16)
     assert lab.has_small_volume("zk", "node1")

@@ -13,10 +13,10 @@ import pytest
 
 from bdops.components.kafka.lab import servers as kafka
 from bdops.components.zk.lab import servers as zk
-from bdops.folders import cache_dir
 from bdops.lab import processes
 from bdops.lab.lab import Lab
 from bdops.lab.store import read
+from bdops.storage.directories import cache_dir
 
 pytestmark = pytest.mark.lab("zk")
 

@@ -11,16 +11,16 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.components.es.actor import EsActor
-from bdops.components.kafka.actor import KafkaActor
-from bdops.components.kafka.board import GroupBoard
+from bdops.components.es.operations.driver import EsActor
 from bdops.components.kafka.lab import client as kafka_client
-from bdops.core.board import JobMarker, LeaseOwner
-from bdops.hosts.ssh import SshPool
+from bdops.components.kafka.operations.driver import KafkaActor
+from bdops.components.kafka.operations.job_marker import GroupBoard
 from bdops.inventory.load import load_inventory
 from bdops.jobs.lease import Lease, LeaseHeld
 from bdops.lab.lab import Lab
+from bdops.plugin.job_marker import JobMarker, LeaseOwner
 from bdops.registry import COMPONENTS, settings
+from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
 
 pytestmark = pytest.mark.lab("kafka", "es", "zk")

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from bdops.registry import COMPONENTS
-from tests.contract.cli import Ran, environment
+from tests.support.cli import Ran, environment
 
 Run = Callable[..., Ran]
 ROOT = Path(__file__).parents[2]

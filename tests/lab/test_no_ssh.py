@@ -9,14 +9,14 @@ from pathlib import Path
 import pytest
 import yaml
 
-from bdops.core.board import LeaseOwner
 from bdops.inventory.load import load_inventory
 from bdops.lab.lab import Lab
 from bdops.lab.recipes import default_components
+from bdops.plugin.job_marker import LeaseOwner
 from bdops.registry import COMPONENTS, component, settings
 from tests.conftest import Bdops
-from tests.contract.cli import Ran
-from tests.faults import jobs
+from tests.support import job_control
+from tests.support.cli import Ran
 
 pytestmark = [pytest.mark.lab("zk", "kafka", "hdfs", "es"), pytest.mark.timeout(600)]
 ANN, BOB = (LeaseOwner(job=job, command="snapshot", by=job) for job in ("ann", "bob"))
@@ -77,4 +77,4 @@ def test_each_system_keeps_the_lease_itself(name: str, inventory: Path) -> None:
 def test_the_nightly_snapshots_are_made_and_proved(lab: Lab, managed: Callable[..., Ran]) -> None:
     done = managed("run", "nightly", "-e", "drill=true", "--yes", timeout_s=500)
     assert done.returncode == 0, (done.stdout, done.stderr)
-    assert not jobs.remains(lab)
+    assert not job_control.remains(lab)

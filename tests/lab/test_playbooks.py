@@ -17,7 +17,7 @@ from bdops.jobs.journal import read_journal
 from bdops.jobs.store import Job
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control
 
 COMPONENTS = ("zk", "kafka", "hdfs", "es")
 pytestmark = [pytest.mark.lab(*COMPONENTS), pytest.mark.timeout(900)]
@@ -33,20 +33,20 @@ TOLD = {
     "add-broker": ("host=node4",),
     "first-look": (),
 }
-SHIPPED = sorted(p.stem for p in (jobs.ROOT / "playbooks").glob("*.yaml"))
+SHIPPED = sorted(p.stem for p in (job_control.ROOT / "playbooks").glob("*.yaml"))
 
 
 def argv(name: str, *told: str) -> list[str]:
-    return ["run", str(jobs.ROOT / f"playbooks/{name}.yaml"), *(w for t in told for w in ("-e", t))]
+    return ["run", str(job_control.ROOT / f"playbooks/{name}.yaml"), *(w for t in told for w in ("-e", t))]
 
 
 def spawns(lab: Lab) -> dict[str, int]:
-    return {name: n for component in COMPONENTS for name, n in jobs.spawns(lab, component).items()}
+    return {name: n for component in COMPONENTS for name, n in job_control.spawns(lab, component).items()}
 
 
 @pytest.mark.parametrize("name", SHIPPED)
 def test_it_is_planned_whole_and_nothing_is_done(name: str, lab: Lab, bdops: Bdops) -> None:
-    before, known = spawns(lab), jobs.job_folders(lab)
+    before, known = spawns(lab), job_control.job_folders(lab)
     shown = bdops(*argv(name, *TOLD[name]), "--dry-run", "-o", "json", timeout_s=300)
     assert shown.returncode == 0, shown.stderr
     data = shown.json["data"]
@@ -58,7 +58,7 @@ def test_it_is_planned_whole_and_nothing_is_done(name: str, lab: Lab, bdops: Bdo
     if name == "decommission-host":
         assert "drain and unregister the broker (node4)" in "".join(plans) or any("kafka" in p for p in plans)
     assert all(row["name"] for row in data["waves"])
-    assert (spawns(lab), jobs.job_folders(lab)) == (before, known)
+    assert (spawns(lab), job_control.job_folders(lab)) == (before, known)
 
 
 def test_a_host_is_patched_with_all_that_runs_on_it(lab: Lab, bdops: Bdops, tmp_path: Path) -> None:
@@ -68,8 +68,8 @@ def test_a_host_is_patched_with_all_that_runs_on_it(lab: Lab, bdops: Bdops, tmp_
     assert out.read_text() == "patched\n"
     again = {n for n, count in spawns(lab).items() if count > before[n]}
     assert again == {f"{lab.name}/kafka/node4", f"{lab.name}/hdfs/node4/datanode"}
-    assert not jobs.remains(lab)
-    assert not jobs.settings_left(bdops)
+    assert not job_control.remains(lab)
+    assert not job_control.settings_left(bdops)
 
 
 @pytest.mark.thorough
@@ -78,14 +78,14 @@ def test_a_host_that_came_back_empty_handed_is_started_and_waited_for(lab: Lab, 
         lab.stop(program, "node4")
     done = bdops(*argv("replace-dead-host", "host=node4", "prepare=true"), "--yes", timeout_s=800)
     assert done.returncode == 0, (done.stdout, done.stderr)
-    assert all(jobs.pids(lab, c) and None not in jobs.pids(lab, c).values() for c in ("kafka", "hdfs"))
+    assert all(job_control.pids(lab, c) and None not in job_control.pids(lab, c).values() for c in ("kafka", "hdfs"))
 
 
 @pytest.mark.thorough  # tests/faults/kafka/test_moves.py adds one
 def test_a_broker_gets_its_share(lab: Lab, bdops: Bdops) -> None:
     done = bdops(*argv("add-broker", "host=node4", "balance=count", "throttle=none"), "--yes", timeout_s=800)
     assert done.returncode == 0, (done.stdout, done.stderr)
-    assert not jobs.settings_left(bdops)
+    assert not job_control.settings_left(bdops)
 
 
 @pytest.mark.thorough
@@ -114,9 +114,9 @@ def test_what_the_job_of_a_step_borrowed_is_known_and_given_back(
 ) -> None:
     book = tmp_path / "book.yaml"
     book.write_text("version: 1\nhelp: h\nsteps:\n  - {do: es restart, with: {selector: es/node3}}\n")
-    with jobs.running(lab, home, "run", str(book), "--yes") as (process, await_event):
+    with job_control.running(lab, home, "run", str(book), "--yes") as (process, await_event):
         await_event("child")
-        borrowing = Job(jobs.job_folders(lab)[0])
+        borrowing = Job(job_control.job_folders(lab)[0])
         deadline = time.monotonic() + 60
         # The journal has what is borrowed before it is; the setting is there when the next thing is noted.
         while not any(
@@ -130,7 +130,7 @@ def test_what_the_job_of_a_step_borrowed_is_known_and_given_back(
     assert [r["whose"] for r in found if r["kind"] == "setting"] == [borrowing.id]
     closed = bdops("jobs", "abort", timeout_s=200)
     assert closed.returncode == 0, closed.stderr
-    assert not jobs.settings_left(bdops)
+    assert not job_control.settings_left(bdops)
     assert all(c.is_over() for c in borrowing.children())
 
 
@@ -139,14 +139,14 @@ def test_a_host_goes_for_good_and_comes_back(lab: Lab, bdops: Bdops, eventually:
     # The lab's Elasticsearch is not on node4, and its other hosts have a NameNode: the selector takes one node of it.
     host = "host=node4,es/node1"
     gone = {"kafka": "kafka/node4", "hdfs": "hdfs/node4/datanode", "es": "es/node1"}
-    before = spawns(lab), jobs.job_folders(lab)
+    before = spawns(lab), job_control.job_folders(lab)
     refused = bdops(*argv("decommission-host", host), "--yes", timeout_s=300)
     assert (refused.returncode, "HDFS_LEAVE_COPIES" in refused.stderr) == (5, True), refused.stderr
-    assert (spawns(lab), jobs.job_folders(lab)) == before
+    assert (spawns(lab), job_control.job_folders(lab)) == before
     try:
         done = bdops(*argv("decommission-host", host, FOUR_COPIES, "throttle=none"), "--yes", timeout_s=800)
         assert done.returncode == 0, (done.stdout, done.stderr)
-        assert [jobs.pids(lab, c)[f"{lab.name}/{name}"] for c, name in gone.items()] == [None] * 3
+        assert [job_control.pids(lab, c)[f"{lab.name}/{name}"] for c, name in gone.items()] == [None] * 3
         assert {b.id for b in kafka_client.state_of(lab, "brokers").brokers or ()} == {1, 2, 3}
         checks = {c["code"]: c["severity"] for c in bdops("check", "-o", "json").json["data"]["checks"]}
         for code in ("KAFKA_UNDER_REPLICATED", "ES_UNASSIGNED_SHARDS", "HDFS_MISSING_BLOCKS"):
@@ -154,7 +154,7 @@ def test_a_host_goes_for_good_and_comes_back(lab: Lab, bdops: Bdops, eventually:
     finally:
         back = bdops(*argv("add-host", host, "throttle=none"), "--yes", timeout_s=800)
     assert back.returncode == 0, (back.stdout, back.stderr)
-    assert not jobs.settings_left(bdops)
+    assert not job_control.settings_left(bdops)
     assert any(4 in p.replicas for _, p in kafka_client.state_of(lab, "topics").partitions())
     eventually(
         lambda: any(s["node"] == "node1" for s in bdops("es", "shards", "-o", "json").json["data"]["shards"]), 120
@@ -169,5 +169,5 @@ def test_the_nightly_playbook_proves_a_snapshot_of_each_component(lab: Lab, bdop
     for component in ("zk", "kafka", "es"):
         rows = bdops(component, "snapshot", "list", "-o", "json").json["data"]["snapshots"]
         assert any(r["proved_at"] for r in rows), component
-    assert not jobs.drills(lab)
-    assert not jobs.settings_left(bdops)
+    assert not job_control.drills(lab)
+    assert not job_control.settings_left(bdops)

@@ -19,9 +19,9 @@ import pexpect
 import pytest
 
 from bdops.lab.lab import Lab
-from tests.contract.captures import screen
-from tests.contract.cli import environment
-from tests.labs import of_lab
+from tests.support.captures import screen
+from tests.support.cli import environment
+from tests.support.labs import of_lab
 
 DOCS = Path(__file__).parents[2] / "docs"
 RECIPE = re.compile(r"^## ([^\n]*)\n\n<!-- recipe -->\n(.*?)(?=^## |\Z)", re.MULTILINE | re.DOTALL)

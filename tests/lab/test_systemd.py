@@ -11,12 +11,12 @@ from typing import Any
 import pytest
 
 from bdops.core.model import Host, Instance, Service
-from bdops.hosts.acts import forget_detached, start_detached, wait_detached
-from bdops.hosts.processes import ServiceProcess, read_processes, read_stale
-from bdops.hosts.services import restart_argv, start_argv, stop_argv
-from bdops.hosts.ssh import SshPool
-from bdops.hosts.stop_timeouts import stop_timeout
-from tests.lab.systemd_host import systemd_host, unit
+from bdops.transport.detached import forget_detached, start_detached, wait_detached
+from bdops.transport.processes import ServiceProcess, read_processes, read_stale
+from bdops.transport.services.managers import restart_argv, start_argv, stop_argv
+from bdops.transport.services.stop_timeouts import stop_timeout
+from bdops.transport.ssh.pool import SshPool
+from tests.support.systemd_host import systemd_host, unit
 
 TIMEOUT_S = 30.0
 UNITS = {

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from tests.plans.checker import problems
+from tests.support.plan_checker import problems
 
 LAYOUT: dict[str, Any] = {
     "brokers": [

@@ -15,9 +15,9 @@ import pytest
 import yaml
 
 from bdops.__main__ import run
-from bdops.components.kafka.planner.compact import write_compact
-from bdops.components.kafka.planner.files import read_brokers, read_layout
-from tests.plans.checker import matching, problems, spread
+from bdops.components.kafka.operations.planner.compact import write_compact
+from bdops.components.kafka.operations.planner.files import read_brokers, read_layout
+from tests.support.plan_checker import matching, problems, spread
 
 CASES = sorted((Path(__file__).parent / "cases").glob("*.yaml"))
 

@@ -13,15 +13,15 @@ import numpy as np
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from bdops.components.kafka.planner.compact import write_compact
-from bdops.components.kafka.planner.plan_file import write_plan
-from bdops.components.kafka.planner.propose import possible, propose
+from bdops.components.kafka.operations.planner.compact import write_compact
+from bdops.components.kafka.operations.planner.plan_file import write_plan
+from bdops.components.kafka.operations.planner.propose import possible, propose
 from bdops.errors import UsageError
 from bdops.placement.figures import plan_figures
 from bdops.placement.model import Layout, Request, Solution
-from tests.plans.checker import problems
-from tests.sampling import examples
-from tests.unit.kafka.planner.layouts import layouts
+from tests.support.kafka.layouts import layouts
+from tests.support.plan_checker import problems
+from tests.support.sampling import examples
 
 BALANCES: list[tuple[Any, ...]] = [(), ("count",), ("leaders",), ("count", "leaders"), ("bytes",), ("bytes", "count")]
 BALANCES += [("bytes-in",), ("count", "leaders", "bytes-in"), ("bytes", "count", "leaders", "bytes-in")]

@@ -7,27 +7,27 @@ from pathlib import Path
 
 import pytest
 
-from bdops.arguments import as_json, step_arguments
-from bdops.components.es.snapshots.repository import CleanUp, Registration
+from bdops.components.es.snapshots.registration import CleanUp, Registration
+from bdops.components.es.snapshots.repository import NewSnapshot
 from bdops.components.es.snapshots.restore import Beside, GlobalState, Over, wanted_of
-from bdops.components.es.snapshots.vault import NewSnapshot
 from bdops.components.hdfs.snapshots.copying import Copy
-from bdops.components.hdfs.snapshots.drill import FileDrill
 from bdops.components.hdfs.snapshots.planning import OfDirectory, Renaming
-from bdops.components.host.actor import Command
-from bdops.components.kafka.actor import KafkaActor
-from bdops.components.kafka.reassign.dirs import DirBatch
-from bdops.components.kafka.reassign.moves import Batch
-from bdops.components.kafka.reassign.targets import Decommission
-from bdops.components.kafka.restart import Election
+from bdops.components.hdfs.snapshots.restore_test import FileDrill
+from bdops.components.host.operations.driver import Command
+from bdops.components.kafka.operations.driver import KafkaActor
+from bdops.components.kafka.operations.reassign.dirs import DirBatch
+from bdops.components.kafka.operations.reassign.moves import Batch
+from bdops.components.kafka.operations.reassign.targets import Decommission
+from bdops.components.kafka.operations.restart import Election
 from bdops.components.kafka.settings import Settings
-from bdops.components.kafka.snapshots.drill import BrokerDrill
-from bdops.components.kafka.snapshots.vault import NewMetadata, Restoring
+from bdops.components.kafka.snapshots.repository import NewMetadata, Restoring
+from bdops.components.kafka.snapshots.restore_test import BrokerDrill
 from bdops.components.zk.snapshots.rebuild import Rebuilding
+from bdops.components.zk.snapshots.repository import Import
 from bdops.components.zk.snapshots.restore import Before, Restored
-from bdops.components.zk.snapshots.vault import Import
 from bdops.core.model import Deployment
 from bdops.core.plan import load_plan
+from bdops.core.step_arguments import as_json, step_arguments
 from bdops.errors import ConfigError
 from bdops.snapshots.arguments import DeleteArgs, MarkArgs, TempServerArgs
 from bdops.snapshots.record import RESTORE

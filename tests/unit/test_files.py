@@ -12,7 +12,7 @@ from typing import BinaryIO
 
 import pytest
 
-from bdops.files import atomic_create, atomic_replace, partial_file_target
+from bdops.storage.atomic import atomic_create, atomic_replace, partial_file_target
 
 Write = Callable[[Path], AbstractContextManager[BinaryIO]]
 

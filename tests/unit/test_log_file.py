@@ -12,12 +12,12 @@ from pathlib import Path
 import pytest
 
 from bdops.errors import UsageError
-from bdops.readings import log_file
-from bdops.readings.log_file import MAX_LINE_CHARS, read_log_lines
+from bdops.logs import files
+from bdops.logs.files import MAX_LINE_CHARS, read_log_lines
 
 LINES = ["INFO started", "\x1b[31mERROR größer\x1b[0m", "\tat a.B.c(B.java)"]
 TEXT = "\n".join(LINES).encode() + b"\n"
-SNAPSHOT = (Path(__file__).parent / "zk/data/small.zksnap").read_bytes()
+SNAPSHOT = (Path(__file__).parent / "components/zk/data/small.zksnap").read_bytes()
 
 
 def read(content: bytes) -> list[str]:
@@ -56,7 +56,7 @@ def test_anything_else_is_refused(kind: str) -> None:
 
 
 def test_a_gzip_file_over_the_limit_is_refused_before_its_first_line(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(log_file, "MAX_UNPACKED_BYTES", 1 << 20)
+    monkeypatch.setattr(files, "MAX_UNPACKED_BYTES", 1 << 20)
     with pytest.raises(UsageError, match="unpacks to more than"):
         next(read_log_lines(io.BytesIO(gzip.compress(b"INFO x\n" * 200_000)), "server.log.gz"))
 

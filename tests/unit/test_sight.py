@@ -7,7 +7,7 @@ import time
 import pytest
 
 from bdops.errors import StateUnknown
-from bdops.sight import ProgressTimeout
+from bdops.jobs.progress_timeout import ProgressTimeout
 
 
 def test_only_an_unbroken_row_of_failed_readings_ends_a_wait(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from bdops.components.doris.causation import CAUSATION
+from bdops.checks.pages import with_texts
 from bdops.components.doris.checks import CHECKS
-from bdops.components.doris.checks.faults import with_faults
-from bdops.components.doris.gates import READINGS, RULES, gate_facts
+from bdops.components.doris.checks.causation import CAUSATION
+from bdops.components.doris.checks.known_bugs import with_faults
+from bdops.components.doris.collect.collector import read_state
+from bdops.components.doris.collect.endpoints import DOORS
+from bdops.components.doris.facts.status import serving
+from bdops.components.doris.gates.rules import READINGS, RULES, gate_facts
 from bdops.components.doris.log_lines import LOG_RULES
-from bdops.components.doris.ports import DOORS
-from bdops.components.doris.read import read_state
-from bdops.components.doris.standing import serving
 from bdops.components.doris.state import DorisState
-from bdops.components.doris.views import LISTS, TRACES
-from bdops.components.doris.work import named_work
-from bdops.core.component import Component
-from bdops.readings.check_texts import with_texts
+from bdops.components.doris.views.subjects import named_work
+from bdops.components.doris.views.watch import LISTS, TRACES
+from bdops.plugin.component import Component
 
 COMPONENT = Component(
     name="doris",

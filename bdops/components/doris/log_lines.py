@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from functools import partial
 
-from bdops.core.log_messages import LogRules
-from bdops.readings.log_texts import build_matcher, load_rules, load_subsystems
+from bdops.logs.loader import build_matcher, load_rules, load_subsystems
+from bdops.logs.matcher import LogRules
 
 LOG_RULES = LogRules(
     troubles=partial(load_rules, "doris"),

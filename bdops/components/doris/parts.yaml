@@ -1,4 +1,4 @@
-# The parts of Doris, for errors that `logs.yaml` does not know. `bdops/core/parts.py` says what the fields mean.
+# The parts of Doris, for errors that `logs.yaml` does not know. `bdops/logs/subsystems.py` says what the fields mean.
 # The first that fits counts: narrow ones come before wide ones.
 # Doris passes errors on without their stacks, so words tell: whole ones. `EditLog` and edit_log.cpp are `edit log`.
 spelled: true

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import ClassVar
 
-from bdops.core.component import ComponentSettings, Role
 from bdops.core.model import LogFiles, SecretRef, Tls
+from bdops.plugin.component import ComponentSettings, Role
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+from bdops.checks.survey import Outage
 from bdops.components.es.state import EsState, Server
-from bdops.core.conclusion import Outage
-from bdops.core.why import Causation, Tier
+from bdops.diagnosis.causes import Causation, Tier
 
 CAUSATION = Causation(
     tiers={

@@ -2,44 +2,44 @@
 
 from __future__ import annotations
 
-from bdops.components.es.ageing.rules import RULES as INDEX_RULES
+from bdops.checks.pages import with_texts
 from bdops.components.es.causation import CAUSATION, silence
 from bdops.components.es.checks import CHECKS
-from bdops.components.es.drain.proof import RULES as DRAIN_RULES
+from bdops.components.es.client.permissions import missing_right
+from bdops.components.es.collect.endpoints import DOORS
+from bdops.components.es.facts.nodes import serving
 from bdops.components.es.gates import NEEDED, RULES, can_stop_facts
 from bdops.components.es.log_lines import LOG_RULES
-from bdops.components.es.ports import DOORS
-from bdops.components.es.rebalance.moves import RULES as MOVE_RULES
-from bdops.components.es.reroute.orders import RULES as REROUTE_RULES
-from bdops.components.es.rights import missing_right
+from bdops.components.es.operations.drain.feasibility import RULES as DRAIN_RULES
+from bdops.components.es.operations.rebalance.moves import RULES as MOVE_RULES
+from bdops.components.es.operations.reroute.plan import RULES as REROUTE_RULES
+from bdops.components.es.operations.retention.rules import RULES as INDEX_RULES
 from bdops.components.es.snapshots.placement import RULES as RESTORE_RULES
-from bdops.components.es.standing import serving
 from bdops.components.es.state import EsState
-from bdops.components.es.views import LISTS, TRACES
-from bdops.core.actor import Driver
-from bdops.core.component import Component
-from bdops.core.discovery import Discoverer, Discovery
+from bdops.components.es.views.listings import LISTS, TRACES
 from bdops.core.model import Deployment, Instance
-from bdops.readings.check_texts import with_texts
-from bdops.snapshots.resuming import NOT_SAVED_RULE
+from bdops.plugin.component import Component
+from bdops.plugin.discovery import Discoverer, Discovery
+from bdops.plugin.driver import Driver
+from bdops.snapshots.pre_restore import NOT_SAVED_RULE
 
 
 def _read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> EsState:
     # The transport is imported when a cluster is read, not when a saved state is judged.
-    from bdops.components.es.read import read_state
+    from bdops.components.es.collect.collector import read_state
 
     return read_state(deployment, timeout_s=timeout_s, readings=readings)
 
 
 def _actor(deployment: Deployment, pool: object) -> Driver[EsState]:
-    from bdops.components.es.actor import EsActor
+    from bdops.components.es.operations.driver import EsActor
 
     return EsActor(deployment)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
     """The cluster of one server. Its client is loaded here."""
-    from bdops.components.es.discovery import discover as ask
+    from bdops.components.es.collect.discovery import discover as ask
 
     return ask(instance, timeout_s)
 

@@ -13,9 +13,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
-from bdops.components.es.copies import shard_budgets
-from bdops.components.es.leftovers import ENABLE, to_be_emptied
-from bdops.components.es.standing import (
+from bdops.components.es.facts.nodes import (
     INGEST,
     SIZELESS,
     Nodes,
@@ -28,9 +26,11 @@ from bdops.components.es.standing import (
     roles,
     unread_part,
 )
+from bdops.components.es.facts.pinned_shards import OPEN_THEM, LostShards, only_there
+from bdops.components.es.facts.shard_copies import shard_budgets
+from bdops.components.es.facts.stale_settings import ENABLE, to_be_emptied
+from bdops.components.es.facts.watermarks import watermarks
 from bdops.components.es.state import LIFT_READ_ONLY, EsState, Shard
-from bdops.components.es.staying import OPEN_THEM, LostShards, only_there
-from bdops.components.es.watermarks import watermarks
 from bdops.core.gate import Budget, GateFacts, Obstacle, Permission
 from bdops.core.quorum import Quorum
 from bdops.core.units import format_list, format_size, plural

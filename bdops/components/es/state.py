@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, ClassVar, Literal
 
-from bdops.core.log_messages import ServerLog
+from bdops.logs.matcher import ServerLog
 
 _STRICT: dict[str, Any] = {"extra": "forbid"}
 

@@ -2,36 +2,36 @@
 
 from __future__ import annotations
 
-from bdops.components.flink.causation import CAUSATION
+from bdops.checks.pages import with_texts
 from bdops.components.flink.checks import CHECKS
+from bdops.components.flink.checks.causation import CAUSATION
+from bdops.components.flink.collect.endpoints import DOORS
+from bdops.components.flink.facts import serving
 from bdops.components.flink.gates import READINGS, RULES, gate_facts
 from bdops.components.flink.log_lines import LOG_RULES
-from bdops.components.flink.ports import DOORS
-from bdops.components.flink.standing import serving
 from bdops.components.flink.state import FlinkState
-from bdops.components.flink.views import LISTS, TRACES, work
-from bdops.core.actor import Driver
-from bdops.core.component import Component
-from bdops.core.discovery import Discoverer, Discovery
+from bdops.components.flink.views.watch import LISTS, TRACES, work
 from bdops.core.model import Deployment, Instance
-from bdops.readings.check_texts import with_texts
+from bdops.plugin.component import Component
+from bdops.plugin.discovery import Discoverer, Discovery
+from bdops.plugin.driver import Driver
 
 
 def _read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> FlinkState:
-    from bdops.components.flink.read import read_state
+    from bdops.components.flink.collect.collector import read_state
 
     return read_state(deployment, timeout_s=timeout_s, readings=readings)
 
 
 def _actor(deployment: Deployment, pool: object) -> Driver[FlinkState]:
-    from bdops.components.flink.actor import FlinkActor
+    from bdops.components.flink.operations.driver import FlinkActor
 
     return FlinkActor(deployment)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
     """The cluster of one server. Its client is loaded here."""
-    from bdops.components.flink.discovery import discover as ask
+    from bdops.components.flink.collect.discovery import discover as ask
 
     return ask(instance, timeout_s)
 

@@ -10,10 +10,10 @@ from collections.abc import Collection, Iterator, Mapping
 from pathlib import PurePosixPath
 from urllib.parse import urlsplit
 
-from bdops.components.flink import standing
+from bdops.components.flink import facts
+from bdops.components.flink.checks.causes import ENDS
 from bdops.components.flink.checks.jobs import AGE, ENDING, STUCK, age_limit
 from bdops.components.flink.checks.servers import result_file
-from bdops.components.flink.checks.steps import ENDS
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
 from bdops.components.flink.state import FlinkState, Job, TaskManager
 from bdops.core.gate import SERVER_RUNS_RULE, Budget, GateFacts, Member, Obstacle, Permission, Pool
@@ -60,8 +60,8 @@ RULES = {
 
 def up(state: FlinkState, role: str) -> frozenset[str]:
     """The servers of a role that are not known to be down."""
-    serving = standing.serving(state)
-    return frozenset(name for name in standing.expected(state, role) if serving[name] is not False)
+    serving = facts.serving(state)
+    return frozenset(name for name in facts.expected(state, role) if serving[name] is not False)
 
 
 def may_lead(state: FlinkState) -> frozenset[str]:
@@ -71,9 +71,9 @@ def may_lead(state: FlinkState) -> frozenset[str]:
 
 def holders(state: FlinkState) -> dict[str, set[str]]:
     """By job id, the TaskManagers of the inventory on which it has slots, or may have."""
-    live = {job.id: job for job in standing.live(state)}
+    live = {job.id: job for job in facts.live(state)}
     found: dict[str, set[str]] = defaultdict(set)
-    for one in standing.working(state):
+    for one in facts.working(state):
         for job in _held_by(one, live):
             found[job.id] |= {one.instance} if one.instance else set()
     return found
@@ -89,12 +89,12 @@ def _held_by(one: TaskManager, jobs: Mapping[str, Job]) -> list[Job]:
 def hit_by(state: FlinkState, instances: Collection[str]) -> list[Job]:
     """The jobs that restart when these servers stop."""
     leads, on = bool(may_lead(state).intersection(instances)), holders(state)
-    return [job for job in standing.live(state) if leads or on[job.id].intersection(instances)]
+    return [job for job in facts.live(state) if leads or on[job.id].intersection(instances)]
 
 
 def old_checkpoint(job: Job) -> str | None:
     """That a job's last checkpoint is too old, in words; None where it is not, or the job writes none."""
-    rhythm_s, age_s = standing.rhythm_s(job), standing.unsaved_s(job)
+    rhythm_s, age_s = facts.rhythm_s(job), facts.unsaved_s(job)
     if rhythm_s is None or age_s < (age_limit(AGE, rhythm_s).warning or 0):
         return None
     return f"it has completed no checkpoint for {format_duration(age_s)}"
@@ -131,15 +131,15 @@ def gate_facts(state: FlinkState, wounded: Collection[str] = ()) -> GateFacts:
     if missing := [name for name in ("jobs", "taskmanagers", "stuck_results") if getattr(state, name) is None]:
         why = state.unread.get(missing[0], "not read")
         # While the leader changes nothing is told, and that passes.
-        verdict = Permission.WAIT if state.jobs is None and standing.setup(state) else Permission.UNKNOWN
+        verdict = Permission.WAIT if state.jobs is None and facts.setup(state) else Permission.UNKNOWN
         obstacles.append(Obstacle(UNKNOWN, missing[0], why, verdict, jobmanagers | taskmanagers, acceptable=True))
         return GateFacts(names=names, obstacles=tuple(obstacles))
-    unsteady = [job for job in standing.streaming(state) if not job.whole and job.id not in wounded]
+    unsteady = [job for job in facts.streaming(state) if not job.whole and job.id not in wounded]
     obstacles += [
         Obstacle(
             UNSTEADY,
             job.name,
-            f"it {standing.doing(job)}{_stuck(job)}",
+            f"it {facts.doing(job)}{_stuck(job)}",
             Permission.WAIT,
             jobmanagers | taskmanagers,
             acceptable=True,
@@ -170,7 +170,7 @@ def _restarts(state: FlinkState) -> dict[str, str]:
     """By server, the jobs that notice its stop."""
     on, leaders = holders(state), may_lead(state)
     hit: dict[str, list[Job]] = defaultdict(list)
-    for job in standing.live(state):
+    for job in facts.live(state):
         for name in leaders | on[job.id]:
             hit[name].append(job)
     again = "a sink that is not exactly-once writes again what came after it"
@@ -183,13 +183,13 @@ def _restarts(state: FlinkState) -> dict[str, str]:
 
 def _back(jobs: Collection[Job]) -> str:
     """How far, where a long interval makes that far and no rule is broken."""
-    age_s = max((standing.unsaved_s(job) for job in jobs if standing.rhythm_s(job)), default=0.0)
+    age_s = max((facts.unsaved_s(job) for job in jobs if facts.rhythm_s(job)), default=0.0)
     return f" (up to {format_duration(age_s)} back)" if age_s >= (AGE.warning or 0) else ""
 
 
 def _standby(state: FlinkState, jobmanagers: frozenset[str]) -> Iterator[Budget]:
-    setup = standing.setup(state)
-    if standing.live(state) and setup and setup.ha != "none":
+    setup = facts.setup(state)
+    if facts.live(state) and setup and setup.ha != "none":
         path = (setup.ha_place or "").partition("/")[2]
         told = (one.setup for one in state.jobmanagers or () if one.setup and not one.cut_off)
         ready = sum(s.ha == setup.ha and (s.ha_place or "").partition("/")[2] == path for s in told)
@@ -200,13 +200,13 @@ def _standby(state: FlinkState, jobmanagers: frozenset[str]) -> Iterator[Budget]
 
 
 def _of_the_leader(state: FlinkState) -> Iterator[Obstacle]:
-    jobs = format_list((job.name for job in standing.live(state)), 4)
+    jobs = format_list((job.name for job in facts.live(state)), 4)
     without_ha = frozenset(one.name for one in state.jobmanagers or () if one.setup and one.setup.ha == "none")
     if jobs and without_ha:
         harm = "HA is off, and they would be gone. Stop each with `bdops flink job stop` first"
         yield Obstacle(JOBS_LOST, jobs, harm, Permission.REFUSE, without_ha, acceptable=True)
-    setup = standing.setup(state)
-    has_heir = setup and setup.ha != "none" and len(standing.expected(state, JOBMANAGER)) > 1
+    setup = facts.setup(state)
+    has_heir = setup and setup.ha != "none" and len(facts.expected(state, JOBMANAGER)) > 1
     if jobs and setup and has_heir and (folder := unshared(state, setup.ha_storage or "")):
         harm = f"another JobManager finds them only if all hosts share {folder}. If they do, add it to shared_dirs"
         yield Obstacle(LOCAL_STATE, jobs, harm, Permission.UNKNOWN, may_lead(state), acceptable=True)
@@ -217,8 +217,8 @@ def _of_the_leader(state: FlinkState) -> Iterator[Obstacle]:
 
 def _unmatched(state: FlinkState) -> Iterator[Obstacle]:
     """One that seems to be down may work under an address that the inventory does not have, as in a second network."""
-    busy = [o.id for o in standing.working(state) if not o.instance and (o.slots is None or o.free_slots != o.slots)]
-    missing = standing.lost(state).keys() - {one.instance for one in state.taskmanagers or ()}
+    busy = [o.id for o in facts.working(state) if not o.instance and (o.slots is None or o.free_slots != o.slots)]
+    missing = facts.lost(state).keys() - {one.instance for one in state.taskmanagers or ()}
     if busy and missing:
         harm = "bdops cannot tell on which host of the inventory these tasks run: it may be this one"
         yield Obstacle(UNKNOWN, format_list(busy, 3), harm, Permission.UNKNOWN, frozenset(missing), acceptable=True)
@@ -226,10 +226,10 @@ def _unmatched(state: FlinkState) -> Iterator[Obstacle]:
 
 def _silent(state: FlinkState) -> Iterator[Obstacle]:
     """Until Flink drops it, a silent TaskManager may wake, as from a long collection, and its jobs go on."""
-    frail = {job.id: job for job in standing.live(state) if not _comes_back(state, job)}
+    frail = {job.id: job for job in facts.live(state) if not _comes_back(state, job)}
     for one in state.taskmanagers or ():
         held = [job.name for job in _held_by(one, frail)]
-        if one.instance and held and standing.is_silent(state, one):
+        if one.instance and held and facts.is_silent(state, one):
             harm = (
                 "its TaskManager is silent and may still wake, and a stop may lose the job or its state. "
                 "Flink drops that TaskManager after `heartbeat.timeout`"
@@ -246,7 +246,7 @@ def _comes_back(state: FlinkState, job: Job) -> bool:
 
 def _of_jobs(state: FlinkState) -> Iterator[Obstacle]:
     on, leaders = holders(state), may_lead(state)
-    for job in standing.live(state):
+    for job in facts.live(state):
         hit = leaders | on[job.id]
         if job.checkpoints is None:
             harm = f"its checkpoints are not told: {job.unread or 'not read'}"
@@ -269,8 +269,8 @@ def _of_jobs(state: FlinkState) -> Iterator[Obstacle]:
 
 def _slots(state: FlinkState, verdict: Permission) -> Pool:
     """A host may run several TaskManagers as one service: they go together."""
-    members = dict.fromkeys(standing.lost(state), Member(capacity=0))
-    for one in standing.working(state):
+    members = dict.fromkeys(facts.lost(state), Member(capacity=0))
+    for one in facts.working(state):
         name = one.instance or one.id
         before = members.get(name, Member(capacity=0))
         if one.slots is None or one.free_slots is None or before.capacity is None or before.load is None:

@@ -1,4 +1,4 @@
-# The parts of Flink and of its jobs, for errors that `logs.yaml` does not know. `bdops/core/parts.py` says what the fields mean.
+# The parts of Flink and of its jobs, for errors that `logs.yaml` does not know. `bdops/logs/subsystems.py` says what the fields mean.
 # The first that fits counts: narrow ones come before wide ones.
 own: 'org\.apache\.flink\.'
 helpers:

@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import ClassVar
 
-from bdops.core.actor import RestartRules
-from bdops.core.component import ComponentSettings, Role
 from bdops.core.model import Kerberos, LogFiles, SecretRef, Tls
+from bdops.plugin.component import ComponentSettings, Role
+from bdops.plugin.driver import RestartRules
 
 JOBMANAGER, TASKMANAGER, RESOURCEMANAGER = "jobmanager", "taskmanager", "resourcemanager"
 RESTART_WINDOW_S = 600.0

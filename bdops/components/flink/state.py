@@ -12,8 +12,8 @@ from datetime import datetime
 from typing import ClassVar, Literal
 
 from bdops.components.flink.settings import RESTART_WINDOW_S
-from bdops.core.log_messages import ServerLog
-from bdops.snapshots.standing import SnapshotStatus
+from bdops.logs.matcher import ServerLog
+from bdops.snapshots.status import SnapshotStatus
 
 FORBID = {"extra": "forbid"}
 WITHOUT_HA = "without HA"

@@ -5,27 +5,27 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
-from bdops.components.hdfs.balancing.uneven import RULES as BALANCE_RULES
-from bdops.components.hdfs.causation import CAUSATION, silence
+from bdops.checks.pages import with_texts
 from bdops.components.hdfs.checks import CHECKS
-from bdops.components.hdfs.decommission.proof import RULES as LEAVE_RULES
-from bdops.components.hdfs.disks.rules import RULES as DISK_RULES
-from bdops.components.hdfs.gates import READINGS, RULES, gate_facts
+from bdops.components.hdfs.checks.causation import CAUSATION, silence
+from bdops.components.hdfs.collect.collector import candidate_readings, read_state
+from bdops.components.hdfs.collect.endpoints import DOORS
+from bdops.components.hdfs.facts.status import unresponsive_datanodes
+from bdops.components.hdfs.gates.stop import READINGS, RULES, gate_facts
 from bdops.components.hdfs.log_lines import LOG_RULES
-from bdops.components.hdfs.ports import DOORS
-from bdops.components.hdfs.read import candidate_readings, read_state
-from bdops.components.hdfs.standing import unresponsive_datanodes
+from bdops.components.hdfs.operations.decommission.feasibility import RULES as LEAVE_RULES
+from bdops.components.hdfs.operations.disks.rules import RULES as DISK_RULES
+from bdops.components.hdfs.operations.rebalance.imbalance import RULES as BALANCE_RULES
+from bdops.components.hdfs.operations.usage.rules import RULES as TRASH_RULES
 from bdops.components.hdfs.state import HdfsState, JournalNodeState, ZkfcState, instance_of
-from bdops.components.hdfs.usage.rules import RULES as TRASH_RULES
-from bdops.components.hdfs.views import LISTS, TRACES
-from bdops.core.actor import AccessFile, Driver
-from bdops.core.component import Component
-from bdops.core.discovery import Discoverer, Discovery
+from bdops.components.hdfs.views.watch import LISTS, TRACES
 from bdops.core.model import Deployment, Instance
-from bdops.readings.check_texts import with_texts
+from bdops.plugin.component import Component
+from bdops.plugin.discovery import Discoverer, Discovery
+from bdops.plugin.driver import AccessFile, Driver
 
 if TYPE_CHECKING:
-    from bdops.hosts.ssh import SshPool
+    from bdops.transport.ssh.pool import SshPool
 
 
 def serving(state: HdfsState) -> Mapping[str, bool | None]:
@@ -50,34 +50,34 @@ def serving(state: HdfsState) -> Mapping[str, bool | None]:
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[HdfsState]:
     """The side of a job; imported when there is one."""
-    from bdops.components.hdfs.actor import HdfsActor
+    from bdops.components.hdfs.operations.driver import HdfsActor
 
     return HdfsActor(deployment, pool)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
     """The cluster of one server. Its client is loaded here."""
-    from bdops.components.hdfs.discovery import discover as ask
+    from bdops.components.hdfs.collect.discovery import discover as ask
 
     return ask(instance, timeout_s)
 
 
 def kept_files(deployment: Deployment, timeout_s: float) -> list[AccessFile]:
     """The NameNodes' hosts files."""
-    from bdops.components.hdfs.decommission.hosts_files import kept_files as ask
+    from bdops.components.hdfs.operations.decommission.hosts_files import kept_files as ask
 
     return ask(deployment, timeout_s)
 
 
 def file_sizes(deployment: Deployment, directory: str, timeout_s: float) -> dict[str, int]:
-    from bdops.components.hdfs.source import nameservice
+    from bdops.components.hdfs.client.connect import nameservice
 
     with nameservice(deployment, timeout_s=timeout_s) as service:
         return service.on_active(lambda namenode: {e.name: e.length_bytes for e in namenode.listing(directory)})
 
 
 def read_file(deployment: Deployment, path: str) -> Iterable[bytes]:
-    from bdops.components.hdfs.web_files import WebFiles
+    from bdops.components.hdfs.client.webhdfs import WebFiles
 
     return WebFiles.of(deployment).read(path)
 

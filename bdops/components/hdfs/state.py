@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import ClassVar, Literal
 
-from bdops.core.log_messages import ServerLog
-from bdops.snapshots.standing import SnapshotStatus
+from bdops.logs.matcher import ServerLog
+from bdops.snapshots.status import SnapshotStatus
 
 HaState = Literal["initializing", "active", "standby", "observer"]
 AdminState = Literal["normal", "decommissioning", "decommissioned", "entering_maintenance", "in_maintenance"]

@@ -4,28 +4,28 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bdops.components.hive.causation import CAUSATION
+from bdops.checks.pages import with_texts
 from bdops.components.hive.checks import CHECKS
-from bdops.components.hive.gates import READINGS, RULES, gate_facts
+from bdops.components.hive.checks.causation import CAUSATION
+from bdops.components.hive.collect.collector import read_state
+from bdops.components.hive.collect.endpoints import DOORS
+from bdops.components.hive.facts.servers import serving
+from bdops.components.hive.facts.work import named_work
+from bdops.components.hive.gates.restart import READINGS, RULES, gate_facts
 from bdops.components.hive.log_lines import LOG_RULES
-from bdops.components.hive.ports import DOORS
-from bdops.components.hive.read import read_state
-from bdops.components.hive.standing import serving
 from bdops.components.hive.state import HiveState
-from bdops.components.hive.views import LISTS, TRACES
-from bdops.components.hive.work import named_work
-from bdops.core.actor import Driver
-from bdops.core.component import Component
+from bdops.components.hive.views.watch import LISTS, TRACES
 from bdops.core.model import Deployment
-from bdops.readings.check_texts import with_texts
+from bdops.plugin.component import Component
+from bdops.plugin.driver import Driver
 
 if TYPE_CHECKING:
-    from bdops.hosts.ssh import SshPool
+    from bdops.transport.ssh.pool import SshPool
 
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[HiveState]:
     """Hive's side of a job."""
-    from bdops.components.hive.actor import HiveActor
+    from bdops.components.hive.operations.driver import HiveActor
 
     return HiveActor(deployment, pool)
 

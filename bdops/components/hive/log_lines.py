@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
-from bdops.core.log_messages import LogRule, LogRules
-from bdops.readings.log_texts import build_matcher, load_rules, load_subsystems
+from bdops.logs.loader import build_matcher, load_rules, load_subsystems
+from bdops.logs.matcher import LogRule, LogRules
 
 NO_SESSION = "no session"
 """The key of errors that say no more than that a server was not reached."""
 
 
 def _slow_steps(lines: Sequence[str]) -> list[tuple[LogRule, int, str]]:
-    from bdops.components.hive.timeline import slow_steps  # Checks need none of it.
+    from bdops.components.hive.advisor.timeline import slow_steps  # Checks need none of it.
 
     return slow_steps(lines)
 

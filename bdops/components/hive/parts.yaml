@@ -1,4 +1,4 @@
-# The parts of Hive, for errors that `logs.yaml` does not know. `bdops/core/parts.py` says what the fields mean.
+# The parts of Hive, for errors that `logs.yaml` does not know. `bdops/logs/subsystems.py` says what the fields mean.
 # The first that fits counts: narrow ones come before wide ones.
 own: 'org\.apache\.(?:hadoop\.hive|hive|tez|thrift)\.'
 depth: 1

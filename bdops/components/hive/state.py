@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import ClassVar, Literal
 
 from bdops.components.hive.state_database import STRICT, DatabaseLoad, DatabaseState, Failure, IdCounter
-from bdops.snapshots.standing import SnapshotStatus
+from bdops.snapshots.status import SnapshotStatus
 
 _AT_WORK = ("INITIALIZED", "PENDING", "RUNNING")
 

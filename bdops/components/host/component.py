@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, cast
 
-from bdops.components.host.bystanders import RULES
-from bdops.components.host.causation import CAUSATION, silence
-from bdops.components.host.checks import CHECKS
-from bdops.components.host.read import read_state
-from bdops.components.host.risks import COMMAND_RULES
+from bdops.checks.pages import with_texts
+from bdops.components.host.checks.causation import CAUSATION, silence
+from bdops.components.host.checks.definitions import CHECKS
+from bdops.components.host.collect.collector import read_state
+from bdops.components.host.operations.other_services import RULES
+from bdops.components.host.operations.risks import COMMAND_RULES
 from bdops.components.host.state import HostState
-from bdops.core.actor import Driver
-from bdops.core.component import Component, ReadState
-from bdops.core.traces import PROCESS, Attributes, ChangeTracking
-from bdops.readings.check_texts import with_texts
+from bdops.plugin.changes import PROCESS, Attributes, ChangeTracking
+from bdops.plugin.component import Component, ReadState
+from bdops.plugin.driver import Driver
 
 
 def serving(state: HostState) -> Mapping[str, bool | None]:
@@ -32,7 +32,7 @@ def traits(state: HostState) -> Iterator[Attributes]:
 
 def driver(cluster: Any, pool: Any) -> Driver[Any]:
     """The hosts' side of a job."""
-    from bdops.components.host.actor import HostDriver
+    from bdops.components.host.operations.driver import HostDriver
 
     return HostDriver(cluster, pool)
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import ClassVar, Literal
 
-from bdops.hosts.services import ServiceState
+from bdops.transport.services.managers import ServiceState
 
 FORBID = {"extra": "forbid"}
 

@@ -6,28 +6,28 @@ from collections.abc import Mapping
 from dataclasses import fields, replace
 from typing import TYPE_CHECKING
 
-from bdops.components.kafka.causation import CAUSATION, silence
+from bdops.checks.pages import with_texts
 from bdops.components.kafka.checks import CHECKS
+from bdops.components.kafka.checks.causation import CAUSATION, silence
 from bdops.components.kafka.checks.common import instance_names
-from bdops.components.kafka.gates import GATE_READINGS, RULES, gate_facts
+from bdops.components.kafka.client.permissions import missing_right
+from bdops.components.kafka.collect.endpoints import DOORS
+from bdops.components.kafka.gates.rules import RULES as OPERATION_RULES
+from bdops.components.kafka.gates.stop import GATE_READINGS, RULES, gate_facts
 from bdops.components.kafka.late_clients import import_clients_late
 from bdops.components.kafka.log_lines import LOG_RULES
-from bdops.components.kafka.operation_rules import RULES as OPERATION_RULES
-from bdops.components.kafka.ports import DOORS
-from bdops.components.kafka.reassign.obstacles import RULES as MOVE_RULES
-from bdops.components.kafka.rights import missing_right
+from bdops.components.kafka.operations.reassign.gate import RULES as MOVE_RULES
 from bdops.components.kafka.settings import Settings
 from bdops.components.kafka.state import KafkaState
-from bdops.components.kafka.views import LISTS, TRACES
-from bdops.core.actor import Driver
-from bdops.core.component import Component
-from bdops.core.discovery import Discoverer, Discovery
+from bdops.components.kafka.views.watch import LISTS, TRACES
 from bdops.core.model import Deployment, Instance
-from bdops.readings.check_texts import with_texts
-from bdops.snapshots.standing import read_snapshots
+from bdops.plugin.component import Component
+from bdops.plugin.discovery import Discoverer, Discovery
+from bdops.plugin.driver import Driver
+from bdops.snapshots.status import read_snapshots
 
 if TYPE_CHECKING:
-    from bdops.hosts.ssh import SshPool
+    from bdops.transport.ssh.pool import SshPool
 
 
 def serving(state: KafkaState) -> Mapping[str, bool | None]:
@@ -54,7 +54,7 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
     The client library is loaded here, not by those who only look at a saved state.
     """
     import_clients_late()
-    from bdops.components.kafka.read import read_state as read
+    from bdops.components.kafka.collect.collector import read_state as read
 
     state = read(deployment, timeout_s=timeout_s, readings=readings)
     if readings is not None and "backups" not in readings:
@@ -64,14 +64,14 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[KafkaState]:
     """The cluster's side of a job."""
-    from bdops.components.kafka.actor import KafkaActor
+    from bdops.components.kafka.operations.driver import KafkaActor
 
     return KafkaActor(deployment, pool)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
     """The cluster of one server. Its client is loaded here."""
-    from bdops.components.kafka.discovery import discover as ask
+    from bdops.components.kafka.collect.discovery import discover as ask
 
     return ask(instance, timeout_s)
 
@@ -80,7 +80,7 @@ def in_force(settings: Settings) -> object:
     """The settings with what a file of a client's properties says. Its reader is loaded for such a file alone."""
     if settings.security.client_properties is None:
         return settings
-    from bdops.components.kafka.client_properties import shown
+    from bdops.components.kafka.client.properties import shown
 
     return {**{f.name: getattr(settings, f.name) for f in fields(settings)}, "security": shown(settings.security)}
 

@@ -14,10 +14,10 @@ from datetime import datetime
 from functools import lru_cache
 from typing import ClassVar, Literal, TypeVar
 
-from bdops.components.kafka.copies import CONSTRAINTS, observers_of
-from bdops.core.log_messages import ServerLog
+from bdops.components.kafka.facts.replicas import CONSTRAINTS, observers_of
 from bdops.errors import ConfigError
-from bdops.snapshots.standing import SnapshotStatus
+from bdops.logs.matcher import ServerLog
+from bdops.snapshots.status import SnapshotStatus
 
 T = TypeVar("T")
 
@@ -377,7 +377,7 @@ class KafkaState:
     @classmethod
     def from_text(cls, text: str, where: str, taken_at: datetime) -> KafkaState | None:
         """What the text of `kafka-topics --describe` tells; None of any other text. Raises ConfigError."""
-        from bdops.components.kafka.described import described, is_described
+        from bdops.components.kafka.collect.describe_output import described, is_described
 
         if not is_described(text):
             return None

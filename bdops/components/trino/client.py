@@ -18,8 +18,8 @@ from urllib.parse import quote, urlsplit
 from bdops.core.model import Instance, SecretRef
 from bdops.core.units import format_size
 from bdops.errors import BdopsError, NotAuthorised
-from bdops.net.failures import LoginRefused, NotHttp, TimedOut
-from bdops.net.http import LARGEST_BYTES, Http, Login, Response, basic
+from bdops.transport.http import LARGEST_BYTES, Http, Login, Response, basic
+from bdops.transport.http_errors import LoginRefused, NotHttp, TimedOut
 
 SOURCE = "bdops"
 """The source of our own queries: resource groups can select by it, and checks leave them out."""
@@ -189,7 +189,7 @@ def _login(instance: Instance) -> Login | None:
 @lru_cache(maxsize=4)
 def _revealed(secret: SecretRef, user: str | None, minute: int) -> Login:
     """Kept for a minute: one reading makes many connections, and a secret may take a program to fetch."""
-    from bdops.hosts.secrets import reveal
+    from bdops.transport.secrets import reveal
 
     if user:
         return basic(user, secret)
@@ -199,7 +199,7 @@ def _revealed(secret: SecretRef, user: str | None, minute: int) -> Login:
 
 def _negotiate(instance: Instance, timeout_s: float) -> tuple[str, None]:
     """`Host` stays as it is: Trino makes its links of that."""
-    from bdops.hosts.kerberos import KerberosLogin, host_name
+    from bdops.transport.kerberos.login import KerberosLogin, host_name
 
     s = instance.settings
     name = host_name(instance.host.address, s.server_name, instance.host.name)

@@ -4,35 +4,35 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bdops.components.trino.causation import CAUSATION
+from bdops.checks.pages import with_texts
 from bdops.components.trino.checks import CHECKS
+from bdops.components.trino.checks.causation import CAUSATION
+from bdops.components.trino.collect.collector import read_state
+from bdops.components.trino.collect.endpoints import DOORS
+from bdops.components.trino.facts.servers import serving
 from bdops.components.trino.gates import READINGS, RULES, gate_facts
 from bdops.components.trino.log_lines import LOG_RULES
-from bdops.components.trino.ports import DOORS
-from bdops.components.trino.read import read_state
-from bdops.components.trino.standing import serving
 from bdops.components.trino.state import TrinoState
-from bdops.components.trino.views import LISTS, TRACES, work
-from bdops.core.actor import Driver
-from bdops.core.component import Component
-from bdops.core.discovery import Discoverer, Discovery
+from bdops.components.trino.views.watch import LISTS, TRACES, work
 from bdops.core.model import Deployment, Instance
-from bdops.readings.check_texts import with_texts
+from bdops.plugin.component import Component
+from bdops.plugin.discovery import Discoverer, Discovery
+from bdops.plugin.driver import Driver
 
 if TYPE_CHECKING:
-    from bdops.hosts.ssh import SshPool
+    from bdops.transport.ssh.pool import SshPool
 
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[TrinoState]:
     """The cluster's side of a job."""
-    from bdops.components.trino.actor import TrinoActor
+    from bdops.components.trino.operations.driver import TrinoActor
 
     return TrinoActor(deployment)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
     """The cluster of one server. Its client is loaded here."""
-    from bdops.components.trino.discovery import discover as ask
+    from bdops.components.trino.collect.discovery import discover as ask
 
     return ask(instance, timeout_s)
 

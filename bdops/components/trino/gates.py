@@ -6,15 +6,15 @@ import math
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from bdops import drain
-from bdops.components.trino.load import cpu_is_full
-from bdops.components.trino.memory import left_over_bytes
-from bdops.components.trino.queries import SETTLED_S, described, oldest_on, running_s
-from bdops.components.trino.standing import SAME_ID, Member, Standing, members, wanted_workers, workers
+from bdops.components.trino.checks.memory import left_over_bytes
+from bdops.components.trino.checks.notices import cpu_is_full
+from bdops.components.trino.facts.queries import SETTLED_S, described, oldest_on, running_s
+from bdops.components.trino.facts.servers import SAME_ID, Member, Standing, members, wanted_workers, workers
 from bdops.components.trino.state import WAITING, TrinoState
 from bdops.core import gate
 from bdops.core.gate import SERVER_RUNS_RULE, GateFacts, Obstacle, Permission, Pool
 from bdops.core.units import plural
+from bdops.jobs import drain
 
 STAY, ROOM, NO_DRAIN = "TRINO_WORKERS_STAY", "TRINO_MEMORY_ROOM", "TRINO_NO_DRAIN"
 OUTAGE, RUNNING, UNREAD = "TRINO_OUTAGE", "TRINO_QUERIES_RUNNING", "TRINO_UNREAD"

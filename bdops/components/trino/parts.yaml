@@ -1,4 +1,4 @@
-# The parts of Trino, for errors that `logs.yaml` does not know. `bdops/core/parts.py` says what the fields mean.
+# The parts of Trino, for errors that `logs.yaml` does not know. `bdops/logs/subsystems.py` says what the fields mean.
 # The first that fits counts: narrow ones come before wide ones.
 own: '(?:io\.trino|io\.prestosql|com\.facebook\.presto|(?:io|com\.facebook)\.airlift)\.(?:plugin\.)?'
 helpers:

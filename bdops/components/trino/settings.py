@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import ClassVar
 
-from bdops.core.actor import RestartRules
-from bdops.core.component import ComponentSettings, Role
 from bdops.core.model import Kerberos, LogFiles, SecretRef, Tls
+from bdops.plugin.component import ComponentSettings, Role
+from bdops.plugin.driver import RestartRules
 
 GRACE_PERIOD_S = 120.0
 KEEP_PERCENT = 80.0

@@ -9,7 +9,7 @@ from urllib.parse import urlencode
 
 from bdops.core.model import Instance
 from bdops.errors import StateUnknown, Unreachable
-from bdops.hadoop.http import HttpServer
+from bdops.transport.hadoop.http import HttpServer
 
 CLUSTER = "/ws/v1/cluster"
 NODE = "/ws/v1/node"
@@ -68,12 +68,12 @@ def refresh_nodes(manager: Instance, *, wait_s: int | None, timeout_s: float) ->
     are leaving. Raises what `Connection.call` does.
     """
     from bdops.components.yarn.proto import admin_pb2 as admin
-    from bdops.hadoop import doors
-    from bdops.hadoop.rpc import Protocol
+    from bdops.transport.hadoop import connections
+    from bdops.transport.hadoop.rpc import Protocol
 
     protocol = Protocol(ADMIN)
     request = admin.RefreshNodesRequestProto(
         decommissionType=admin.RefreshNodesRequestProto.GRACEFUL, decommissionTimeout=wait_s
     )
-    with doors.rpc(manager, manager.settings.admin_port, timeout_s=timeout_s) as connection:
+    with connections.rpc(manager, manager.settings.admin_port, timeout_s=timeout_s) as connection:
         connection.call(protocol, "refreshNodes", request, admin.RefreshNodesResponseProto)

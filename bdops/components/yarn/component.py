@@ -4,35 +4,35 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bdops.components.yarn.causation import CAUSATION
+from bdops.checks.pages import with_texts
 from bdops.components.yarn.checks import CHECKS
+from bdops.components.yarn.checks.causation import CAUSATION
+from bdops.components.yarn.collect.collector import read_state
+from bdops.components.yarn.collect.endpoints import DOORS
+from bdops.components.yarn.facts import serving
 from bdops.components.yarn.gates import READINGS, RULES, stop_facts
 from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.components.yarn.ports import DOORS
-from bdops.components.yarn.read import read_state
-from bdops.components.yarn.standing import serving
 from bdops.components.yarn.state import YarnState
-from bdops.components.yarn.views import LISTS, TRACES, work
-from bdops.core.actor import Driver
-from bdops.core.component import Component
-from bdops.core.discovery import Discoverer, Discovery
+from bdops.components.yarn.views.watch import LISTS, TRACES, work
 from bdops.core.model import Deployment, Instance
-from bdops.readings.check_texts import with_texts
+from bdops.plugin.component import Component
+from bdops.plugin.discovery import Discoverer, Discovery
+from bdops.plugin.driver import Driver
 
 if TYPE_CHECKING:
-    from bdops.hosts.ssh import SshPool
+    from bdops.transport.ssh.pool import SshPool
 
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[YarnState]:
     """The side of a job; imported when there is one."""
-    from bdops.components.yarn.actor import YarnActor
+    from bdops.components.yarn.operations.driver import YarnActor
 
     return YarnActor(deployment, pool)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
     """The cluster of one server. Its client is loaded here."""
-    from bdops.components.yarn.discovery import discover as ask
+    from bdops.components.yarn.collect.discovery import discover as ask
 
     return ask(instance, timeout_s)
 

@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
-from bdops import drain
-from bdops.components.yarn import standing
+from bdops.components.yarn import facts as standing
+from bdops.components.yarn.checks.app_pending import FULL, Reasons, label_of, memory, waiting
+from bdops.components.yarn.facts import DRAINED, DRAINING, REGISTERED, Worker, short
 from bdops.components.yarn.settings import MANAGER, NODE, YarnRules
-from bdops.components.yarn.standing import DRAINED, DRAINING, REGISTERED, Worker, short
 from bdops.components.yarn.state import YarnState
-from bdops.components.yarn.waiting import FULL, Reasons, label_of, memory, waiting
 from bdops.core.gate import (
     BROKEN_CONFIG_RULE,
     SERVER_RUNS_RULE,
@@ -26,6 +25,7 @@ from bdops.core.gate import (
 )
 from bdops.core.shell import command
 from bdops.core.units import format_list, plural
+from bdops.jobs import drain
 
 UNREAD, NO_STANDBY, DRAIN_RUNS = "YARN_UNREAD", "YARN_NO_STANDBY", "YARN_DRAIN_RUNS"
 EXCLUDE_DIFFERS, WORK_LOST, ROOM, WAVE = "YARN_EXCLUDE_DIFFERS", "YARN_WORK_LOST", "YARN_ROOM", "YARN_WAVE"

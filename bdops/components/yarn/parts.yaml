@@ -1,4 +1,4 @@
-# The parts of YARN and of what runs on it, for errors that `logs.yaml` does not know. `bdops/core/parts.py` says what the fields mean.
+# The parts of YARN and of what runs on it, for errors that `logs.yaml` does not know. `bdops/logs/subsystems.py` says what the fields mean.
 # The first that fits counts: narrow ones come before wide ones.
 own: 'org\.apache\.(?:spark|hadoop\.(?:yarn|mapred|mapreduce))\.'
 helpers: 'org\.apache\.hadoop\.(service|util|ipc|io|conf|fs(?!\.s3a|\.azure))\.|[\w$]*$'

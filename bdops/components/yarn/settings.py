@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import ClassVar, Final, Literal
 
-from bdops.core.actor import RestartRules
-from bdops.core.component import ComponentSettings, Role
 from bdops.core.model import Kerberos, LogFiles, Tls
+from bdops.plugin.component import ComponentSettings, Role
+from bdops.plugin.driver import RestartRules
 
 MANAGER: Final = "resourcemanager"
 NODE: Final = "nodemanager"

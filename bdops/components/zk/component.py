@@ -8,31 +8,31 @@ from dataclasses import replace
 from threading import Event
 from typing import TYPE_CHECKING
 
-from bdops.components.zk.causation import CAUSATION, silence
+from bdops.checks.pages import with_texts
 from bdops.components.zk.checks import CHECKS
-from bdops.components.zk.ensemble import servers
-from bdops.components.zk.gates import RULES, gate_facts
-from bdops.components.zk.host_files import read_files
+from bdops.components.zk.checks.causation import CAUSATION, silence
+from bdops.components.zk.client.permissions import missing_right
+from bdops.components.zk.collect.collector import read_state
+from bdops.components.zk.collect.endpoints import DOORS
+from bdops.components.zk.collect.host_files import read_files
+from bdops.components.zk.collect.removed_members import ignoring_removed, read_removed
+from bdops.components.zk.collect.snapshot_history import read_snapshot_marks
+from bdops.components.zk.facts.ensemble import servers
+from bdops.components.zk.gates.rules import RULES, gate_facts
 from bdops.components.zk.log_lines import LOG_RULES
-from bdops.components.zk.members import RULES as MEMBER_RULES
-from bdops.components.zk.ports import DOORS
-from bdops.components.zk.read import read_state
-from bdops.components.zk.removed import ignoring_removed, read_removed
-from bdops.components.zk.rights import missing_right
-from bdops.components.zk.snapshot_marks import read_snapshot_marks
+from bdops.components.zk.operations.members import RULES as MEMBER_RULES
 from bdops.components.zk.snapshots.risks import RULES as LOSS_RULES
 from bdops.components.zk.state import ZkState
-from bdops.components.zk.views import LISTS, TRACES
-from bdops.core.actor import Driver
-from bdops.core.component import Component
-from bdops.core.discovery import Discoverer, Discovery
+from bdops.components.zk.views.watch import LISTS, TRACES
 from bdops.core.model import Deployment, Instance
-from bdops.readings.check_texts import with_texts
-from bdops.snapshots.resuming import NOT_SAVED_RULE
-from bdops.snapshots.standing import read_snapshots
+from bdops.plugin.component import Component
+from bdops.plugin.discovery import Discoverer, Discovery
+from bdops.plugin.driver import Driver
+from bdops.snapshots.pre_restore import NOT_SAVED_RULE
+from bdops.snapshots.status import read_snapshots
 
 if TYPE_CHECKING:
-    from bdops.hosts.ssh import SshPool
+    from bdops.transport.ssh.pool import SshPool
 
 
 def serving(state: ZkState) -> Mapping[str, bool | None]:
@@ -67,14 +67,14 @@ def read_all(deployment: Deployment, *, timeout_s: float, readings: frozenset[st
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[ZkState]:
     """The ensemble's side of a job."""
-    from bdops.components.zk.actor import ZkActor
+    from bdops.components.zk.operations.driver import ZkActor
 
     return ZkActor(deployment, pool)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
     """The cluster of one server. Its client is loaded here."""
-    from bdops.components.zk.discovery import discover as ask
+    from bdops.components.zk.collect.discovery import discover as ask
 
     return ask(instance, timeout_s)
 

@@ -12,7 +12,7 @@ from datetime import datetime
 from typing import ClassVar, Literal
 
 from bdops.components.zk.settings import MAX_BEHIND
-from bdops.snapshots.standing import SnapshotStatus
+from bdops.snapshots.status import SnapshotStatus
 
 Role = Literal["participant", "observer"]
 Mode = Literal["leader", "follower", "observer", "standalone", "read-only"]

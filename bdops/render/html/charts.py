@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from bdops.core.result import Column
+from bdops.core.report import Column
 from bdops.core.review import SavedTable
 from bdops.render.report import format_cell
 

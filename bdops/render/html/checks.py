@@ -8,10 +8,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from bdops.core.checks import CheckResult, Severity, worst
-from bdops.core.conclusion import Survey
+from bdops.checks.engine import CheckResult, Severity, worst
+from bdops.checks.survey import Survey
 from bdops.core.units import format_list, plural
-from bdops.core.why import Explanation, host_of
+from bdops.diagnosis.causes import Explanation, host_of
 
 ORDER = (Severity.CRITICAL, Severity.WARNING, Severity.UNKNOWN, Severity.OK)
 """What is known to be wrong comes first."""

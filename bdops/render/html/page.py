@@ -8,7 +8,7 @@ from typing import Any
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
-from bdops.core.shown import sanitize
+from bdops.core.sanitize import sanitize
 from bdops.core.units import format_duration, format_list, plural
 from bdops.render.html.charts import charts_of, heading
 from bdops.render.report import format_cell

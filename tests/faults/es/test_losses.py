@@ -16,11 +16,11 @@ from bdops.components.es.snapshots.indices import all_names
 from bdops.errors import OperationFailed
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
 from tests.faults.es.test_snapshots import as_it_was, listed, taken
-from tests.lab.es import moving
-from tests.lab.es.moving import CALL_S
-from tests.plan_files import saved
+from tests.support import job_control
+from tests.support.es import moving
+from tests.support.es.moving import CALL_S
+from tests.support.plan_files import saved
 
 __all__ = ["as_it_was"]
 
@@ -118,7 +118,7 @@ def test_writes_after_the_safety_snapshot_are_saved_and_both_snapshots_are_held(
 ) -> None:
     make(lab, "loss-busy", 30)
     taken(lab, "base", "loss-busy")
-    with jobs.started(lab, home, *RESTORE, "--yes") as process:
+    with job_control.started(lab, home, *RESTORE, "--yes") as process:
         acknowledged = 30 + write_until_closed(lab, "loss-busy", lambda: process.poll() is None)
         _, errors = process.communicate(timeout=240)
     assert process.returncode == 0, errors
@@ -183,7 +183,7 @@ def test_a_restore_goes_on_when_a_live_index_is_deleted_after_the_plan(lab: Lab,
     for name in ("loss-a", "loss-b"):
         make(lab, name, 5)
     taken(lab, "base", "loss-*")
-    jobs.killed(lab, home, "after", "step_started", *RESTORE, "--yes")
+    job_control.killed(lab, home, "after", "step_started", *RESTORE, "--yes")
     any_node(lab).delete("loss-a", timeout_s=CALL_S)
     resumed = bdops("jobs", "resume", timeout_s=240)
     assert (resumed.returncode, count(lab, "loss-a,loss-b")) == (0, 10), resumed.stderr

@@ -9,18 +9,18 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.drain.exclusion import EXCLUDE
+from bdops.components.es.facts.stale_settings import THRESHOLD
 from bdops.components.es.lab import servers as es
-from bdops.components.es.leftovers import THRESHOLD
+from bdops.components.es.operations.drain.exclusion import EXCLUDE
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.contract.cli import ran
-from tests.faults import jobs
-from tests.lab.es import moving
-from tests.lab.es.moving import LARGE, PACE, SMALL, places, racks, set_settings, settings, shards_on
+from tests.support import job_control
+from tests.support.cli import ran
+from tests.support.es import moving
+from tests.support.es.moving import LARGE, PACE, SMALL, places, racks, set_settings, settings, shards_on
 
 # Each takes minutes; tests/lab/es carries both out once.
-pytestmark = [pytest.mark.lab("es"), pytest.mark.thorough, pytest.mark.timeout(3 * 3600 if jobs.EVERY else 900)]
+pytestmark = [pytest.mark.lab("es"), pytest.mark.thorough, pytest.mark.timeout(3 * 3600 if job_control.EVERY else 900)]
 INDEX = "observed"
 REBALANCE = ("es", "rebalance", "--tolerance", "30%")
 STILL = {THRESHOLD: "100"}
@@ -31,7 +31,7 @@ STILL = {THRESHOLD: "100"}
 def cleaned(lab: Lab, bdops: Bdops) -> Iterator[None]:
     with moving.cleaned_up(lab, [INDEX, *LARGE, *SMALL]):
         yield
-        jobs.abort_open(lab, bdops)
+        job_control.abort_open(lab, bdops)
 
 
 def succeeds(bdops: Bdops, *argv: str) -> None:
@@ -40,7 +40,7 @@ def succeeds(bdops: Bdops, *argv: str) -> None:
 
 
 def undo(lab: Lab, bdops: Bdops) -> None:
-    succeeds(bdops, "jobs", "undo", jobs.job_folders(lab)[0].name, "--yes")
+    succeeds(bdops, "jobs", "undo", job_control.job_folders(lab)[0].name, "--yes")
 
 
 def planned_copies(bdops: Bdops) -> int:
@@ -54,7 +54,7 @@ def test_clients_lose_nothing_in_a_rebalance_a_drain_with_a_stop_and_their_undoi
     moving.make_index(lab, INDEX, node, documents=48, each_bytes=400_000, number_of_shards=6)
     moving.unpin(lab, [INDEX])
     urls = ",".join(f"http://{lab.host(h).address}:{es.HTTP_PORT}" for h in es.HOSTS)
-    with jobs.observing("es", INDEX, urls, timeout_s=120) as report:
+    with job_control.observing("es", INDEX, urls, timeout_s=120) as report:
         before = places(lab)
         succeeds(bdops, *REBALANCE, "--yes")
         moved = places(lab) - before
@@ -81,27 +81,27 @@ def cut_off(lab: Lab, home: Path, bdops: Bdops, argv: tuple[str, ...], again: Ca
     the cluster as it was.
     """
     succeeds(bdops, *argv)
-    events = len(jobs.newest_events(lab))
+    events = len(job_control.newest_events(lab))
     yield True
-    moments = jobs.moments(events, 2)
-    moments += [("interrupted", number) for when, number in moments if when == "after" or not jobs.EVERY]
+    moments = job_control.moments(events, 2)
+    moments += [("interrupted", number) for when, number in moments if when == "after" or not job_control.EVERY]
     for when, number in moments:
         again()
         if when == "interrupted":
-            env = jobs.environment(lab, home)
-            left = ran(when, str(number), *argv, env=env, timeout_s=300, module="tests.faults.killer")
+            env = job_control.environment(lab, home)
+            left = ran(when, str(number), *argv, env=env, timeout_s=300, module="tests.support.killer")
             assert "Traceback" not in left.stderr or number == events, left.stderr
-            assert not jobs.newest_state(lab).open_loans, left.stderr
+            assert not job_control.newest_state(lab).open_loans, left.stderr
         else:
-            jobs.killed(lab, home, when, number, *argv)
+            job_control.killed(lab, home, when, number, *argv)
         resumed = when == "before" or (when == "interrupted" and number % 2 == 0)
-        if not jobs.newest_state(lab).is_over:
+        if not job_control.newest_state(lab).is_over:
             succeeds(bdops, "jobs", "resume" if resumed else "abort")
-        state = jobs.newest_state(lab)
+        state = job_control.newest_state(lab)
         print(f"{' '.join(argv)}: {when} event {number} of {events}: {state.status}", flush=True)
         assert state.status == "done" or (state.status == "aborted" and not resumed)
         assert not state.open_loans
-        assert not jobs.remains(lab)
+        assert not job_control.remains(lab)
         yield state.status == "done"
 
 
@@ -117,7 +117,7 @@ def test_a_drain_that_is_cut_off_ends_empty_or_without_an_exclusion(
 
     for done in cut_off(lab, home, bdops, ("es", "drain", node, "--yes"), again):
         # An abort leaves a step that is done as it is.
-        if done or jobs.events_of(lab, "step_done"):
+        if done or job_control.events_of(lab, "step_done"):
             assert (shards_on(lab, node), settings(lab)) == (0, {EXCLUDE: f"theirs,{node}"})
         else:
             assert settings(lab) == {EXCLUDE: "theirs"}
@@ -166,7 +166,7 @@ def test_a_node_that_dies_in_the_middle_pauses_the_job_which_leaves_nothing_and_
     moving.make_uneven(lab)
     set_settings(lab, slow)
     argv = ("es", "drain", node, "--stop") if command == "drain" else REBALANCE
-    with jobs.running(lab, home, *argv, "--yes") as (process, _):
+    with job_control.running(lab, home, *argv, "--yes") as (process, _):
         eventually(lambda: moving.in_flight(lab, "large-*"), 180)
         lab.kill(es.PROGRAM, node)
         _, said = process.communicate(timeout=500)
@@ -174,7 +174,7 @@ def test_a_node_that_dies_in_the_middle_pauses_the_job_which_leaves_nothing_and_
     assert process.returncode == 7, said
     assert "not in the cluster" in said
     assert settings(lab) == slow
-    assert not jobs.remains(lab)
+    assert not job_control.remains(lab)
     set_settings(lab, {PACE: None})
     moving.start_all(lab)
     moving.await_settled(lab)

@@ -11,10 +11,10 @@ from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node, node_of
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
 from tests.faults.es.test_snapshots import as_it_was, taken
-from tests.lab.es import moving
-from tests.lab.es.moving import CALL_S, PINNED
+from tests.support import job_control
+from tests.support.es import moving
+from tests.support.es.moving import CALL_S, PINNED
 
 __all__ = ["as_it_was"]
 
@@ -119,7 +119,9 @@ def test_no_index_is_deleted_for_shards_over_the_limit(lab: Lab, bdops: Bdops) -
 def test_what_is_restored_already_does_not_stop_a_resume(lab: Lab, bdops: Bdops, home: Path) -> None:
     taken(lab, "unpinned", "free")
     any_node(lab).delete("free", timeout_s=CALL_S)
-    jobs.killed(lab, home, "before", "step_done", "es", "snapshot", "restore", "unpinned", "--into-place", "--yes")
+    job_control.killed(
+        lab, home, "before", "step_done", "es", "snapshot", "restore", "unpinned", "--into-place", "--yes"
+    )
     moving.set_settings(lab, LOW)
     resumed = bdops("jobs", "resume", timeout_s=120)
     assert (resumed.returncode, documents(lab)) == (0, 2), resumed.stderr
@@ -131,7 +133,7 @@ def test_an_index_that_is_whole_again_is_not_replaced_unsaved(lab: Lab, bdops: B
     lab.kill(es.PROGRAM, host)
     other = node_of(lab, next(one for one in es.HOSTS if one != host))
     lab.wait("it to be red", lambda: other.get("_cluster/health/free", timeout_s=CALL_S)["status"] == "red", 120)
-    jobs.killed(
+    job_control.killed(
         lab,
         home,
         "after",

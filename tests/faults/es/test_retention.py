@@ -8,18 +8,18 @@ from collections.abc import Iterator
 
 import pytest
 
-from bdops.components.es.client import Node
+from bdops.components.es.client.http import Node
+from bdops.components.es.collect.repositories import RepositoryReader
 from bdops.components.es.lab.api import any_node
 from bdops.components.es.lab.load import repository_dir
-from bdops.components.es.repositories import RepositoryReader
-from bdops.components.es.snapshots import vault
-from bdops.components.es.snapshots.census import CLOCK_LAG
+from bdops.components.es.snapshots import repository as vault
+from bdops.components.es.snapshots.document_counts import CLOCK_LAG
 from bdops.components.es.snapshots.parse import is_mark
 from bdops.lab.lab import Lab
 from bdops.snapshots.record import RESTORE_TEST
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.faults.retention import Snapshots
+from tests.support import job_control
+from tests.support.retention import Snapshots
 
 pytestmark = [pytest.mark.lab("es"), pytest.mark.timeout(900)]
 
@@ -34,7 +34,7 @@ def snapshots(lab: Lab, bdops: Bdops) -> Iterator[Snapshots]:
     node, folder = any_node(lab), repository_dir(lab) / REPOSITORY
     node.put(PATH, {"type": "fs", "settings": {"location": str(folder)}}, timeout_s=60)
     yield Snapshots(lab, bdops, "es", REPOSITORY)
-    jobs.abort_open(lab, bdops)
+    job_control.abort_open(lab, bdops)
     node.delete(INDEX, {"ignore_unavailable": "true"}, timeout_s=60)
     node.delete(PATH, timeout_s=60)
     shutil.rmtree(folder)
@@ -119,7 +119,7 @@ def test_a_prune_finds_a_missing_data_file_and_restores_no_unchanged_index(lab: 
     snapshots.create("first", "intact", options=ONLY)
     snapshots.prune()
     assert names(node) == {"intact"}
-    assert not [event for event in jobs.newest_events(lab) if event.get("act") == RESTORE_TEST]
+    assert not [event for event in job_control.newest_events(lab) if event.get("act") == RESTORE_TEST]
 
     shared = set(folder.rglob("__*"))
     write(node, range(30, 60))

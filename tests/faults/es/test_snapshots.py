@@ -17,8 +17,8 @@ from bdops.components.es.lab.load import INDICES, REPOSITORY, repository_dir
 from bdops.jobs.store import Job
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.sampling import some
+from tests.support import job_control
+from tests.support.sampling import some
 
 pytestmark = [pytest.mark.lab("es"), pytest.mark.timeout(900)]
 
@@ -30,7 +30,7 @@ def as_it_was(lab: Lab, bdops: Bdops) -> Iterator[None]:
     """Every test leaves the snapshots and the documents that were there, and nothing else."""
     before, documents = names(lab), counts(lab)
     yield
-    for folder in jobs.job_folders(lab):
+    for folder in job_control.job_folders(lab):
         if not Job(folder).is_over():
             bdops("jobs", "abort", folder.name, timeout_s=120)
     for name in names(lab) - before:
@@ -145,7 +145,7 @@ def test_restored_beside_it_is_there_under_another_name(lab: Lab, bdops: Bdops) 
         node.delete("restored-orders", timeout_s=30)
 
 
-@pytest.mark.timeout(3600 if jobs.EVERY else 900)
+@pytest.mark.timeout(3600 if job_control.EVERY else 900)
 @pytest.mark.parametrize("verb", some("restore", thorough=("drill", "create", "prune")))
 def test_killed_at_any_event_a_resume_comes_to_the_same_end(verb: str, lab: Lab, home: Path, bdops: Bdops) -> None:
     def argv(number: int) -> list[str]:
@@ -168,17 +168,17 @@ def test_killed_at_any_event_a_resume_comes_to_the_same_end(verb: str, lab: Lab,
     prepare()
     undisturbed = bdops(*argv(0), timeout_s=120)
     assert undisturbed.returncode == 0, undisturbed.stderr
-    events = len(jobs.newest_events(lab))
-    for n, (when, number) in enumerate(jobs.moments(events, 1), 1):
+    events = len(job_control.newest_events(lab))
+    for n, (when, number) in enumerate(job_control.moments(events, 1), 1):
         moment = f"{verb} killed {when} event {number} of {events}"
         prepare()
-        status = jobs.killed(lab, home, when, number, *argv(n))
+        status = job_control.killed(lab, home, when, number, *argv(n))
         assert status in (-9, 0), f"{moment}: exit status {status}"
         resumed = bdops("jobs", "resume", timeout_s=240)
         assert resumed.returncode == 0 or "no job is paused" in resumed.stderr, f"{moment}: {resumed.stderr}"
-        assert jobs.newest_state(lab).status == "done", moment
+        assert job_control.newest_state(lab).status == "done", moment
         assert not leftovers(lab), moment
-        assert not jobs.remains(lab), moment
+        assert not job_control.remains(lab), moment
         if verb == "create":
             found = any_node(lab).get(f"{PATH}/k{n}", timeout_s=30)["snapshots"]
             assert [s["state"] for s in found] == ["SUCCESS"], moment
@@ -277,8 +277,8 @@ def test_one_that_was_closed_is_restored_by_a_resume_and_opened_by_an_abort(lab:
 
     def killed_when_closed() -> None:
         """Between the two there is no event of the journal: it is killed before the one, and closed here."""
-        assert jobs.killed(lab, home, "after", "borrowed", *argv) == -9
-        assert jobs.newest_events(lab)[-1]["event"] == "borrowed"
+        assert job_control.killed(lab, home, "after", "borrowed", *argv) == -9
+        assert job_control.newest_events(lab)[-1]["event"] == "borrowed"
         node.post("orders/_close", timeout_s=60)
 
     killed_when_closed()
@@ -299,7 +299,7 @@ def test_an_index_that_somebody_has_made_meanwhile_is_not_replaced(lab: Lab, hom
     node = any_node(lab)
     node.delete("customers", timeout_s=30)
     argv = ("es", "snapshot", "restore", "base", "--into-place", "--yes")
-    with jobs.running(lab, home, *argv) as (process, await_event):
+    with job_control.running(lab, home, *argv) as (process, await_event):
         await_event("act_announced", act="snapshot-create")
         process.kill()
     node.put("customers/_doc/new", {"number": 1}, {"refresh": "true"}, timeout_s=30)
@@ -314,7 +314,7 @@ def test_an_index_that_somebody_has_made_meanwhile_is_not_replaced(lab: Lab, hom
 
 @pytest.mark.thorough
 def test_an_aborted_drill_leaves_nothing(lab: Lab, home: Path, bdops: Bdops) -> None:
-    with jobs.running(lab, home, "es", "snapshot", "drill", "load", "--yes") as (process, await_event):
+    with job_control.running(lab, home, "es", "snapshot", "drill", "load", "--yes") as (process, await_event):
         await_event("verified", act="drill-restore")
         process.kill()
     assert leftovers(lab)
@@ -348,7 +348,7 @@ def test_a_damaged_file_is_found_by_the_drill_and_proves_nothing(lab: Lab, bdops
         drilled = bdops("es", "snapshot", "drill", "damaged", "--yes", timeout_s=240)
         assert drilled.returncode == 1, (drilled.returncode, drilled.stderr)
         assert "damaged" in drilled.stderr
-        assert jobs.newest_state(lab).status == "aborted"
+        assert job_control.newest_state(lab).status == "aborted"
     assert not [n for n in names(lab) if n.startswith("bdops-mark-proved-")]
     assert not leftovers(lab)
 
@@ -369,12 +369,12 @@ def damaged(lab: Lab) -> Iterator[None]:
 def test_a_full_disk_is_named_and_the_good_one_stays(lab: Lab, bdops: Bdops) -> None:
     folder, node = repository_dir(lab) / "small", any_node(lab)
     argv = ("es", "snapshot", "create", "--repository", "small", "--index", "orders", "--yes", "--name")
-    with jobs.small_volume(folder, 4096):
+    with job_control.small_volume(folder, 4096):
         node.put("_snapshot/small", {"type": "fs", "settings": {"location": str(folder)}}, timeout_s=30)
         try:
             body = {"indices": "customers", "include_global_state": False}
             node.put("_snapshot/small/good", body, {"wait_for_completion": "true"}, timeout_s=60)
-            filler = jobs.fill(folder)
+            filler = job_control.fill(folder)
             full = bdops(*argv, "bad", timeout_s=120)
             assert full.returncode == 7, (full.stdout, full.stderr)
             assert "No space left" in full.stderr
@@ -399,7 +399,7 @@ def test_a_node_that_is_killed_meanwhile_makes_it_fail_by_name(lab: Lab, home: P
     node.post("slow/_bulk", lines, {"refresh": "true"}, timeout_s=60)
     node.put(PATH, slow, timeout_s=30)
     try:
-        with jobs.running(lab, home, "es", "snapshot", "create", "--name", "k", "--index", "slow", "--yes") as (
+        with job_control.running(lab, home, "es", "snapshot", "create", "--name", "k", "--index", "slow", "--yes") as (
             process,
             await_event,
         ):
@@ -426,7 +426,7 @@ def test_one_that_was_deleted_behind_our_back_is_named(lab: Lab, bdops: Bdops) -
     assert "doomed" in gone.stderr
 
 
-@pytest.mark.thorough  # tests/unit/es judges partial ones
+@pytest.mark.thorough  # tests/unit/components/es judges partial ones
 def test_a_partial_one_fails_and_does_not_count_however_often_the_job_is_resumed(lab: Lab, bdops: Bdops) -> None:
     node = any_node(lab)
     settings = {"index.routing.allocation.require._name": "no-such-node", "index.number_of_replicas": 0}

@@ -13,9 +13,9 @@ from bdops.components.es.lab.api import any_node, node_of
 from bdops.components.es.lab.load import REPOSITORY, repository_dir
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
 from tests.faults.es.test_snapshots import PATH, as_it_was, counts, listed, names, put_back, taken
-from tests.plan_files import UNCHECKED, saved
+from tests.support import job_control
+from tests.support.plan_files import UNCHECKED, saved
 
 __all__ = ["as_it_was"]
 
@@ -70,7 +70,7 @@ def test_what_is_written_while_a_restore_is_paused_is_saved_too(lab: Lab, home: 
     node, documents = any_node(lab), counts(lab)
     taken(lab, "base", "customers", global_state=True)
     argv = ("es", "snapshot", "restore", "base", "--into-place", "--global-state", "--yes")
-    jobs.killed(lab, home, "after", "step_done", *argv)
+    job_control.killed(lab, home, "after", "step_done", *argv)
     (first,) = (n for n in listed(bdops) if "-before-" in n)
     node.put("customers/_doc/later", {}, timeout_s=30)
     node.put("_ingest/pipeline/later", {"processors": []}, timeout_s=30)
@@ -109,7 +109,7 @@ def test_a_new_index_is_not_taken_for_the_restored_one(
 def test_a_resumed_restore_that_cannot_save_goes_on_only_if_told(lab: Lab, home: Path, bdops: Bdops) -> None:
     node, documents = any_node(lab), counts(lab)
     taken(lab, "base", "customers")
-    jobs.killed(lab, home, "after", "step_done", "es", "snapshot", "restore", "base", "--into-place", "--yes")
+    job_control.killed(lab, home, "after", "step_done", "es", "snapshot", "restore", "base", "--into-place", "--yes")
     node.put("customers/_doc/later", {}, {"refresh": "true"}, timeout_s=30)
     usual = {"type": "fs", "settings": node.get(PATH, timeout_s=30)[REPOSITORY]["settings"]}
     node.put(PATH, {**usual, "settings": {**usual["settings"], "readonly": True}}, timeout_s=60)
@@ -127,7 +127,7 @@ def test_a_half_done_restore_can_be_closed_when_a_client_has_made_one_of_its_ind
     lab: Lab, home: Path, bdops: Bdops
 ) -> None:
     taken(lab, "base", "customers,orders")
-    jobs.killed(lab, home, "after", "borrowed", "es", "snapshot", "restore", "base", "--into-place", "--yes")
+    job_control.killed(lab, home, "after", "borrowed", "es", "snapshot", "restore", "base", "--into-place", "--yes")
     any_node(lab).delete("customers,orders", timeout_s=30)
     any_node(lab).put("orders/_doc/1", {}, timeout_s=60)
     resumed, aborted = bdops("jobs", "resume", timeout_s=120), bdops("jobs", "abort", timeout_s=120)
@@ -140,11 +140,11 @@ def test_a_half_done_restore_can_be_closed_when_a_client_has_made_one_of_its_ind
 def test_an_abort_cancels_the_snapshot_of_a_killed_resume(lab: Lab, home: Path, bdops: Bdops) -> None:
     node, where = any_node(lab), {"location": str(repository_dir(lab))}
     taken(lab, "base", "customers")
-    jobs.killed(lab, home, "after", "step_done", "es", "snapshot", "restore", "base", "--into-place", "--yes")
+    job_control.killed(lab, home, "after", "step_done", "es", "snapshot", "restore", "base", "--into-place", "--yes")
     before = names(lab)
     node.put("customers/_doc/later", {"text": secrets.token_hex(500_000)}, timeout_s=60)
     node.put(PATH, {"type": "fs", "settings": {**where, "max_snapshot_bytes_per_sec": "10kb"}}, timeout_s=30)
-    with jobs.started(lab, home, "jobs", "resume") as resume:
+    with job_control.started(lab, home, "jobs", "resume") as resume:
         lab.wait("the second snapshot", lambda: names(lab) != before, 60)
         resume.kill()
     aborted, after = bdops("jobs", "abort", timeout_s=240), names(lab)
@@ -160,7 +160,7 @@ def test_an_index_that_went_red_during_the_pause_is_not_replaced(lab: Lab, home:
     victim = next(h for h in es.HOSTS if node_of(lab, h).where != node.where)
     node.put("mine", {"settings": {"number_of_replicas": 0, "routing.allocation.require._name": victim}}, timeout_s=60)
     taken(lab, "base", "mine")
-    jobs.killed(lab, home, "after", "step_done", "es", "snapshot", "restore", "base", "--into-place", "--yes")
+    job_control.killed(lab, home, "after", "step_done", "es", "snapshot", "restore", "base", "--into-place", "--yes")
     try:
         lab.kill(es.PROGRAM, victim)
         lab.wait("it to be red", lambda: node.get("_cluster/health/mine", timeout_s=60)["status"] == "red", 120)

@@ -15,26 +15,25 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs.balancing.balancer import MAIN, argv
-from bdops.components.hdfs.balancing.uneven import LOCK, Aim, uneven
-from bdops.components.hdfs.decommission.hosts_files import configuration
-from bdops.components.hdfs.decommission.streams import KEYS
-from bdops.components.hdfs.disks.mover import mover
-from bdops.components.hdfs.disks.moves import moves
+from bdops.components.hdfs.client.connect import live_blocks, nameservice
+from bdops.components.hdfs.client.disk_balancer import mover
 from bdops.components.hdfs.lab import config, web
 from bdops.components.hdfs.lab import servers as hdfs
-from bdops.components.hdfs.source import live_blocks, nameservice
+from bdops.components.hdfs.operations.decommission.hosts_files import configuration
+from bdops.components.hdfs.operations.decommission.streams import KEYS
+from bdops.components.hdfs.operations.disks.moves import moves
+from bdops.components.hdfs.operations.rebalance.balancer import MAIN, argv
+from bdops.components.hdfs.operations.rebalance.imbalance import LOCK, Aim, uneven
 from bdops.core.model import Instance
 from bdops.lab import processes, volumes
 from bdops.lab.lab import Lab
 from bdops.lab.supervision import SSHD
-from tests import hdfs_disks as disks
-from tests import needs
 from tests.conftest import Bdops
-from tests.faults import jobs
 from tests.faults.hdfs.test_restart import assert_nothing_is_left, compiled_clients, observed
 from tests.lab.hdfs.test_copies import being_written
-from tests.labs import against, own_lab
+from tests.support import job_control, requirements
+from tests.support.hdfs import disks
+from tests.support.labs import against, own_lab
 
 # Thorough: a lab of its own, and minutes of copying at a low bandwidth.
 pytestmark = [pytest.mark.thorough, pytest.mark.timeout(3600)]
@@ -49,7 +48,7 @@ DECOMMISSION = ("hdfs", "decommission", "node4", "--yes", "--streams", "8")
 def small(home: Path, new_state_dir: Callable[[], Path]) -> Iterator[Lab]:
     """A lab of its own; or that of BDOPS_TEST_LAB, which loses all its files."""
     if not volumes.is_possible():
-        needs.missing("only root can mount")
+        requirements.missing("only root can mount")
     with ExitStack() as stack:
         if name := os.environ.get("BDOPS_TEST_LAB"):
             lab = Lab.open(name)
@@ -63,7 +62,7 @@ def small(home: Path, new_state_dir: Callable[[], Path]) -> Iterator[Lab]:
 def run(small: Lab, home: Path) -> Iterator[Bdops]:
     bdops: Bdops = partial(against, small, home=home, timeout_s=900)
     yield bdops
-    jobs.abort_open(small, bdops)
+    job_control.abort_open(small, bdops)
 
 
 @pytest.fixture(scope="module")
@@ -110,7 +109,7 @@ def assert_clean(lab: Lab, hosts: tuple[str, ...] = hdfs.DATANODES) -> None:
     for host in hdfs.NAMENODES.values():
         assert KEYS[0] not in disks.site(lab, host).read_text()
         assert configuration(server(lab, host, "namenode"))[KEYS[0]] == "2"
-    assert not jobs.newest_state(lab).open_loans
+    assert not job_control.newest_state(lab).open_loans
 
 
 def assert_whole(lab: Lab, files: Mapping[str, bytes]) -> None:
@@ -118,7 +117,7 @@ def assert_whole(lab: Lab, files: Mapping[str, bytes]) -> None:
         assert web.read_at(lab, "node1", path) == data
 
 
-def assert_nothing_lost(what: str, report: jobs.Observed) -> None:
+def assert_nothing_lost(what: str, report: job_control.Observed) -> None:
     print(f"{what}: {json.dumps(report)}")
     assert (report["violations"], report["most_missing"]) == ([], 0)
     assert min(report["writes"], report["reads"], report["records"]) > 10
@@ -167,7 +166,7 @@ def test_a_window_and_an_interrupt_pause_it_and_leave_nothing(
     assert (paused.returncode, "end of the window" in paused.stderr) == (7, True), paused.stderr
     assert_clean(small)
     disks.make_uneven(small, 20)
-    job = jobs.started(small, home, "jobs", "resume")
+    job = job_control.started(small, home, "jobs", "resume")
     eventually(lambda: is_locked(small), 180)
     small.stop("datanode", "node2")
     small.start("datanode", "node2")
@@ -204,7 +203,7 @@ def test_auto_halves_the_bandwidth_when_blocks_begin_to_lack_copies(
     disks.make_uneven(small, 8)
     web.make_directory(small, LOCK.rpartition("/")[0])
     asked = (*REBALANCE, "auto", "--accept-risk", "HDFS_BALANCE_FOREIGN")
-    with being_written(small, LOCK), jobs.running(small, home, *asked) as (job, await_event):
+    with being_written(small, LOCK), job_control.running(small, home, *asked) as (job, await_event):
         await_event("borrowed", key="balancer bandwidth")
         web.write(small, "/lacking", b"x", replication=9)
         eventually(lambda: disks.bandwidth(small, "node2") == USUAL // 2, 100)
@@ -239,9 +238,9 @@ def test_it_goes_on_elsewhere_when_the_host_of_the_balancer_dies(
     small: Lab, home: Path, eventually: Eventually
 ) -> None:
     files = disks.make_uneven(small, 8)
-    with jobs.running(small, home, *REBALANCE, "1MiB/s") as (job, await_event):
+    with job_control.running(small, home, *REBALANCE, "1MiB/s") as (job, await_event):
         await_event("borrowed", object="balancer")
-        host = jobs.events_of(small, "borrowed")[-1]["value"].split()[0]
+        host = job_control.events_of(small, "borrowed")[-1]["value"].split()[0]
         eventually(lambda: is_locked(small), 120)
         with dead(small, host):
             _, err = job.communicate(timeout=600)
@@ -252,13 +251,13 @@ def test_it_goes_on_elsewhere_when_the_host_of_the_balancer_dies(
     against(small, "doctor", "--fix", "--yes", home=home)  # the folder of the run on the host that was dead
 
 
-@pytest.mark.parametrize(("when", "number"), jobs.moments(15, 2))
+@pytest.mark.parametrize(("when", "number"), job_control.moments(15, 2))
 def test_a_rebalance_that_is_killed_leaves_nothing(small: Lab, run: Bdops, home: Path, when: str, number: int) -> None:
     """It is resumed when it was killed before an event, and aborted when after one."""
     if uneven(disks.state(small), FIVE).to_move_bytes < 5 << 20:
         disks.make_uneven(small, 6)
-    jobs.killed(small, home, when, number, *REBALANCE, "20MB/s")
-    if not jobs.newest_state(small).is_over:
+    job_control.killed(small, home, when, number, *REBALANCE, "20MB/s")
+    if not job_control.newest_state(small).is_over:
         succeeds(run, "jobs", "resume" if when == "before" else "abort")
     assert when == "after" or uneven(disks.state(small), FIVE).beyond == ()
     assert_clean(small)
@@ -286,7 +285,7 @@ def test_a_datanode_is_drained_under_load_stopped_and_brought_back(
     assert run("hdfs", "can-stop", "node4").returncode == 2
     with ExitStack() as stack:
         with observed(small, clients) as report:
-            job, await_event = stack.enter_context(jobs.running(small, home, *DECOMMISSION, "--stop"))
+            job, await_event = stack.enter_context(job_control.running(small, home, *DECOMMISSION, "--stop"))
             await_event("act_announced", 600, act="empty")
         # The clients' log may have been open there till now.
         _, err = job.communicate(timeout=300)
@@ -295,7 +294,7 @@ def test_a_datanode_is_drained_under_load_stopped_and_brought_back(
     assert small.pid("datanode", "node4") is None
     assert entries(small) == {f"{small.host('node4').address}:9866\n"}
     assert_whole(small, files)
-    succeeds(run, "jobs", "undo", jobs.job_folders(small)[0].name, "--yes")
+    succeeds(run, "jobs", "undo", job_control.job_folders(small)[0].name, "--yes")
     assert (entries(small), disks.live(small)["node4"].admin_state) == ({""}, "normal")
     assert_clean(small)
 
@@ -311,14 +310,14 @@ def test_files_get_fewer_copies_for_a_decommission_and_theirs_back(small: Lab, r
         web.write(small, path, b"x", replication=copies)
     asked = ("hdfs", "decommission", "node4", "--stop", "--yes")
     assert "--set-replication 3" in run(*asked).stderr
-    with jobs.running(small, home, *asked, "--set-replication", "3") as (_, await_event):
+    with job_control.running(small, home, *asked, "--set-replication", "3") as (_, await_event):
         await_event("borrowed", key="hosts entries")
     assert wanted() == {**before, "/everywhere": 3}
     succeeds(run, "jobs", "abort")
     assert (wanted(), entries(small)) == (before, {""})
     succeeds(run, *asked, "--set-replication", "3")
     assert (wanted(), small.pid("datanode", "node4")) == ({**before, "/everywhere": 3}, None)
-    succeeds(run, "jobs", "undo", jobs.job_folders(small)[0].name, "--yes")
+    succeeds(run, "jobs", "undo", job_control.job_folders(small)[0].name, "--yes")
     assert (wanted(), entries(small)) == (before, {""})
     disks.empty(small)
 
@@ -336,18 +335,18 @@ def test_a_datanode_that_is_dead_for_good_is_taken_out(small: Lab, run: Bdops, e
     assert entries(small) == {""}
 
 
-@pytest.mark.parametrize(("when", "number"), jobs.moments(18, 2))
+@pytest.mark.parametrize(("when", "number"), job_control.moments(18, 2))
 def test_a_decommission_that_is_killed_leaves_nothing(
     small: Lab, run: Bdops, home: Path, when: str, number: int
 ) -> None:
     """It is resumed when it was killed before an event, and aborted when after one."""
-    jobs.killed(small, home, when, number, *DECOMMISSION)
-    if not jobs.newest_state(small).is_over:
+    job_control.killed(small, home, when, number, *DECOMMISSION)
+    if not job_control.newest_state(small).is_over:
         succeeds(run, "jobs", "resume" if when == "before" else "abort")
     assert_clean(small)
-    if jobs.events_of(small, "step_done"):
+    if job_control.events_of(small, "step_done"):
         assert entries(small) == {f"{small.host('node4').address}:9866\n"}
-        succeeds(run, "jobs", "undo", jobs.job_folders(small)[0].name, "--yes")
+        succeeds(run, "jobs", "undo", job_control.job_folders(small)[0].name, "--yes")
     else:
         assert when == "after"
     assert (entries(small), disks.live(small)["node4"].admin_state) == ({""}, "normal")
@@ -370,20 +369,20 @@ def test_a_volume_is_added_filled_under_load_and_removed(
     assert "HDFS_VOLUME_MOUNT" in run("hdfs", "disks", "node2", "--add", str(home), "--yes").stderr
     assert "its last volume" in run("hdfs", "disks", "node2", "--remove", old, "--yes").stderr
     succeeds(run, "hdfs", "disks", "node2", "--add", new, "--yes")
-    added = jobs.job_folders(small)[0].name
+    added = job_control.job_folders(small)[0].name
     assert len(disks.live(small)["node2"].volumes) == 2
     refused = run("hdfs", "disks", "node2", "--remove", old, "--yes")
     assert (refused.returncode, "HDFS_VOLUME_LAST_COPY: /single" in refused.stderr) == (5, True), refused.stderr
     assert "remove-volume" in succeeds(run, "hdfs", "disks", "node2", "--remove", new, "--dry-run")
 
     even = ("hdfs", "disks", "--threshold", "3", "--bandwidth", "1MiB/s", "--yes")
-    with jobs.running(small, home, *even) as (job, _):
+    with job_control.running(small, home, *even) as (job, _):
         eventually(lambda: work().running, 60)
         job.send_signal(signal.SIGINT)
         assert job.wait(120) == 7
     assert not work().running
     with observed(small, clients) as report:
-        with jobs.started(small, home, "jobs", "resume") as job:
+        with job_control.started(small, home, "jobs", "resume") as job:
             eventually(lambda: work().running, 60)
             job.kill()
         succeeds(run, "jobs", "resume")

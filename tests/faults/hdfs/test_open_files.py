@@ -15,8 +15,8 @@ from bdops.components.hdfs.lab.faults import active as on_active
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.faults.hdfs.test_snapshots import FILES, IN_ROOT, ROOT, a_directory, ok, snapshot
-from tests.hdfs_trees import read
-from tests.plan_files import UNCHECKED, saved
+from tests.support.hdfs.trees import read
+from tests.support.plan_files import UNCHECKED, saved
 
 __all__ = ["a_directory"]
 

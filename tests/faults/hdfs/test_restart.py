@@ -14,19 +14,19 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs.actor import HdfsActor
+from bdops.components.hdfs.client.connect import await_heartbeat, nameservice
+from bdops.components.hdfs.client.namenode import DataNodeReport, NameNode
 from bdops.components.hdfs.lab import config
 from bdops.components.hdfs.lab import servers as hdfs
-from bdops.components.hdfs.namenode import DataNodeReport, NameNode
-from bdops.components.hdfs.source import await_heartbeat, nameservice
-from bdops.hosts.ssh import SshPool
+from bdops.components.hdfs.operations.driver import HdfsActor
 from bdops.lab import java
 from bdops.lab.lab import Lab
 from bdops.lab.supervision import clean_environment
+from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.faults.hdfs.observer import listens
-from tests.unit.hdfs.test_acts import SHUTDOWN, Told
+from tests.support import job_control
+from tests.support.hdfs.observer import listens
+from tests.unit.components.hdfs.test_acts import SHUTDOWN, Told
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(600)]
 SOURCE = Path(__file__).parent / "java" / "HdfsObserver.java"
@@ -58,7 +58,7 @@ def compiled_clients(lab: Lab, folder: Path) -> list[str]:
 
 
 @contextmanager
-def observed(lab: Lab, clients: list[str]) -> Iterator[jobs.Observed]:
+def observed(lab: Lab, clients: list[str]) -> Iterator[job_control.Observed]:
     """Clients work while this lasts; afterwards the report is there."""
 
     def addresses(hosts: Any, port: int) -> dict[str, str]:
@@ -71,7 +71,7 @@ def observed(lab: Lab, clients: list[str]) -> Iterator[jobs.Observed]:
         "journalnodes": addresses(hdfs.JOURNALS, 8485),
         "datanodes": addresses(hdfs.DATANODES, 9867),
     }
-    with jobs.observing("hdfs", json.dumps(spec), timeout_s=300) as report:
+    with job_control.observing("hdfs", json.dumps(spec), timeout_s=300) as report:
         yield report
 
 
@@ -90,11 +90,11 @@ def standby_of(lab: Lab) -> str:
 
 def assert_nothing_is_left(lab: Lab) -> None:
     """No setting, no act, no lease; one that could not be given up in time on a host runs out within a minute."""
-    assert not jobs.newest_state(lab).open_loans
-    lab.wait("leases to be gone", lambda: not jobs.remains(lab), 70)
+    assert not job_control.newest_state(lab).open_loans
+    lab.wait("leases to be gone", lambda: not job_control.remains(lab), 70)
 
 
-def assert_unnoticed(report: jobs.Observed) -> None:
+def assert_unnoticed(report: job_control.Observed) -> None:
     """What every restart must keep, as the clients and the sampler saw it."""
     assert report["violations"] == []
     assert report["most_active"] == 1
@@ -113,7 +113,7 @@ def test_a_restart_under_load_loses_nothing_and_fails_nobody(
     lab: Lab, bdops: Bdops, clients: list[str], whole: bool
 ) -> None:
     """Of the host of the active NameNode, which has servers of every role; or of all eleven."""
-    before, active = jobs.spawns(lab, "hdfs"), active_of(lab)
+    before, active = job_control.spawns(lab, "hdfs"), active_of(lab)
     chosen = hdfs.DATANODES if whole else (active,)
     began = time.monotonic()
     with observed(lab, clients) as report:
@@ -121,7 +121,7 @@ def test_a_restart_under_load_loses_nothing_and_fails_nobody(
         took_s = time.monotonic() - began
     print(f"hdfs restart: {took_s:.1f} s; {json.dumps(report)}")
     assert done.returncode == 0, done.stderr
-    restarted = jobs.restarts(lab, "hdfs", before)
+    restarted = job_control.restarts(lab, "hdfs", before)
     assert restarted == {name: int(name.partition("/")[0] in chosen) for name in restarted}
     assert sum(restarted.values()) == (11 if whole else 4)
     assert_nothing_is_left(lab)
@@ -170,35 +170,38 @@ def test_a_restart_that_is_killed_half_way_is_resumed_under_load(
     lab: Lab, home: Path, bdops: Bdops, clients: list[str]
 ) -> None:
     """Killed right after a DataNode was told to end, and before its service manager was asked to start it."""
-    before = jobs.spawns(lab, "hdfs")
+    before = job_control.spawns(lab, "hdfs")
     with observed(lab, clients) as report:
-        with jobs.running(lab, home, "hdfs", "restart", "@datanode", "--yes") as (_, await_event):
+        with job_control.running(lab, home, "hdfs", "restart", "@datanode", "--yes") as (_, await_event):
             await_event("act_ended", step="0002", act="shutdown-upgrade")
         done = bdops("jobs", "resume", timeout_s=300)
     print(f"hdfs restart, killed and resumed: {json.dumps(report)}")
     assert done.returncode == 0, done.stderr
-    assert {n for name, n in jobs.restarts(lab, "hdfs", before).items() if name.endswith("datanode")} == {1}
+    assert {n for name, n in job_control.restarts(lab, "hdfs", before).items() if name.endswith("datanode")} == {1}
     assert_nothing_is_left(lab)
     assert_unnoticed(report)
 
 
 @pytest.mark.thorough  # tests/unit/jobs has it on a made-up system
 def test_another_datanode_that_dies_meanwhile_pauses_the_job_and_is_named(lab: Lab, home: Path, bdops: Bdops) -> None:
-    before = jobs.spawns(lab, "hdfs")
-    with jobs.running(lab, home, "hdfs", "restart", "node1/datanode,node4/datanode", "--yes") as (process, await_event):
+    before = job_control.spawns(lab, "hdfs")
+    with job_control.running(lab, home, "hdfs", "restart", "node1/datanode,node4/datanode", "--yes") as (
+        process,
+        await_event,
+    ):
         await_event("verified", step="0001", act="shutdown-upgrade")
         lab.kill("datanode", "node3")
         _, err = process.communicate(timeout=120)
     assert process.returncode == 7, err
     assert f"{lab.name}/hdfs/node3/datanode" in err
     assert "bdops jobs resume" in err
-    started = {name: n for name, n in jobs.restarts(lab, "hdfs", before).items() if n}
+    started = {name: n for name, n in job_control.restarts(lab, "hdfs", before).items() if n}
     assert started in ({}, {"node1/datanode": 1})
     lab.start("datanode", "node3")
     lab.wait("node3 to serve", lambda: listens(f"{lab.host('node3').address}:9867"), 90)
     done = bdops("jobs", "resume", timeout_s=300)
     assert done.returncode == 0, done.stderr
-    after = {name: n for name, n in jobs.restarts(lab, "hdfs", before).items() if n}
+    after = {name: n for name, n in job_control.restarts(lab, "hdfs", before).items() if n}
     assert after == {"node1/datanode": 1, "node3/datanode": 1, "node4/datanode": 1}
     assert_nothing_is_left(lab)
     await_whole(lab)
@@ -207,7 +210,7 @@ def test_another_datanode_that_dies_meanwhile_pauses_the_job_and_is_named(lab: L
 @contextmanager
 def paused(lab: Lab, instance: str) -> Iterator[None]:
     """The process of an instance (`host/process`) is stopped by a signal while this lasts."""
-    pid = jobs.pids(lab, "hdfs")[f"{lab.name}/hdfs/{instance}"]
+    pid = job_control.pids(lab, "hdfs")[f"{lab.name}/hdfs/{instance}"]
     assert pid is not None
     os.kill(pid, signal.SIGSTOP)
     try:
@@ -225,7 +228,7 @@ def paused(lab: Lab, instance: str) -> Iterator[None]:
     ],
 )
 def test_beside_a_paused_server_nothing_is_taken_down(lab: Lab, bdops: Bdops, role: str, asked: str) -> None:
-    before = jobs.spawns(lab, "hdfs")
+    before = job_control.spawns(lab, "hdfs")
     victim = f"{standby_of(lab) if role == 'zkfc' else 'node3'}/{role}"
     with paused(lab, victim):
         answer = bdops("--timeout", "5", "hdfs", "can-stop", asked, "-o", "json")
@@ -234,13 +237,13 @@ def test_beside_a_paused_server_nothing_is_taken_down(lab: Lab, bdops: Bdops, ro
     assert refused.returncode == 5, (refused.stdout, refused.stderr)
     assert "HDFS_SILENT" in json.dumps(refused.json["errors"])
     assert victim in json.dumps(refused.json["errors"])
-    assert set(jobs.restarts(lab, "hdfs", before).values()) == {0}
+    assert set(job_control.restarts(lab, "hdfs", before).values()) == {0}
     await_whole(lab)
 
 
 @pytest.mark.thorough
 def test_beside_a_paused_standby_the_active_namenode_stays_whatever_is_accepted(lab: Lab, bdops: Bdops) -> None:
-    before, standby, active = jobs.spawns(lab, "hdfs"), standby_of(lab), active_of(lab)
+    before, standby, active = job_control.spawns(lab, "hdfs"), standby_of(lab), active_of(lab)
     with paused(lab, f"{standby}/namenode"):
         answer = bdops("--timeout", "4", "hdfs", "can-stop", "node4/datanode", "-o", "json")
         refused = bdops("hdfs", "restart", "node4/datanode", "--yes", "-o", "json")
@@ -251,7 +254,7 @@ def test_beside_a_paused_standby_the_active_namenode_stays_whatever_is_accepted(
         assert done.returncode == 5, (done.stdout, done.stderr)
         assert rule in json.dumps(done.json["errors"])
         assert standby in json.dumps(done.json["errors"])
-    assert set(jobs.restarts(lab, "hdfs", before).values()) == {0}
+    assert set(job_control.restarts(lab, "hdfs", before).values()) == {0}
     await_whole(lab)
 
 

@@ -8,7 +8,7 @@ from uuid import UUID
 
 import pytest
 
-from bdops.components.flink.savepoints.presence import require_present
+from bdops.components.flink.snapshots.presence import require_present
 from bdops.components.hdfs.lab import web as hdfs_web
 from bdops.components.hdfs.lab.faults import active as on_active
 from bdops.components.hdfs.snapshots import calls
@@ -16,9 +16,9 @@ from bdops.core.model import Deployment
 from bdops.errors import OperationFailed
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.faults.retention import Snapshots
-from tests.hdfs_trees import read, remove
+from tests.support import job_control
+from tests.support.hdfs.trees import read, remove
+from tests.support.retention import Snapshots
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(900)]
 
@@ -33,7 +33,7 @@ def snapshots(lab: Lab, bdops: Bdops) -> Iterator[Snapshots]:
         hdfs_web.write(lab, path, path.encode())
     on_active(lab, lambda n: calls.allow_snapshots(n, ROOT))
     yield Snapshots(lab, bdops, "hdfs", ROOT)
-    jobs.abort_open(lab, bdops)
+    job_control.abort_open(lab, bdops)
     remove(lab, ROOT, "/.bdops")
 
 

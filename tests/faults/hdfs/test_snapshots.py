@@ -13,24 +13,24 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.components.hdfs.actor import HdfsActor
+from bdops.components.hdfs.client.namenode import CLIENT, NameNode
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab import web as hdfs_web
 from bdops.components.hdfs.lab.faults import active as on_active
-from bdops.components.hdfs.namenode import CLIENT, NameNode
+from bdops.components.hdfs.operations.driver import HdfsActor
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import HOLD, Catalogue
-from bdops.components.hdfs.snapshots.image_drill import image_facts
+from bdops.components.hdfs.snapshots.image_restore_test import image_facts
 from bdops.core.plan import Step
 from bdops.errors import Unreachable
-from bdops.hosts.ssh import SshPool
 from bdops.lab.lab import Lab
+from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.hdfs_trees import by_hand, read, remove, take_snapshot
-from tests.plan_files import UNCHECKED, saved
-from tests.sampling import some
+from tests.support import job_control
+from tests.support.hdfs.trees import by_hand, read, remove, take_snapshot
+from tests.support.plan_files import UNCHECKED, saved
+from tests.support.sampling import some
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(900)]
 
@@ -49,7 +49,7 @@ def a_directory(lab: Lab, bdops: Bdops) -> Iterator[None]:
         hdfs_web.write(lab, path, data)
     on_active(lab, lambda n: calls.allow_snapshots(n, ROOT))
     yield
-    if jobs.job_folders(lab) and jobs.newest_state(lab).status not in ("done", "aborted"):
+    if job_control.job_folders(lab) and job_control.newest_state(lab).status not in ("done", "aborted"):
         bdops("jobs", "abort", timeout_s=120)
     assert not drills(lab)
     remove(lab, ROOT, "/copy", NOTES)
@@ -134,7 +134,7 @@ def test_made_under_writes_proved_held_and_pruned(lab: Lab, bdops: Bdops) -> Non
     assert names(lab) == noted(lab) == {"four", "one"}
 
 
-@pytest.mark.thorough  # tests/unit/hdfs has the pages
+@pytest.mark.thorough  # tests/unit/components/hdfs has the pages
 def test_what_changed_is_told_page_by_page(lab: Lab, bdops: Bdops) -> None:
     make(lab, *(f"{ROOT}/many/{n:04}" for n in range(1100)), f"{ROOT}/later")  # more than a page
     ok(bdops, "create", "--name", "one")
@@ -171,7 +171,7 @@ def make(lab: Lab, *paths: str) -> None:
     on_active(lab, each)
 
 
-@pytest.mark.timeout(3600 if jobs.EVERY else 900)
+@pytest.mark.timeout(3600 if job_control.EVERY else 900)
 @pytest.mark.parametrize("verb", some("restore", thorough=("prune", "drill", "create", "image")))
 def test_killed_at_any_event_a_resume_comes_to_the_same_end(
     verb: str, lab: Lab, home: Path, bdops: Bdops, tmp_path: Path
@@ -197,20 +197,20 @@ def test_killed_at_any_event_a_resume_comes_to_the_same_end(
             if name not in names(lab):
                 snapshot(lab, name)
 
-    if jobs.EVERY:
+    if job_control.EVERY:
         prepare()
         undisturbed = bdops(*argv(0), timeout_s=120)
         assert undisturbed.returncode == 0, undisturbed.stderr
-    events = len(jobs.newest_events(lab)) if jobs.EVERY else EVENTS[verb]
-    for n, (when, number) in enumerate(jobs.moments(events, 1), 1):
+    events = len(job_control.newest_events(lab)) if job_control.EVERY else EVENTS[verb]
+    for n, (when, number) in enumerate(job_control.moments(events, 1), 1):
         prepare()
         moment = f"{verb} killed {when} event {number} of {events}"
-        status = jobs.killed(lab, home, when, number, *argv(n))
+        status = job_control.killed(lab, home, when, number, *argv(n))
         assert status in (-9, 0), f"{moment}: exit status {status}"
         resumed = bdops("jobs", "resume", timeout_s=240)
         assert resumed.returncode == 0 or "no job is paused" in resumed.stderr, f"{moment}: {resumed.stderr}"
-        assert jobs.newest_state(lab).status == "done", moment
-        assert not jobs.remains(lab), moment
+        assert job_control.newest_state(lab).status == "done", moment
+        assert not job_control.remains(lab), moment
         assert not drills(lab), moment
         if verb == "create":
             assert listed(bdops)[f"k{n}"]["size_bytes"] == sum(map(len, FILES.values())), moment
@@ -230,7 +230,10 @@ def test_killed_at_any_event_a_resume_comes_to_the_same_end(
 @pytest.mark.thorough
 def test_an_aborted_drill_leaves_nothing_and_proves_nothing(lab: Lab, home: Path, bdops: Bdops) -> None:
     snapshot(lab, "one")
-    with jobs.running(lab, home, "hdfs", "snapshot", "drill", "one", *IN_ROOT, "--yes") as (process, await_event):
+    with job_control.running(lab, home, "hdfs", "snapshot", "drill", "one", *IN_ROOT, "--yes") as (
+        process,
+        await_event,
+    ):
         await_event("verified", act="drill-restore")
         process.kill()
     assert drills(lab)
@@ -243,7 +246,7 @@ def test_an_aborted_drill_leaves_nothing_and_proves_nothing(lab: Lab, home: Path
 @pytest.mark.thorough
 def test_a_restored_copy_that_differs_is_named_and_not_a_proof(lab: Lab, home: Path, bdops: Bdops) -> None:
     snapshot(lab, "one")
-    with jobs.running(lab, home, "hdfs", "snapshot", "drill", "one", "--files", "12", *IN_ROOT, "--yes") as (
+    with job_control.running(lab, home, "hdfs", "snapshot", "drill", "one", "--files", "12", *IN_ROOT, "--yes") as (
         process,
         await_event,
     ):
@@ -256,7 +259,7 @@ def test_a_restored_copy_that_differs_is_named_and_not_a_proof(lab: Lab, home: P
     on_active(lab, lambda n: calls.set_attribute(n, damaged, "bdops.copy", copy))
     resumed = bdops("jobs", "resume", "-o", "json", timeout_s=120)
     assert (resumed.returncode, "DRILL_DIFFERS" in resumed.stdout, "day-" in resumed.stdout) == (1, True, True)
-    assert (jobs.newest_state(lab).status, drills(lab)) == ("aborted", [])
+    assert (job_control.newest_state(lab).status, drills(lab)) == ("aborted", [])
     one = listed(bdops)["one"]
     assert (one["proved_at"], one["counts"]) == (None, False)
 
@@ -283,7 +286,7 @@ def test_a_hold_that_comes_between_plan_and_act_is_heeded(lab: Lab, home: Path, 
     for name in ("one", "two"):
         ok(bdops, "create", "--name", name)
     argv = ("hdfs", "snapshot", "prune", "--keep", "1h", "--min-good", "1", *IN_ROOT, "--yes")
-    assert jobs.killed(lab, home, "after", 2, *argv) == -9
+    assert job_control.killed(lab, home, "after", 2, *argv) == -9
 
     def hold(namenode: NameNode) -> None:
         root = next(r for r in calls.snapshot_roots(namenode) if r.path == ROOT)
@@ -304,7 +307,10 @@ def test_the_active_namenode_dies_during_a_drill(lab: Lab, home: Path, bdops: Bd
     active = hdfs.NAMENODES[service.active()]
     service.close()
     try:
-        with jobs.running(lab, home, "hdfs", "snapshot", "drill", "one", *IN_ROOT, "--yes") as (process, await_event):
+        with job_control.running(lab, home, "hdfs", "snapshot", "drill", "one", *IN_ROOT, "--yes") as (
+            process,
+            await_event,
+        ):
             await_event("act_announced", act="drill-restore")
             lab.kill("namenode", active)
             process.communicate(timeout=240)
@@ -313,7 +319,7 @@ def test_the_active_namenode_dies_during_a_drill(lab: Lab, home: Path, bdops: Bd
     lab.wait("HDFS to serve", lambda: not hdfs.unhealthy(lab), 240)
     resumed = bdops("jobs", "resume", timeout_s=240)
     assert resumed.returncode == 0 or "no job is paused" in resumed.stderr, resumed.stderr
-    assert jobs.newest_state(lab).status == "done"
+    assert job_control.newest_state(lab).status == "done"
     assert listed(bdops)["one"]["proved_at"] is not None
 
 
@@ -359,14 +365,14 @@ def test_an_image_is_proved_by_a_namenode_that_loads_it(lab: Lab, home: Path, bd
         facts = image_facts(source)
     there = on_active(lab, lambda n: calls.summary_of(n, "/"))
     assert facts.inodes == there.files + there.directories
-    with jobs.running(lab, home, "hdfs", "snapshot", "drill", "one", *at, "--yes") as (process, await_event):
+    with job_control.running(lab, home, "hdfs", "snapshot", "drill", "one", *at, "--yes") as (process, await_event):
         await_event("act_announced", act="drill-restore")
         process.kill()
     resumed = bdops("jobs", "resume", timeout_s=240)
     assert resumed.returncode == 0, resumed.stderr
-    assert f"{there.files:,} files" in " ".join(e["text"] for e in jobs.events_of(lab, "said"))
+    assert f"{there.files:,} files" in " ".join(e["text"] for e in job_control.events_of(lab, "said"))
     assert listed(bdops, *at)["one"]["proved_at"] is not None
-    assert not jobs.drills(lab)
+    assert not job_control.drills(lab)
 
 
 def in_restoring(lab: Lab) -> list[str]:
@@ -406,14 +412,14 @@ def test_a_path_is_restored_beside_and_what_is_missing_into_place(lab: Lab, bdop
     nothing = bdops("hdfs", "snapshot", "restore", "one", "--in-place", *IN_ROOT, "--yes", "-o", "json")
     assert "nothing of it is missing" in nothing.stdout
     assert not in_restoring(lab)
-    assert not jobs.remains(lab)
+    assert not job_control.remains(lab)
 
 
 @pytest.mark.thorough
 def test_a_restore_that_was_closed_leaves_nothing(lab: Lab, home: Path, bdops: Bdops) -> None:
     snapshot(lab, "one")
     argv = ("hdfs", "snapshot", "restore", "one", "--to", "/copy/deep/all", *IN_ROOT, "--yes")
-    with jobs.running(lab, home, *argv) as (process, await_event):
+    with job_control.running(lab, home, *argv) as (process, await_event):
         await_event("act_announced", act="restore-copy")
         lab.wait("the copy to begin", lambda: bool(in_deep(lab)), 60)
         process.kill()
@@ -421,7 +427,7 @@ def test_a_restore_that_was_closed_leaves_nothing(lab: Lab, home: Path, bdops: B
     assert aborted.returncode == 0, aborted.stderr
     assert not in_deep(lab)
     assert not on_active(lab, lambda n: n.exists("/copy"))
-    assert not jobs.remains(lab)
+    assert not job_control.remains(lab)
 
 
 def in_deep(lab: Lab) -> list[str]:
@@ -477,9 +483,9 @@ def test_without_hadoop_on_the_hosts_the_commands_that_are_told_restore(lab: Lab
 def test_a_full_disk_at_the_destination_is_named_and_nothing_half_counts(
     lab: Lab, bdops: Bdops, tmp_path: Path
 ) -> None:
-    with jobs.small_volume(tmp_path / "small", 16) as small:
+    with job_control.small_volume(tmp_path / "small", 16) as small:
         ok(bdops, "image", "--name", "one", "--to", str(small), at=())
-        jobs.fill(small)
+        job_control.fill(small)
         done = bdops("hdfs", "snapshot", "image", "--name", "two", "--to", str(small), "--yes", "-o", "json")
         assert done.returncode != 0
         assert done.json["errors"][0]["code"] == "DESTINATION_FULL"

@@ -11,16 +11,15 @@ from typing import Any
 import pytest
 
 from bdops.components.kafka.checks.common import live_brokers, name_of
-from bdops.components.kafka.checks.moves import throttles
+from bdops.components.kafka.checks.reassignments import throttles
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import faults as kafka_faults
 from bdops.components.kafka.lab import servers as kafka
 from bdops.components.kafka.lab.load import assignment
 from bdops.components.kafka.state import KafkaState
 from bdops.lab.lab import Lab
-from tests import needs
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control, requirements
 
 pytestmark = [pytest.mark.lab("kafka"), pytest.mark.timeout(900)]
 
@@ -37,7 +36,7 @@ def as_it_was(lab: Lab, bdops: Bdops) -> Iterator[None]:
     kafka_client.await_in_sync(lab, 180)
     before = replicas(lab)
     yield
-    jobs.abort_open(lab, bdops)
+    job_control.abort_open(lab, bdops)
     after = replicas(lab)
     kafka_client.reassign(lab, {name: wanted for name, wanted in before.items() if after.get(name) != wanted})
     kafka_client.wait_state(lab, "replicas to be back", ["reassignments"], lambda s: not s.reassignments, 120)
@@ -63,10 +62,10 @@ def throttled(lab: Lab) -> list[tuple[str, str, str]]:
 
 
 def assert_nothing_is_left(lab: Lab, bdops: Bdops) -> None:
-    assert jobs.newest_state(lab).status == "done"
-    assert not jobs.newest_state(lab).open_loans
-    assert not jobs.remains(lab)
-    assert not jobs.settings_left(bdops)
+    assert job_control.newest_state(lab).status == "done"
+    assert not job_control.newest_state(lab).open_loans
+    assert not job_control.remains(lab)
+    assert not job_control.settings_left(bdops)
 
 
 def test_drained_added_spread_and_evened_out_under_load_nothing_is_lost(lab: Lab, bdops: Bdops) -> None:
@@ -80,7 +79,7 @@ def test_drained_added_spread_and_evened_out_under_load_nothing_is_lost(lab: Lab
         assert done.returncode == 0, done.stderr
 
     try:
-        with jobs.observing("kafka", TOPIC, "2", ",".join(kafka_client.bootstrap(lab)), timeout_s=240) as report:
+        with job_control.observing("kafka", TOPIC, "2", ",".join(kafka_client.bootstrap(lab)), timeout_s=240) as report:
             run("drain", "node4")
             assert not held_by(lab, 4)
             run("add", "node4", "--balance", "count")
@@ -107,7 +106,7 @@ def test_drained_added_spread_and_evened_out_under_load_nothing_is_lost(lab: Lab
 
 def test_new_replicas_go_to_the_disk_with_room_not_to_the_emptiest_directory(lab: Lab, bdops: Bdops) -> None:
     if not lab.has_small_volume("kafka", kafka.SMALL_VOLUME_HOST):
-        needs.root("mounting a small volume")
+        requirements.root("mounting a small volume")
     kafka_client.create_topic(lab, TOPIC, [[1, 2]] * 8)
     try:
         done = bdops("kafka", "set-replication", "3", "--topic", TOPIC, "--to", "node4", "--yes", timeout_s=240)
@@ -119,14 +118,14 @@ def test_new_replicas_go_to_the_disk_with_room_not_to_the_emptiest_directory(lab
         kafka_client.delete_topics(lab, [TOPIC])
 
 
-@pytest.mark.timeout(3 * 3600 if jobs.EVERY else 900)
+@pytest.mark.timeout(3 * 3600 if job_control.EVERY else 900)
 def test_a_drain_that_is_killed_at_any_event_is_resumed_and_taken_back(lab: Lab, home: Path, bdops: Bdops) -> None:
     end = killed_at_any_event(lab, home, bdops, ("drain", "node4"), replicas)
     assert not any(4 in held for held in end.values())
 
 
 @pytest.mark.thorough
-@pytest.mark.timeout(3 * 3600 if jobs.EVERY else 900)
+@pytest.mark.timeout(3 * 3600 if job_control.EVERY else 900)
 def test_log_directories_that_are_killed_at_any_event_are_resumed_and_taken_back(
     lab: Lab, home: Path, bdops: Bdops
 ) -> None:
@@ -140,12 +139,12 @@ def killed_at_any_event(
     first = placed(lab)
     undisturbed = bdops("kafka", *argv, "--yes", timeout_s=240)
     assert undisturbed.returncode == 0, undisturbed.stderr
-    end, events = placed(lab), len(jobs.newest_events(lab))
+    end, events = placed(lab), len(job_control.newest_events(lab))
     assert end != first
     take_back(lab, bdops, placed, first)
-    for when, number in jobs.moments(events, MOMENTS):
+    for when, number in job_control.moments(events, MOMENTS):
         moment = f"killed {when} event {number} of {events}"
-        status = jobs.killed(lab, home, when, number, "kafka", *argv, "--yes")
+        status = job_control.killed(lab, home, when, number, "kafka", *argv, "--yes")
         assert status in (-9, 0), f"{moment}: exit status {status}"
         resumed = bdops("jobs", "resume", timeout_s=240)
         assert resumed.returncode == 0 or "no job is paused" in resumed.stderr, f"{moment}: {resumed.stderr}"
@@ -158,7 +157,7 @@ def killed_at_any_event(
 
 def take_back(lab: Lab, bdops: Bdops, placed: Callable[[Lab], Mapping[Any, Any]], first: Mapping[Any, Any]) -> None:
     """The whole way back of the newest job: every replica, in its old order and directory, leading again."""
-    undone = bdops("jobs", "undo", jobs.job_folders(lab)[0].name, "--yes", timeout_s=240)
+    undone = bdops("jobs", "undo", job_control.job_folders(lab)[0].name, "--yes", timeout_s=240)
     assert undone.returncode == 0, undone.stderr
     assert placed(lab) == first
     kafka_client.wait_state(
@@ -168,21 +167,21 @@ def take_back(lab: Lab, bdops: Bdops, placed: Callable[[Lab], Mapping[Any, Any]]
 
 @pytest.mark.thorough  # one that died for good is below
 def test_a_broker_that_dies_in_the_middle_pauses_the_job_and_is_named(lab: Lab, home: Path, bdops: Bdops) -> None:
-    with jobs.running(lab, home, "kafka", "drain", "node4", "--yes", *SLOW) as (process, await_event):
+    with job_control.running(lab, home, "kafka", "drain", "node4", "--yes", *SLOW) as (process, await_event):
         await_event("act_announced", act="move")
         lab.kill(kafka.PROGRAM, "node3")
         _, err = process.communicate(timeout=120)
     assert process.returncode == 7, err
     assert "broker 3" in err
-    assert jobs.newest_state(lab).open_loans, "the throttle stays while moves go on under it"
+    assert job_control.newest_state(lab).open_loans, "the throttle stays while moves go on under it"
     lab.start(kafka.PROGRAM, "node3")
     lab.wait("Kafka to serve", lambda: kafka.serving(lab), 180)
-    job = jobs.job_folders(lab)[0].name
+    job = job_control.job_folders(lab)[0].name
     faster = bdops("jobs", "throttle", job, "none")
     assert faster.returncode == 0, faster.stderr
     done = bdops("jobs", "resume", job, timeout_s=300)
     assert done.returncode == 0, done.stderr
-    assert any("asked for" in e["text"] for e in jobs.events_of(lab, "said")), "the resumed job goes by the wish"
+    assert any("asked for" in e["text"] for e in job_control.events_of(lab, "said")), "the resumed job goes by the wish"
     assert not held_by(lab, 4)
     assert not throttled(lab)
     assert_nothing_is_left(lab, bdops)
@@ -193,7 +192,7 @@ def test_a_log_directory_that_fails_in_the_middle_pauses_the_job_and_is_named(
     lab: Lab, home: Path, bdops: Bdops
 ) -> None:
     try:
-        with jobs.running(lab, home, "kafka", "drain", "node4", "--yes", *SLOW) as (process, await_event):
+        with job_control.running(lab, home, "kafka", "drain", "node4", "--yes", *SLOW) as (process, await_event):
             await_event("act_announced", act="move")
             kafka_faults.break_replica_removed(lab, "node2")
             _, err = process.communicate(timeout=60)
@@ -207,14 +206,14 @@ def test_a_log_directory_that_fails_in_the_middle_pauses_the_job_and_is_named(
 
 @pytest.mark.thorough  # the drain above borrows a throttle as well
 def test_the_throttle_is_changed_while_it_runs_and_put_back(lab: Lab, home: Path, bdops: Bdops) -> None:
-    with jobs.running(lab, home, "kafka", "drain", "node4", "--yes", *SLOW) as (process, await_event):
+    with job_control.running(lab, home, "kafka", "drain", "node4", "--yes", *SLOW) as (process, await_event):
         await_event("act_announced", act="move")
         assert {value for _, key, value in throttled(lab) if key.endswith("rate")} == {"10000"}
-        job = jobs.job_folders(lab)[0].name
+        job = job_control.job_folders(lab)[0].name
         assert bdops("jobs", "throttle", job, "900MB/s").returncode == 0
         _, err = process.communicate(timeout=240)
     assert process.returncode == 0, err
-    assert any("asked for" in e["text"] for e in jobs.events_of(lab, "said"))
+    assert any("asked for" in e["text"] for e in job_control.events_of(lab, "said"))
     assert not throttled(lab)
     assert_nothing_is_left(lab, bdops)
 
@@ -225,11 +224,11 @@ def test_left_at_once_it_keeps_its_throttle_and_an_abort_cancels_what_is_in_flig
 ) -> None:
     import signal
 
-    with jobs.running(lab, home, "kafka", "drain", "node4", "--yes", *SLOW) as (process, await_event):
+    with job_control.running(lab, home, "kafka", "drain", "node4", "--yes", *SLOW) as (process, await_event):
         await_event("act_announced", act="move")
         kafka_client.wait_state(lab, "moves", ["reassignments"], lambda s: bool(s.reassignments), 20)
         process.send_signal(signal.SIGINT)
-        assert jobs.signal_again(process, signal.SIGINT)
+        assert job_control.signal_again(process, signal.SIGINT)
         _, err = process.communicate(timeout=60)
     assert process.returncode == 130, err
     assert throttled(lab)
@@ -238,11 +237,11 @@ def test_left_at_once_it_keeps_its_throttle_and_an_abort_cancels_what_is_in_flig
     state = kafka_client.state_of(lab, "reassignments")
     assert state.reassignments == ()
     assert not throttled(lab)
-    assert jobs.newest_state(lab).status == "aborted"
-    assert not jobs.newest_state(lab).open_loans
+    assert job_control.newest_state(lab).status == "aborted"
+    assert not job_control.newest_state(lab).open_loans
 
 
-@pytest.mark.thorough  # tests/unit/kafka has the rules
+@pytest.mark.thorough  # tests/unit/components/kafka has the rules
 def test_what_others_have_set_stays_and_what_others_move_is_refused(lab: Lab, bdops: Bdops) -> None:
     rate, list_key = "leader.replication.throttled.rate", "leader.replication.throttled.replicas"
     kafka_client.set_configs(lab, "broker", "2", {rate: "77777777"})
@@ -257,9 +256,9 @@ def test_what_others_have_set_stays_and_what_others_move_is_refused(lab: Lab, bd
         )
         done = bdops("kafka", "drain", "node4", "--yes", timeout_s=240)
         assert done.returncode == 0, done.stderr
-        assert "left as they are" in done.stderr or jobs.events_of(lab, "said")
+        assert "left as they are" in done.stderr or job_control.events_of(lab, "said")
         assert sorted(throttled(lab)) == sorted(theirs)
-        back = bdops("jobs", "undo", jobs.job_folders(lab)[0].name, "--yes", timeout_s=240)
+        back = bdops("jobs", "undo", job_control.job_folders(lab)[0].name, "--yes", timeout_s=240)
         assert back.returncode == 0, back.stderr
         assert sorted(throttled(lab)) == sorted(theirs)
     finally:
@@ -273,7 +272,7 @@ def test_a_broker_that_died_for_good_is_drained_and_taken_out_and_is_needed_for_
     lab.kill(kafka.PROGRAM, "node4")
     try:
         kafka_client.wait_state(lab, "node4 to be fenced", ["brokers"], is_fenced, 60)
-        with jobs.running(lab, home, "kafka", "drain", "node4", "--yes", *SLOW) as (process, await_event):
+        with job_control.running(lab, home, "kafka", "drain", "node4", "--yes", *SLOW) as (process, await_event):
             await_event("act_announced", act="move")
             assert "broker 4 (node4)" not in {entity for entity, _, _ in throttled(lab)}
             process.kill()
@@ -301,7 +300,7 @@ def test_a_broker_is_taken_out_for_good(lab: Lab, bdops: Bdops) -> None:
     done = bdops("kafka", "decommission", "node4", "--yes", "--reason", "its lease is over", timeout_s=240)
     assert done.returncode == 0, done.stderr
     assert {b.id for b in kafka_client.state_of(lab, "brokers").brokers or ()} == {1, 2, 3}
-    assert jobs.pids(lab, "kafka")[f"{lab.name}/kafka/node4"] is None
+    assert job_control.pids(lab, "kafka")[f"{lab.name}/kafka/node4"] is None
     assert bdops("kafka", "status", "-o", "json").json["data"]["servers"][3]["state"] == "decommissioned"
     assert not throttled(lab)
     lab.start(kafka.PROGRAM, "node4")
@@ -315,7 +314,7 @@ def test_log_directories_are_evened_out_killed_in_the_middle_and_taken_back(lab:
     first = directories(lab)
     planned = bdops("kafka", "disks", "--tolerance", "5%", "--dry-run", "-o", "json").json["data"]
     assert planned["moved_replicas"] > 0
-    with jobs.running(lab, home, "kafka", "disks", "--tolerance", "5%", "--throttle", "1MB/s", "--yes") as (
+    with job_control.running(lab, home, "kafka", "disks", "--tolerance", "5%", "--throttle", "1MB/s", "--yes") as (
         process,
         await_event,
     ):
@@ -344,7 +343,7 @@ def test_a_rate_stays_while_the_move_of_somebody_else_needs_it(lab: Lab, home: P
     rate, key = "follower.replication.throttled.rate", "follower.replication.throttled.replicas"
     kafka_client.create_topic(lab, "theirs", [[1]])
     argv = ("kafka", "set-replication", "4", "--topic", "orders", "--yes", *SLOW)
-    jobs.killed(lab, home, "after", "act_ended", *argv)
+    job_control.killed(lab, home, "after", "act_ended", *argv)
     kafka_client.set_configs(lab, "topic", "theirs", {key: "0:3"})
     lab.stop(kafka.PROGRAM, "node4")  # Their move cannot end without it.
     try:

@@ -19,7 +19,7 @@ from bdops.components.kafka.lab import servers as kafka
 from bdops.components.kafka.lab.load import assignment
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control
 
 pytestmark = pytest.mark.lab("kafka")
 TOPIC = "observed"
@@ -27,12 +27,12 @@ RESTART_S = 600
 
 
 @contextmanager
-def observed(lab: Lab) -> Iterator[jobs.Observed]:
+def observed(lab: Lab) -> Iterator[job_control.Observed]:
     """Clients work while this lasts; afterwards the report is there."""
     kafka_client.create_topic(lab, TOPIC, assignment(12))
     hosts = ",".join(kafka_client.bootstrap(lab))
     try:
-        with jobs.observing("kafka", TOPIC, "2", hosts, timeout_s=240) as report:
+        with job_control.observing("kafka", TOPIC, "2", hosts, timeout_s=240) as report:
             yield report
     finally:
         kafka_client.delete_topics(lab, [TOPIC])
@@ -63,26 +63,26 @@ def controller(lab: Lab) -> str:
 
 
 def assert_nothing_is_left(lab: Lab) -> None:
-    assert not jobs.newest_state(lab).open_loans
-    assert not jobs.remains(lab)
+    assert not job_control.newest_state(lab).open_loans
+    assert not job_control.remains(lab)
 
 
 @pytest.mark.timeout(1200)
 def test_a_full_restart_under_load_loses_nothing_and_fails_no_request(lab: Lab, bdops: Bdops) -> None:
-    before, first, last = jobs.pids(lab, "kafka"), orders(lab), controller(lab)
-    starts = jobs.spawns(lab, "kafka")
+    before, first, last = job_control.pids(lab, "kafka"), orders(lab), controller(lab)
+    starts = job_control.spawns(lab, "kafka")
     with observed(lab) as report:
         began = time.monotonic()
         done = bdops("kafka", "restart", "--yes", "--reason", "the proof", timeout_s=RESTART_S)
         took_s = time.monotonic() - began
     assert done.returncode == 0, done.stderr
     print(f"kafka restart: {took_s:.1f} s; {json.dumps(report)}")
-    after = jobs.pids(lab, "kafka")
+    after = job_control.pids(lab, "kafka")
     assert all(after[name] not in (None, pid) for name, pid in before.items())
-    assert set(jobs.restarts(lab, "kafka", starts).values()) == {1}
+    assert set(job_control.restarts(lab, "kafka", starts).values()) == {1}
     # After an election that nobody asked for, the job puts the new controller last.
-    elected = [one["name"].rpartition("/")[2] for one in jobs.newest_events(lab) if one["event"] == "deferred"]
-    assert jobs.steps_done(lab)[-1] == [last, *elected][-1], done.stdout + done.stderr
+    elected = [one["name"].rpartition("/")[2] for one in job_control.newest_events(lab) if one["event"] == "deferred"]
+    assert job_control.steps_done(lab)[-1] == [last, *elected][-1], done.stdout + done.stderr
     assert orders(lab) == first, "every order of replicas is what it was, and so is every leader"
     assert_nothing_is_left(lab)
     assert report["violations"] == []
@@ -98,7 +98,7 @@ def test_a_full_restart_under_load_loses_nothing_and_fails_no_request(lab: Lab, 
 def test_checks_meanwhile_say_planned_and_raise_no_alarm(lab: Lab, home: Path, bdops: Bdops) -> None:
     assert bdops("check", "kafka").returncode in (0, 1)
     answers = []
-    with jobs.running(lab, home, "kafka", "restart", "node4", "--yes") as (process, await_event):
+    with job_control.running(lab, home, "kafka", "restart", "node4", "--yes") as (process, await_event):
         await_event("act_announced", act="restart")
         while process.poll() is None:
             answers.append(bdops("kafka", "check", "-o", "json").json["data"]["checks"])
@@ -111,16 +111,16 @@ def test_checks_meanwhile_say_planned_and_raise_no_alarm(lab: Lab, home: Path, b
 @pytest.mark.thorough
 @pytest.mark.timeout(1200)
 def test_a_restart_that_is_killed_half_way_is_resumed_under_load(lab: Lab, home: Path, bdops: Bdops) -> None:
-    starts, first, last = jobs.spawns(lab, "kafka"), orders(lab), controller(lab)
+    starts, first, last = job_control.spawns(lab, "kafka"), orders(lab), controller(lab)
     with observed(lab) as report:
-        with jobs.running(lab, home, "kafka", "restart", "--yes") as (_, await_event):
+        with job_control.running(lab, home, "kafka", "restart", "--yes") as (_, await_event):
             # Leaderships are away, the order of replicas is borrowed, and the broker is about to go.
             await_event("act_announced", step="0002", act="restart")
         done = bdops("jobs", "resume", timeout_s=RESTART_S)
     assert done.returncode == 0, done.stderr
     print(f"kafka restart, killed and resumed: {json.dumps(report)}")
-    assert set(jobs.restarts(lab, "kafka", starts).values()) == {1}
-    assert jobs.steps_done(lab)[-1] == last
+    assert set(job_control.restarts(lab, "kafka", starts).values()) == {1}
+    assert job_control.steps_done(lab)[-1] == last
     assert orders(lab) == first
     assert_nothing_is_left(lab)
     assert report["violations"] == []
@@ -130,32 +130,32 @@ def test_a_restart_that_is_killed_half_way_is_resumed_under_load(lab: Lab, home:
 @pytest.mark.thorough
 @pytest.mark.timeout(600)
 def test_another_server_that_dies_meanwhile_pauses_the_job_and_is_named(lab: Lab, home: Path, bdops: Bdops) -> None:
-    starts, first, leader = jobs.spawns(lab, "kafka"), orders(lab), controller(lab)
+    starts, first, leader = job_control.spawns(lab, "kafka"), orders(lab), controller(lab)
     one, other = (h for h in kafka.CONTROLLERS if h != leader)
-    with jobs.running(lab, home, "kafka", "restart", f"{one},{leader}", "--yes") as (process, await_event):
+    with job_control.running(lab, home, "kafka", "restart", f"{one},{leader}", "--yes") as (process, await_event):
         await_event("verified", step="0001", act="restart")
         lab.kill(kafka.PROGRAM, other)
         _, err = process.communicate(timeout=120)
     assert process.returncode == 7, err
     assert f"{lab.name}/kafka/{other}" in err
     assert "bdops jobs resume" in err
-    assert jobs.restarts(lab, "kafka", starts) == {one: 1, leader: 0, other: 0, "node4": 0}
-    assert not jobs.newest_state(lab).open_loans
-    assert not jobs.remains(lab)
+    assert job_control.restarts(lab, "kafka", starts) == {one: 1, leader: 0, other: 0, "node4": 0}
+    assert not job_control.newest_state(lab).open_loans
+    assert not job_control.remains(lab)
     lab.start(kafka.PROGRAM, other)
     await_whole(lab)
     assert orders(lab) == first
     done = bdops("jobs", "resume", timeout_s=RESTART_S)
     assert done.returncode == 0, done.stderr
-    assert jobs.restarts(lab, "kafka", starts) == {one: 1, leader: 1, other: 1, "node4": 0}
+    assert job_control.restarts(lab, "kafka", starts) == {one: 1, leader: 1, other: 1, "node4": 0}
     assert_nothing_is_left(lab)
 
 
 @pytest.mark.thorough
 @pytest.mark.timeout(600)
 def test_beside_a_paused_server_nothing_is_taken_down(lab: Lab, bdops: Bdops) -> None:
-    starts, victim, other = jobs.spawns(lab, "kafka"), "node4", "node2"
-    pid = jobs.pids(lab, "kafka")[f"{lab.name}/kafka/{victim}"]
+    starts, victim, other = job_control.spawns(lab, "kafka"), "node4", "node2"
+    pid = job_control.pids(lab, "kafka")[f"{lab.name}/kafka/{victim}"]
     assert pid is not None
     os.kill(pid, signal.SIGSTOP)
     try:
@@ -170,13 +170,13 @@ def test_beside_a_paused_server_nothing_is_taken_down(lab: Lab, bdops: Bdops) ->
         assert done.json["status"] == "refused"
         assert rule in json.dumps(done.json["errors"])
     assert victim in json.dumps(refused.json["errors"])
-    assert set(jobs.restarts(lab, "kafka", starts).values()) == {0}
+    assert set(job_control.restarts(lab, "kafka", starts).values()) == {0}
 
 
 @pytest.mark.thorough
 @pytest.mark.timeout(600)
 def test_a_restart_mends_what_is_down_first(lab: Lab, bdops: Bdops) -> None:
-    starts, victim = jobs.spawns(lab, "kafka"), "node4"
+    starts, victim = job_control.spawns(lab, "kafka"), "node4"
     lab.kill(kafka.PROGRAM, victim)
     kafka_client.wait_state(lab, "it to be seen as gone", ["quorum"], lambda s: not follows(s, 4))
     refused = bdops("kafka", "restart", "node2", "--yes")
@@ -184,8 +184,8 @@ def test_a_restart_mends_what_is_down_first(lab: Lab, bdops: Bdops) -> None:
     assert "KAFKA_MIN_ISR" in refused.stderr
     done = bdops("kafka", "restart", "node[3-4]", "--yes", timeout_s=RESTART_S)
     assert done.returncode == 0, done.stderr
-    assert jobs.steps_done(lab) == ["node4", "node3"]
-    assert jobs.restarts(lab, "kafka", starts) == {"node1": 0, "node2": 0, "node3": 1, "node4": 1}
+    assert job_control.steps_done(lab) == ["node4", "node3"]
+    assert job_control.restarts(lab, "kafka", starts) == {"node1": 0, "node2": 0, "node3": 1, "node4": 1}
 
 
 def follows(state: Any, number: int) -> bool:
@@ -193,10 +193,10 @@ def follows(state: Any, number: int) -> bool:
     return any(v.id == number and (v.lag_ms or 0) < 5000 for v in state.quorum.observers)
 
 
-@pytest.mark.thorough  # tests/unit/kafka/test_gates.py has the rule
+@pytest.mark.thorough  # tests/unit/components/kafka/test_gates.py has the rule
 @pytest.mark.timeout(600)
 def test_a_reassignment_of_somebody_else_is_not_touched(lab: Lab, bdops: Bdops) -> None:
-    starts = jobs.spawns(lab, "kafka")
+    starts = job_control.spawns(lab, "kafka")
     kafka_client.create_topic(lab, TOPIC, [[1, 2, 3]])
     lab.kill(kafka.PROGRAM, "node4")
     try:
@@ -212,4 +212,4 @@ def test_a_reassignment_of_somebody_else_is_not_touched(lab: Lab, bdops: Bdops) 
     assert refused.returncode == 5, refused.stderr
     assert "KAFKA_REASSIGNMENT" in json.dumps(refused.json["errors"])
     assert [m.partition for m in still or ()] == [f"{TOPIC}-0"]
-    assert jobs.restarts(lab, "kafka", starts)["node3"] == 0
+    assert job_control.restarts(lab, "kafka", starts)["node3"] == 0

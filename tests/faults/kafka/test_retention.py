@@ -11,8 +11,8 @@ from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.snapshots.content import loads
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.faults.retention import Snapshots
+from tests.support import job_control
+from tests.support.retention import Snapshots
 
 pytestmark = [pytest.mark.lab("kafka"), pytest.mark.timeout(900)]
 
@@ -22,7 +22,7 @@ TOPIC, SETTINGS = "ledger", {"retention.ms": "86400000"}
 @pytest.fixture
 def snapshots(lab: Lab, bdops: Bdops, tmp_path: Path) -> Iterator[Snapshots]:
     yield Snapshots(lab, bdops, "kafka", str(tmp_path / "backups"))
-    jobs.abort_open(lab, bdops)
+    job_control.abort_open(lab, bdops)
     kafka_client.delete_topics(lab, [TOPIC])
 
 

@@ -24,15 +24,15 @@ from kafka.admin import (
 
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import servers as kafka
-from bdops.components.kafka.offsets.losses import committed_offsets
+from bdops.components.kafka.operations.offsets.losses import committed_offsets
 from bdops.components.kafka.snapshots import requests
+from bdops.components.kafka.snapshots.collect import opened_brokers, read_metadata
 from bdops.components.kafka.snapshots.content import Metadata, loads
 from bdops.components.kafka.snapshots.difference import differences
-from bdops.components.kafka.snapshots.read import opened_brokers, read_metadata
 from bdops.lab.lab import Lab
 from bdops.snapshots import claims
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control
 
 pytestmark = [pytest.mark.lab("kafka"), pytest.mark.timeout(900)]
 
@@ -130,19 +130,19 @@ class Folder:
         return {p.name for p in self.path.iterdir()} if self.path.exists() else set()
 
     def killed(self, when: str, number: int, verb: str, *argv: str) -> int:
-        return jobs.killed(self.lab, self.home, when, number, "kafka", "snapshot", *self.argv(verb, *argv))
+        return job_control.killed(self.lab, self.home, when, number, "kafka", "snapshot", *self.argv(verb, *argv))
 
 
 @pytest.fixture
 def folder(tmp_path: Path, lab: Lab, home: Path, bdops: Bdops) -> Iterator[Folder]:
     yield Folder(tmp_path / "backups", lab, home, bdops)
-    jobs.abort_open(lab, bdops)
+    job_control.abort_open(lab, bdops)
 
 
 def assert_nothing_is_left(lab: Lab, bdops: Bdops) -> None:
-    assert not jobs.drills(lab)
-    assert not jobs.remains(lab)
-    assert not jobs.settings_left(bdops)
+    assert not job_control.drills(lab)
+    assert not job_control.remains(lab)
+    assert not job_control.settings_left(bdops)
 
 
 def test_everything_is_in_it_and_no_secret(lab: Lab, folder: Folder, furnished: int) -> None:
@@ -195,7 +195,7 @@ def test_drift_is_told_and_brought_back_and_what_came_later_stays(lab: Lab, fold
         # `orders` had no retention of its own: that it has one now goes away only when it is named.
         named = ("config=topic/orders/*", "records=topic/orders", f"topic={EXTRA}")
         done = folder.run("restore", "one", *(word for one in named for word in ("--delete", one)))
-        said = " ".join(e["text"] for e in jobs.events_of(lab, "said"))
+        said = " ".join(e["text"] for e in job_control.events_of(lab, "said"))
         assert "retention.ms was 777600000" in said
         assert "SCRAM" not in done.stderr, "the user is there"
         after = folder.run("diff", "one", "--part", "topics", "--part", "acls", "--part", "quotas", "-o", "json")
@@ -231,7 +231,7 @@ def test_a_shorter_retention_comes_back_only_when_it_is_named(lab: Lab, folder: 
 
 
 @pytest.mark.thorough  # the drill is killed as well
-@pytest.mark.timeout(3600 if jobs.EVERY else 900)
+@pytest.mark.timeout(3600 if job_control.EVERY else 900)
 def test_a_restore_that_is_killed_at_any_event_is_finished(lab: Lab, folder: Folder, bdops: Bdops) -> None:
     folder.create("one")
 
@@ -247,9 +247,9 @@ def test_a_restore_that_is_killed_at_any_event_is_finished(lab: Lab, folder: Fol
 
     disturb()
     folder.run("restore", "one")
-    events = len(jobs.newest_events(lab))
+    events = len(job_control.newest_events(lab))
     assert found() == []
-    for when, number in jobs.moments(events, MOMENTS):
+    for when, number in job_control.moments(events, MOMENTS):
         moment = f"killed {when} event {number} of {events}"
         disturb()
         assert folder.killed(when, number, "restore", "one") in (-9, 0), moment
@@ -283,31 +283,31 @@ def test_a_group_with_members_keeps_its_offsets(lab: Lab, folder: Folder) -> Non
     kafka_client.commit(lab, "billing", "orders", {0: before})
 
 
-@pytest.mark.timeout(3600 if jobs.EVERY else 900)
+@pytest.mark.timeout(3600 if job_control.EVERY else 900)
 def test_a_drill_proves_it_and_one_that_is_killed_leaves_nothing(lab: Lab, folder: Folder, bdops: Bdops) -> None:
     folder.create("one")
     folder.run("drill", "one")
-    events = len(jobs.newest_events(lab))
+    events = len(job_control.newest_events(lab))
     shown = folder.run("show", "one", "-o", "json").json["data"]
     assert shown["proved_at"]
     assert "acls" in shown["proof"]
     assert_nothing_is_left(lab, bdops)
-    for at, (when, number) in enumerate(jobs.moments(events, MOMENTS)):
+    for at, (when, number) in enumerate(job_control.moments(events, MOMENTS)):
         moment = f"killed {when} event {number} of {events}"
         assert folder.killed(when, number, "drill", "one") in (-9, 0), moment
         ended = bdops("jobs", "abort" if at % 2 else "resume", timeout_s=240)
         assert ended.returncode == 0 or "no job is" in ended.stderr, f"{moment}: {ended.stderr}"
-        assert not jobs.drills(lab), moment
+        assert not job_control.drills(lab), moment
         assert folder.good() == {"one"}, moment
     assert_nothing_is_left(lab, bdops)
 
 
 @pytest.mark.thorough
-@pytest.mark.timeout(3600 if jobs.EVERY else 900)
+@pytest.mark.timeout(3600 if job_control.EVERY else 900)
 def test_a_snapshot_that_is_killed_at_any_event_is_whole_or_is_none(lab: Lab, folder: Folder, bdops: Bdops) -> None:
     folder.create("zero")
-    events = len(jobs.newest_events(lab))
-    for at, (when, number) in enumerate(jobs.moments(events, MOMENTS)):
+    events = len(job_control.newest_events(lab))
+    for at, (when, number) in enumerate(job_control.moments(events, MOMENTS)):
         moment, name = f"killed {when} event {number} of {events}", f"n{at}"
         assert folder.killed(when, number, "create", "--name", name) in (-9, 0), moment
         counted = folder.good()
@@ -321,7 +321,7 @@ def test_a_snapshot_that_is_killed_at_any_event_is_whole_or_is_none(lab: Lab, fo
 
 
 @pytest.mark.thorough
-@pytest.mark.timeout(3600 if jobs.EVERY else 900)
+@pytest.mark.timeout(3600 if job_control.EVERY else 900)
 def test_a_prune_that_is_killed_at_any_event_deletes_what_was_to_go_and_nothing_else(
     lab: Lab, folder: Folder, bdops: Bdops
 ) -> None:
@@ -330,8 +330,8 @@ def test_a_prune_that_is_killed_at_any_event_deletes_what_was_to_go_and_nothing_
     files = {p: p.read_bytes() for p in folder.path.iterdir()}
     argv = ("--keep", "1h", "--min-good", "1")
     folder.run("prune", *argv)
-    events = len(jobs.newest_events(lab))
-    for when, number in jobs.moments(events, MOMENTS):
+    events = len(job_control.newest_events(lab))
+    for when, number in job_control.moments(events, MOMENTS):
         moment = f"killed {when} event {number} of {events}"
         for path, data in files.items():
             path.write_bytes(data)
@@ -345,7 +345,7 @@ def test_a_prune_that_is_killed_at_any_event_deletes_what_was_to_go_and_nothing_
 
 @pytest.mark.thorough
 def test_one_that_was_being_written_and_is_aborted_leaves_no_file(lab: Lab, folder: Folder, bdops: Bdops) -> None:
-    with jobs.running(lab, folder.home, "kafka", "snapshot", *folder.argv("create", "--name", "one")) as (
+    with job_control.running(lab, folder.home, "kafka", "snapshot", *folder.argv("create", "--name", "one")) as (
         p,
         await_event,
     ):
@@ -361,7 +361,7 @@ def test_one_that_was_being_written_and_is_aborted_leaves_no_file(lab: Lab, fold
     assert folder.names() in (set(), {"one.json", "one.metadata"})
 
 
-@pytest.mark.thorough  # tests/unit/kafka has partial ones
+@pytest.mark.thorough  # tests/unit/components/kafka has partial ones
 def test_a_broker_that_is_down_makes_it_partial_which_does_not_count(lab: Lab, folder: Folder, bdops: Bdops) -> None:
     folder.create("whole")
     lab.kill(kafka.PROGRAM, "node4")
@@ -407,9 +407,9 @@ def test_a_damaged_and_a_missing_file_are_named_and_nothing_good_is_deleted_for_
 
 
 def test_a_full_and_a_read_only_destination_are_named_and_lose_nothing(lab: Lab, folder: Folder, bdops: Bdops) -> None:
-    with jobs.small_volume(folder.path, 64):
+    with job_control.small_volume(folder.path, 64):
         folder.create("one")
-        filler = jobs.fill(folder.path)
+        filler = job_control.fill(folder.path)
         full = folder.create("two", code=7)
         assert "No space left" in full.stderr
         assert folder.names() == {"filler", "one.json", "one.metadata"}
@@ -417,7 +417,7 @@ def test_a_full_and_a_read_only_destination_are_named_and_lose_nothing(lab: Lab,
         filler.unlink()
         assert bdops("jobs", "resume", timeout_s=120).returncode == 0
         assert folder.good() == {"one", "two"}
-        jobs.make_read_only(folder.path)
+        job_control.make_read_only(folder.path)
         for argv in (
             ("create", "--name", "three"),
             ("hold", "one", "--reason", "why"),

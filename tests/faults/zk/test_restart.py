@@ -16,7 +16,7 @@ from bdops.components.zk.client.probe import PREFIX
 from bdops.components.zk.lab import servers as zk
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control
 
 pytestmark = pytest.mark.lab("zk")
 SESSION_S = 10.0
@@ -24,10 +24,10 @@ SESSION_S = 10.0
 
 
 @contextmanager
-def observed(lab: Lab) -> Iterator[jobs.Observed]:
+def observed(lab: Lab) -> Iterator[job_control.Observed]:
     """Clients work while this lasts; afterwards the report is there, and nothing in it may be a violation."""
     hosts = ",".join(f"{lab.host(h).address}:{zk.CLIENT_PORT}" for h in zk.HOSTS)
-    with jobs.observing("zk", hosts, timeout_s=90) as report:
+    with job_control.observing("zk", hosts, timeout_s=90) as report:
         yield report
 
 
@@ -40,8 +40,8 @@ def followers_of(lab: Lab) -> list[str]:
 
 
 def assert_nothing_is_left(lab: Lab) -> None:
-    assert not jobs.newest_state(lab).open_loans
-    assert not jobs.remains(lab)
+    assert not job_control.newest_state(lab).open_loans
+    assert not job_control.remains(lab)
     assert PREFIX not in " ".join(children_of_root(lab))
 
 
@@ -58,17 +58,17 @@ def children_of_root(lab: Lab) -> list[str]:
 
 @pytest.mark.thorough  # Kafka and HDFS are restarted so
 def test_a_full_restart_under_load_loses_nothing_and_no_session(lab: Lab, bdops: Bdops) -> None:
-    before, leader = jobs.pids(lab, "zk"), leader_of(lab)
-    starts = jobs.spawns(lab, "zk")
+    before, leader = job_control.pids(lab, "zk"), leader_of(lab)
+    starts = job_control.spawns(lab, "zk")
     began = time.monotonic()
     with observed(lab) as report:
         done = bdops("zk", "restart", "--yes", "--reason", "the proof")
         took_s = time.monotonic() - began
     assert done.returncode == 0, done.stderr
-    after = jobs.pids(lab, "zk")
+    after = job_control.pids(lab, "zk")
     assert all(after[name] not in (None, pid) for name, pid in before.items())
-    assert set(jobs.restarts(lab, "zk", starts).values()) == {1}
-    assert jobs.steps_done(lab)[-1] == leader
+    assert set(job_control.restarts(lab, "zk", starts).values()) == {1}
+    assert job_control.steps_done(lab)[-1] == leader
     assert_nothing_is_left(lab)
     print(f"zk restart: {took_s:.1f} s; {json.dumps(report)}")
     assert report["violations"] == []
@@ -82,14 +82,14 @@ def test_a_full_restart_under_load_loses_nothing_and_no_session(lab: Lab, bdops:
 
 @pytest.mark.thorough
 def test_a_restart_that_is_killed_half_way_is_resumed_under_load(lab: Lab, home: Path, bdops: Bdops) -> None:
-    starts, leader = jobs.spawns(lab, "zk"), leader_of(lab)
+    starts, leader = job_control.spawns(lab, "zk"), leader_of(lab)
     with observed(lab) as report:
-        with jobs.running(lab, home, "zk", "restart", "--yes") as (_, await_event):
+        with job_control.running(lab, home, "zk", "restart", "--yes") as (_, await_event):
             await_event("act_announced", step="0002", act="restart")
         done = bdops("jobs", "resume")
     assert done.returncode == 0, done.stderr
-    assert set(jobs.restarts(lab, "zk", starts).values()) == {1}
-    assert jobs.steps_done(lab)[-1] == leader
+    assert set(job_control.restarts(lab, "zk", starts).values()) == {1}
+    assert job_control.steps_done(lab)[-1] == leader
     assert_nothing_is_left(lab)
     print(f"zk restart, killed and resumed: {json.dumps(report)}")
     assert report["violations"] == []
@@ -99,9 +99,9 @@ def test_a_restart_that_is_killed_half_way_is_resumed_under_load(lab: Lab, home:
 
 @pytest.mark.thorough
 def test_another_server_that_dies_meanwhile_pauses_the_job_and_is_named(lab: Lab, home: Path, bdops: Bdops) -> None:
-    starts, leader = jobs.spawns(lab, "zk"), leader_of(lab)
+    starts, leader = job_control.spawns(lab, "zk"), leader_of(lab)
     first, other = followers_of(lab)
-    with jobs.running(lab, home, "zk", "restart", f"{first},{leader}", "--yes") as (process, await_event):
+    with job_control.running(lab, home, "zk", "restart", f"{first},{leader}", "--yes") as (process, await_event):
         await_event("verified", step="0001", act="restart")
         lab.kill(zk.PROGRAM, other)
         _, err = process.communicate(timeout=60)
@@ -109,20 +109,20 @@ def test_another_server_that_dies_meanwhile_pauses_the_job_and_is_named(lab: Lab
     # Whichever sees it first: the look for disturbances, or the next gate, for want of a vote.
     assert f"{lab.name}/zk/{other} went down meanwhile" in err or f"{other}: connection refused" in err
     assert "bdops jobs resume" in err
-    assert jobs.restarts(lab, "zk", starts) == {first: 1, leader: 0, other: 0}
-    assert not jobs.remains(lab)
+    assert job_control.restarts(lab, "zk", starts) == {first: 1, leader: 0, other: 0}
+    assert not job_control.remains(lab)
     lab.start(zk.PROGRAM, other)
     zk.await_serving(lab, [other])
     done = bdops("jobs", "resume")
     assert done.returncode == 0, done.stderr
-    assert jobs.restarts(lab, "zk", starts) == {first: 1, leader: 1, other: 1}
+    assert job_control.restarts(lab, "zk", starts) == {first: 1, leader: 1, other: 1}
     assert_nothing_is_left(lab)
 
 
 @pytest.mark.thorough
 def test_beside_a_paused_server_nothing_is_taken_down(lab: Lab, bdops: Bdops) -> None:
-    starts, victim, other = jobs.spawns(lab, "zk"), *followers_of(lab)
-    pid = jobs.pids(lab, "zk")[f"{lab.name}/zk/{victim}"]
+    starts, victim, other = job_control.spawns(lab, "zk"), *followers_of(lab)
+    pid = job_control.pids(lab, "zk")[f"{lab.name}/zk/{victim}"]
     assert pid is not None
     os.kill(pid, signal.SIGSTOP)
     try:
@@ -137,28 +137,28 @@ def test_beside_a_paused_server_nothing_is_taken_down(lab: Lab, bdops: Bdops) ->
         assert done.json["status"] == "refused"
         assert rule in json.dumps(done.json["errors"])
         assert victim in json.dumps(done.json["errors"])
-    assert set(jobs.restarts(lab, "zk", starts).values()) == {0}
+    assert set(job_control.restarts(lab, "zk", starts).values()) == {0}
     zk.await_serving(lab)
 
 
 @pytest.mark.thorough
 def test_a_restart_mends_what_is_down_first(lab: Lab, bdops: Bdops) -> None:
-    starts, victim, leader = jobs.spawns(lab, "zk"), followers_of(lab)[-1], leader_of(lab)
+    starts, victim, leader = job_control.spawns(lab, "zk"), followers_of(lab)[-1], leader_of(lab)
     lab.kill(zk.PROGRAM, victim)
     refused = bdops("zk", "restart", leader, "--yes")
     assert refused.returncode == 5, refused.stderr
     assert "ZK_QUORUM" in refused.stderr
     done = bdops("zk", "restart", "--yes")
     assert done.returncode == 0, done.stderr
-    order = jobs.steps_done(lab)
+    order = job_control.steps_done(lab)
     assert (order[0], order[-1]) == (victim, leader)
-    assert set(jobs.restarts(lab, "zk", starts).values()) == {1}
+    assert set(job_control.restarts(lab, "zk", starts).values()) == {1}
 
 
 @pytest.mark.thorough
 def test_one_that_does_not_come_back_pauses_the_job_with_the_end_of_its_log(lab: Lab, bdops: Bdops) -> None:
     first = sorted(followers_of(lab))[0]
-    starts, config = jobs.spawns(lab, "zk"), zk.config_file(lab, first)
+    starts, config = job_control.spawns(lab, "zk"), zk.config_file(lab, first)
     good = config.read_text()
     config.write_text("tickTime=none\n")
     try:
@@ -168,10 +168,10 @@ def test_one_that_does_not_come_back_pauses_the_job_with_the_end_of_its_log(lab:
     assert done.returncode == 7, done.stderr
     assert f"{lab.name}/zk/{first} is not back" in done.stderr
     assert "it has ended" in done.stderr
-    assert jobs.restarts(lab, "zk", starts) == {h: int(h == first) for h in zk.HOSTS}
-    (log,) = (e["lines"] for e in jobs.newest_events(lab) if e["event"] == "log_fetched")
+    assert job_control.restarts(lab, "zk", starts) == {h: int(h == first) for h in zk.HOSTS}
+    (log,) = (e["lines"] for e in job_control.newest_events(lab) if e["event"] == "log_fetched")
     assert "tickTime" in " ".join(log) or "NumberFormat" in " ".join(log) or "config" in " ".join(log).lower()
     resumed = bdops("jobs", "resume")
     assert resumed.returncode == 0, resumed.stderr
-    assert all(n >= 1 for n in jobs.restarts(lab, "zk", starts).values())
+    assert all(n >= 1 for n in job_control.restarts(lab, "zk", starts).values())
     assert_nothing_is_left(lab)

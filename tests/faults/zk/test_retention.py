@@ -10,8 +10,8 @@ import pytest
 from bdops.components.zk.client.session import session
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.faults.retention import Snapshots
+from tests.support import job_control
+from tests.support.retention import Snapshots
 
 pytestmark = [pytest.mark.lab("zk"), pytest.mark.timeout(900)]
 
@@ -21,7 +21,7 @@ TREE = "/retention"
 @pytest.fixture
 def snapshots(lab: Lab, bdops: Bdops, tmp_path: Path) -> Iterator[Snapshots]:
     yield Snapshots(lab, bdops, "zk", str(tmp_path / "backups"))
-    jobs.abort_open(lab, bdops)
+    job_control.abort_open(lab, bdops)
     with session(lab.deployment("zk").instances, timeout_s=30) as client:
         client.delete(TREE, recursive=True)
 

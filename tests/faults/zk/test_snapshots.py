@@ -22,7 +22,7 @@ from kazoo.security import make_acl
 from bdops.components.zk.client.session import session
 from bdops.components.zk.lab import servers as zk
 from bdops.components.zk.snapshots import planning
-from bdops.components.zk.snapshots.vault import ZkVault
+from bdops.components.zk.snapshots.repository import ZkVault
 from bdops.core.plan import Step, Target
 from bdops.errors import OperationFailed
 from bdops.jobs.store import Job
@@ -30,10 +30,10 @@ from bdops.lab.lab import Lab
 from bdops.snapshots.planning import RequestInfo
 from bdops.snapshots.record import CREATE
 from tests.conftest import Bdops
-from tests.contract.cli import Ran
-from tests.faults import jobs
-from tests.plan_files import UNCHECKED, saved
-from tests.sampling import some
+from tests.support import job_control
+from tests.support.cli import Ran
+from tests.support.plan_files import UNCHECKED, saved
+from tests.support.sampling import some
 
 pytestmark = [pytest.mark.lab("zk"), pytest.mark.timeout(900)]
 
@@ -45,12 +45,12 @@ EVENTS = {"create": 9, "drill": 20, "restore": 50, "rebuild": 29, "prune": 9}
 @pytest.fixture
 def folder(lab: Lab, bdops: Bdops, tmp_path: Path) -> Iterator[Path]:
     """A destination of its own, in an inventory of its own; afterwards no drill and no open job is left."""
-    known = jobs.job_folders(lab)
+    known = job_control.job_folders(lab)
     yield tmp_path / "backups"
-    for job in jobs.job_folders(lab):
+    for job in job_control.job_folders(lab):
         if job not in known and Job(job).state().status not in ("done", "aborted"):
             bdops("jobs", "abort", job.name, timeout_s=120, BDOPS_INVENTORY=str(tmp_path / "inventory.yaml"))
-    assert not jobs.drills(lab)
+    assert not job_control.drills(lab)
     with session(lab.deployment("zk").instances, timeout_s=30) as client:
         client.delete(TREE, recursive=True)
 
@@ -122,9 +122,9 @@ def test_made_under_writes_held_proved_and_pruned(lab: Lab, snapshot: Any, folde
             snapshot("create", "--name", name, "--yes", "--reason", "nightly")
         snapshot("drill", "one", "--yes")
     assert count[0] > 20
-    said = " ".join(e["text"] for e in jobs.events_of(lab, "said"))
+    said = " ".join(e["text"] for e in job_control.events_of(lab, "said"))
     assert "(1 ephemeral)" in said, "an ephemeral znode is in it, and the throw-away server has it"
-    assert not jobs.drills(lab)
+    assert not job_control.drills(lab)
     snapshot("hold", "two", "--yes", "--reason", "audit")
     rows = listed(snapshot)
     assert (rows["one"]["proved_at"] is not None, rows["two"]["hold"]) == (True, "audit")
@@ -140,10 +140,10 @@ def test_made_under_writes_held_proved_and_pruned(lab: Lab, snapshot: Any, folde
     )
     snapshot("release", "two", "--yes")
     assert listed(snapshot)["two"]["hold"] is None
-    assert not jobs.remains(lab)
+    assert not job_control.remains(lab)
 
 
-@pytest.mark.timeout(3600 if jobs.EVERY else 900)
+@pytest.mark.timeout(3600 if job_control.EVERY else 900)
 @pytest.mark.parametrize("verb", some("restore", thorough=("drill", "create", "prune")))
 def test_killed_at_any_event_a_resume_comes_to_the_same_end(
     verb: str, lab: Lab, home: Path, snapshot: Any, folder: Path, bdops: Bdops
@@ -165,24 +165,26 @@ def test_killed_at_any_event_a_resume_comes_to_the_same_end(
         for name in ("later", "latest"):
             snapshot("create", "--name", name, "--yes")
     files = {p: p.read_bytes() for p in folder.iterdir()}
-    if jobs.EVERY:
+    if job_control.EVERY:
         snapshot(*argv("whole"))
-    events = len(jobs.newest_events(lab)) if jobs.EVERY else EVENTS[verb]
-    for when, number in jobs.moments(events, 1):
+    events = len(job_control.newest_events(lab)) if job_control.EVERY else EVENTS[verb]
+    for when, number in job_control.moments(events, 1):
         moment = f"killed {when} event {number} of {events}"
         put(lab, a=moment)
         if verb == "prune":
             for path, data in files.items():
                 path.write_bytes(data)
-        status = jobs.killed(lab, home, when, number, "-i", inventory, "zk", "snapshot", *argv(f"{when}-{number}"))
+        status = job_control.killed(
+            lab, home, when, number, "-i", inventory, "zk", "snapshot", *argv(f"{when}-{number}")
+        )
         assert status in (-9, 0), f"{moment}: exit status {status}"
         rows = listed(snapshot)
         assert all(r["counts"] for r in rows.values()), moment
         resumed = bdops("jobs", "resume", timeout_s=240, BDOPS_INVENTORY=inventory)
         assert resumed.returncode == 0 or "no job is paused" in resumed.stderr, f"{moment}: {resumed.stderr}"
-        assert jobs.newest_state(lab).status == "done", moment
-        assert not jobs.drills(lab), moment
-        assert not jobs.remains(lab), moment
+        assert job_control.newest_state(lab).status == "done", moment
+        assert not job_control.drills(lab), moment
+        assert not job_control.remains(lab), moment
         assert not [p for p in folder.iterdir() if p.name.startswith(".")], moment
         snapshot("verify")
         if verb == "restore":
@@ -199,18 +201,18 @@ def test_killed_and_closed_nothing_is_left(
     inventory = str(folder.parent / "inventory.yaml")
     snapshot("create", "--name", "base", "--yes")
     argv = ["-i", inventory, "zk", "snapshot", verb, *(["base"] if verb == "drill" else ["--name", "half"]), "--yes"]
-    with jobs.running(lab, home, *argv) as (_, await_event):
+    with job_control.running(lab, home, *argv) as (_, await_event):
         await_event("act_announced", act=act)
     before = {p.name for p in folder.iterdir() if not p.name.startswith(("half", ".half"))}
     closed = bdops("jobs", "abort", timeout_s=120, BDOPS_INVENTORY=inventory)
     assert closed.returncode == 0, closed.stderr
-    assert not jobs.drills(lab)
+    assert not job_control.drills(lab)
     left = {p.name for p in folder.iterdir()}
     assert left in (before, before | {"half.json", "half.zksnap"}), "whole, or not at all"
     snapshot("verify")
 
 
-@pytest.mark.thorough  # tests/unit/zk has damaged files
+@pytest.mark.thorough  # tests/unit/components/zk has damaged files
 def test_a_damaged_one_is_named_and_does_not_count(lab: Lab, snapshot: Any, folder: Path) -> None:
     for name in ("old", "new"):
         snapshot("create", "--name", name, "--yes")
@@ -238,15 +240,15 @@ def test_a_damaged_one_is_named_and_does_not_count(lab: Lab, snapshot: Any, fold
 @pytest.mark.thorough  # Kafka's snapshots go through the same code
 def test_a_destination_that_is_full_or_read_only_is_named(lab: Lab, snapshot: Any, folder: Path) -> None:
     put(lab, a="1")
-    with jobs.small_volume(folder, 8192):
+    with job_control.small_volume(folder, 8192):
         snapshot("create", "--name", "good", "--yes")
-        filler = jobs.fill(folder)
+        filler = job_control.fill(folder)
         full = snapshot("create", "--name", "bad", "--yes", ok=7)
         assert "No space left" in full.stderr
-        assert "DESTINATION_FULL" in json.dumps(jobs.events_of(lab, "step_failed"))
+        assert "DESTINATION_FULL" in json.dumps(job_control.events_of(lab, "step_failed"))
         assert not [p for p in folder.iterdir() if p.suffix == ".zksnap" and p.stem != "good"]
         filler.unlink()
-        jobs.make_read_only(folder)
+        job_control.make_read_only(folder)
         readonly = snapshot("create", "--name", "worse", "--yes", ok=7)
         assert "Read-only file system" in readonly.stderr
         assert "Read-only" in snapshot("hold", "good", "--yes", "--reason", "x", ok=7).stderr
@@ -258,7 +260,7 @@ def test_a_server_that_is_killed_meanwhile_costs_no_snapshot(lab: Lab, home: Pat
     argv = ["-i", str(folder.parent / "inventory.yaml"), "zk", "snapshot", "create", "--name", "k", "--yes"]
     victim = next(h for h in zk.HOSTS if zk.field(lab, h, "Mode") == "follower")
     try:
-        with jobs.running(lab, home, *argv) as (process, await_event):
+        with job_control.running(lab, home, *argv) as (process, await_event):
             await_event("act_announced", act="snapshot-create")
             lab.kill(zk.PROGRAM, victim)
             _, err = process.communicate(timeout=240)
@@ -322,9 +324,9 @@ def test_a_restore_that_has_reached_one_server_is_not_closed(
     snapshot("create", "--name", "base", "--yes")
     put(lab, a="2")
     snapshot(*argv)
-    taken = next(e["n"] for e in jobs.newest_events(lab) if e["event"] == "said" and "has taken" in e["text"])
+    taken = next(e["n"] for e in job_control.newest_events(lab) if e["event"] == "said" and "has taken" in e["text"])
     put(lab, a="3")
-    assert jobs.killed(lab, home, "after", taken, "-i", inventory, "zk", "snapshot", *argv) == -9
+    assert job_control.killed(lab, home, "after", taken, "-i", inventory, "zk", "snapshot", *argv) == -9
     # A session moves the last zxid of every server.
     with session(lab.deployment("zk").instances, timeout_s=30):
         pass
@@ -389,7 +391,7 @@ def beside_data(lab: Lab) -> list[Path]:
     return [p for host in zk.HOSTS for folder in zk.data_dirs(lab, host) for p in sorted(folder.glob("bdops-*"))]
 
 
-@pytest.mark.timeout(3600 if jobs.EVERY else 900)
+@pytest.mark.timeout(3600 if job_control.EVERY else 900)
 def test_an_ensemble_that_lost_its_data_is_made_again_whenever_the_job_was_killed(
     lab: Lab, home: Path, snapshot: Any, folder: Path, bdops: Bdops, lost: Callable[[], None]
 ) -> None:
@@ -401,23 +403,23 @@ def test_an_ensemble_that_lost_its_data_is_made_again_whenever_the_job_was_kille
     assert refused.json["errors"][0]["code"] == "ZK_REBUILD_DATA"
     assert "below the root: " in refused.stdout
     last = zk.data_dirs(lab, zk.HOSTS[2])[0]
-    for when, number in jobs.moments(EVENTS["rebuild"], 1):
+    for when, number in job_control.moments(EVENTS["rebuild"], 1):
         moment = f"killed {when} event {number} of {EVENTS['rebuild']}"
         lost()
         known, old = beside_data(lab), {p.name for p in (last / "version-2").iterdir()}
-        status = jobs.killed(lab, home, when, number, "-i", inventory, "zk", "snapshot", *argv)
+        status = job_control.killed(lab, home, when, number, "-i", inventory, "zk", "snapshot", *argv)
         assert status in (-9, 0), f"{moment}: exit status {status}"
         resumed = bdops("jobs", "resume", timeout_s=240, BDOPS_INVENTORY=inventory)
         assert resumed.returncode == 0 or "no job is paused" in resumed.stderr, f"{moment}: {resumed.stderr}"
-        assert jobs.newest_state(lab).status == "done", moment
-        assert not jobs.remains(lab), moment
+        assert job_control.newest_state(lab).status == "done", moment
+        assert not job_control.remains(lab), moment
         for instance in lab.deployment("zk").instances:
             with session([instance], timeout_s=30) as client:
                 assert client.get(f"{TREE}/a")[0] == b"1", moment
         assert not changes(snapshot, "base"), moment
         (kept,) = [p for p in beside_data(lab) if p.parent == last and p not in known]
         assert {p.name for p in (kept / "version-2").iterdir()} == old, moment
-        assert str(kept) in " ".join(e["text"] for e in jobs.events_of(lab, "said")), moment
+        assert str(kept) in " ".join(e["text"] for e in job_control.events_of(lab, "said")), moment
         left = {p.name for host in zk.HOSTS for d in zk.data_dirs(lab, host) for p in (d / "version-2").glob(".*")}
         assert not left, moment
 
@@ -442,7 +444,7 @@ def test_begun_with_no_server_up_and_closed_before_they_start_all_is_as_it_was(
     unknown = bdops(*restore, BDOPS_INVENTORY=str(folder.parent / "silent.yaml"))
     assert unknown.returncode == 3
     assert "data_dirs" in unknown.stderr
-    with jobs.running(lab, home, "-i", inventory, *restore) as (process, await_event):
+    with job_control.running(lab, home, "-i", inventory, *restore) as (process, await_event):
         await_event("act_ended", act="ensemble-place")
         process.kill()
     closed = bdops("jobs", "abort", timeout_s=120, BDOPS_INVENTORY=inventory)
@@ -450,7 +452,7 @@ def test_begun_with_no_server_up_and_closed_before_they_start_all_is_as_it_was(
     assert "stopped: node1, node2, node3" in closed.stderr
     assert [sorted(p.name for p in (d / "version-2").iterdir()) for d in last] == before
     assert not beside_data(lab)
-    assert not jobs.remains(lab)
+    assert not job_control.remains(lab)
 
 
 def zk_acl(name: str) -> Any:
@@ -491,7 +493,9 @@ def test_what_is_written_while_a_restore_is_paused_is_saved_too(
 ) -> None:
     own = ("-i", str(folder.parent / "inventory.yaml"))
     snapshot("create", "--name", "base", "--yes")
-    jobs.killed(lab, home, "after", "step_done", *own, "zk", "snapshot", "restore", "base", "--into-place", "--yes")
+    job_control.killed(
+        lab, home, "after", "step_done", *own, "zk", "snapshot", "restore", "base", "--into-place", "--yes"
+    )
     (first,) = (n for n in listed(snapshot) if "-before-" in n)
     put(lab, later="1")
     resumed = bdops(*own, "jobs", "resume", timeout_s=240)

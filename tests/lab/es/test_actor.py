@@ -11,17 +11,17 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.actor import EsActor
+from bdops.components.es.facts.stale_settings import ENABLE
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.lab import load as es_load
 from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node
 from bdops.components.es.lab.servers import is_settled
-from bdops.components.es.leftovers import ENABLE
-from bdops.core.actor import Override
+from bdops.components.es.operations.driver import EsActor
 from bdops.core.gate import Permission, evaluate
 from bdops.core.plan import Step
 from bdops.lab.lab import Lab
+from bdops.plugin.driver import Override
 
 pytestmark = pytest.mark.lab("es")
 CALL_S = 30.0

@@ -7,13 +7,13 @@ from typing import Any
 
 import pytest
 
+from bdops.components.es.facts.stale_settings import THRESHOLD
 from bdops.components.es.lab import servers as es
-from bdops.components.es.leftovers import THRESHOLD
-from bdops.components.es.rebalance.aims import Asked
-from bdops.components.es.rebalance.plan import planned
+from bdops.components.es.operations.rebalance.goals import Asked
+from bdops.components.es.operations.rebalance.plan import planned
 from bdops.lab.lab import Lab
-from tests.es_clusters import after, cluster
-from tests.es_peers import Balancer
+from tests.support.es.clusters import after, cluster
+from tests.support.es.peers import Balancer
 
 pytestmark = [pytest.mark.lab("es"), pytest.mark.thorough, pytest.mark.timeout(900)]
 SHAPES: tuple[dict[str, Any], ...] = (

@@ -11,15 +11,15 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.client import Node
+from bdops.components.es.client.http import Node
+from bdops.components.es.collect.collector import read_state
 from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node, node_of
 from bdops.components.es.lab.recipe import RECIPE
-from bdops.components.es.read import read_state
 from bdops.errors import Unreachable
 from bdops.lab.lab import Lab
 from bdops.lab.recipe import Fault
-from tests.sampling import faults
+from tests.support.sampling import faults
 
 pytestmark = pytest.mark.lab("es")
 
@@ -158,7 +158,7 @@ def test_lists_show_what_was_loaded(bdops, lab) -> None:
 
 def test_watermarks_are_reckoned_as_the_nodes_themselves_reckon_them(lab) -> None:
     """Each node tells how much free space its watermarks ask for: shares, headroom and bytes alike."""
-    from bdops.components.es.watermarks import watermarks
+    from bdops.components.es.facts.watermarks import watermarks
 
     prefix = "cluster.routing.allocation.disk.watermark."
     node = any_node(lab)

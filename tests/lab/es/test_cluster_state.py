@@ -6,10 +6,16 @@ from contextlib import closing
 
 import pytest
 
-from bdops.components.es.actor import EsActor
-from bdops.components.es.cluster_state import STATE_PARAMS, STATE_PATH, VERSION_PARAMS, VERSION_PATH, state_version
+from bdops.components.es.collect.cluster_state import (
+    STATE_PARAMS,
+    STATE_PATH,
+    VERSION_PARAMS,
+    VERSION_PATH,
+    state_version,
+)
 from bdops.components.es.lab.api import any_node, node_of
 from bdops.components.es.lab.servers import HOSTS
+from bdops.components.es.operations.driver import EsActor
 from bdops.lab.lab import Lab
 
 pytestmark = pytest.mark.lab("es")

@@ -9,13 +9,13 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.drain.exclusion import EXCLUDE
 from bdops.components.es.lab.api import any_node
+from bdops.components.es.operations.drain.exclusion import EXCLUDE
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.lab.es import moving
-from tests.lab.es.moving import CALL_S, PACE, racks, settings, shards_on
+from tests.support import job_control
+from tests.support.es import moving
+from tests.support.es.moving import CALL_S, PACE, racks, settings, shards_on
 
 pytestmark = [pytest.mark.lab("es"), pytest.mark.timeout(600)]
 INDEX = "moved"
@@ -73,15 +73,15 @@ def test_a_node_is_emptied_stays_so_and_gets_shards_again(
 def test_killed_it_goes_on_and_a_pause_takes_the_exclusion_back(
     lab: Lab, bdops: Bdops, home: Path, slow: str, eventually: Callable[..., Any]
 ) -> None:
-    first = jobs.started(lab, home, "es", "drain", slow, "--yes")
+    first = job_control.started(lab, home, "es", "drain", slow, "--yes")
     eventually(lambda: excluded(lab) == slow, 60)
     first.send_signal(signal.SIGKILL)
     first.wait()
     assert excluded(lab) == slow
-    again = jobs.started(lab, home, "jobs", "resume")
-    eventually(lambda: jobs.newest_state(lab).runs == 2, 60)
+    again = job_control.started(lab, home, "jobs", "resume")
+    eventually(lambda: job_control.newest_state(lab).runs == 2, 60)
     again.send_signal(signal.SIGINT)
-    eventually(lambda: jobs.signal_again(again, signal.SIGINT), 30)
+    eventually(lambda: job_control.signal_again(again, signal.SIGINT), 30)
     again.wait(60)
     assert excluded(lab) is None
     assert bdops("jobs", "abort").returncode == 0

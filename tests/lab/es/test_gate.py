@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.actor import EsActor
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node
+from bdops.components.es.operations.driver import EsActor
 from bdops.components.es.state import EsState
 from bdops.core.gate import evaluate
 from bdops.lab.lab import Lab
@@ -91,7 +91,7 @@ def make(lab: Lab, name: str, nodes: str, shards: int = 1) -> None:
     any_node(lab).put(name, {"settings": settings}, {"wait_for_active_shards": "all"}, timeout_s=CALL_S)
 
 
-@pytest.mark.thorough  # tests/unit/es/test_es_gates.py has the rules
+@pytest.mark.thorough  # tests/unit/components/es/test_es_gates.py has the rules
 def test_copies_stay_away_as_the_gate_says(lab: Lab, actor: EsActor) -> None:
     set_cluster(lab, {AWARENESS: []})
     for name, (nodes, _) in INDICES.items():

@@ -11,11 +11,11 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es.actor import EsActor
-from bdops.components.es.ageing import steps
-from bdops.components.es.ageing.choice import Aged, Wish, aged
-from bdops.components.es.ageing.facts import newest_document, read_facts
 from bdops.components.es.lab.api import any_node
+from bdops.components.es.operations.driver import EsActor
+from bdops.components.es.operations.retention import steps
+from bdops.components.es.operations.retention.selection import Aged, Wish, aged
+from bdops.components.es.operations.retention.usage import newest_document, read_facts
 from bdops.components.es.snapshots.indices import all_names, live_indices
 from bdops.core.gate import GateFacts
 from bdops.core.plan import steps_in_waves

@@ -9,17 +9,17 @@ from typing import Any
 
 import pytest
 
-from bdops.components.es import recoveries
+from bdops.checks.engine import Severity, run_checks
 from bdops.components.es.component import COMPONENT
+from bdops.components.es.facts.stale_settings import THRESHOLD
 from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node
-from bdops.components.es.leftovers import THRESHOLD
-from bdops.components.es.rebalance.weights import BALANCE
-from bdops.core.checks import Severity, run_checks
+from bdops.components.es.operations import recoveries
+from bdops.components.es.operations.rebalance.weights import BALANCE
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.es import moving
-from tests.lab.es.moving import CALL_S, LARGE, SMALL, places, set_settings, settings
+from tests.support.es import moving
+from tests.support.es.moving import CALL_S, LARGE, SMALL, places, set_settings, settings
 
 pytestmark = [pytest.mark.lab("es"), pytest.mark.timeout(600)]
 OURS = "large-*,small-*"

@@ -12,15 +12,15 @@ from typing import Any
 
 import pytest
 
+from bdops.components.es.facts.stale_settings import REBALANCE
 from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node
-from bdops.components.es.leftovers import REBALANCE
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.lab.es import moving
-from tests.lab.es.moving import CALL_S, PACE, places, racks
-from tests.plan_files import saved
+from tests.support import job_control
+from tests.support.es import moving
+from tests.support.es.moving import CALL_S, PACE, places, racks
+from tests.support.plan_files import saved
 
 pytestmark = [pytest.mark.lab("es"), pytest.mark.timeout(900)]
 INDEX = "ordered"
@@ -30,7 +30,7 @@ INDEX = "ordered"
 def cleaned(lab: Lab, bdops: Bdops) -> Iterator[None]:
     with moving.cleaned_up(lab, [INDEX]):
         yield
-        assert not jobs.abort_open(lab, bdops)
+        assert not job_control.abort_open(lab, bdops)
 
 
 def where(lab: Lab) -> set[str]:
@@ -45,9 +45,14 @@ def documents(lab: Lab) -> int:
 def typed(lab: Lab, home: Path, text: str, *argv: str) -> tuple[int, str]:
     """Run bdops at a terminal, and answer its question; the exit status, and what it said until it asked."""
     ours, theirs = pty.openpty()
-    env = jobs.environment(lab, home)
+    env = job_control.environment(lab, home)
     with subprocess.Popen(
-        [sys.executable, "-m", "bdops", *argv], cwd=jobs.ROOT, env=env, stdin=theirs, stderr=subprocess.PIPE, text=True
+        [sys.executable, "-m", "bdops", *argv],
+        cwd=job_control.ROOT,
+        env=env,
+        stdin=theirs,
+        stderr=subprocess.PIPE,
+        text=True,
     ) as process:
         assert process.stderr is not None
         said = ""

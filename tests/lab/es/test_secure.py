@@ -19,8 +19,8 @@ from bdops.components.es.state import EsState
 from bdops.core.model import SecretRef
 from bdops.lab import security
 from bdops.lab.lab import Lab
-from tests.labs import UP_TIMEOUT_S
-from tests.secured import Secured, secured_lab
+from tests.support.labs import UP_TIMEOUT_S
+from tests.support.secured import Secured, secured_lab
 
 pytestmark = pytest.mark.timeout(UP_TIMEOUT_S)
 

@@ -12,8 +12,8 @@ from bdops.components.es.component import COMPONENT
 from bdops.components.es.lab import load as es_load
 from bdops.core.model import SecretRef
 from bdops.lab import security
-from tests.labs import UP_TIMEOUT_S
-from tests.secured import Secured, secured_lab
+from tests.support.labs import UP_TIMEOUT_S
+from tests.support.secured import Secured, secured_lab
 
 pytestmark = [pytest.mark.timeout(UP_TIMEOUT_S), pytest.mark.thorough]
 

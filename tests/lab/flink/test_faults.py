@@ -10,7 +10,7 @@ import pytest
 from bdops.components.flink.lab.faults import FAULTS
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.flink.tally import counting
+from tests.support.flink.tally import counting
 
 CAUSES = {
     "flink-taskmanager-killed": ("HOST_SERVICE", "taskmanager"),

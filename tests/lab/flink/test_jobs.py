@@ -14,9 +14,9 @@ from bdops.components.flink.lab import servers as flink
 from bdops.components.flink.settings import JOBMANAGER
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.contract.cli import Ran, ran
-from tests.faults import jobs
-from tests.lab.flink.tally import counting
+from tests.support import job_control
+from tests.support.cli import Ran, ran
+from tests.support.flink.tally import counting
 
 UPGRADE = ("flink", "job", "upgrade", flink.JOB, "--yes")
 START = ("flink", "job", "start", flink.JOB, "--yes")
@@ -29,7 +29,7 @@ def flink_lab(optional_lab: Lab, optional_bdops: Bdops) -> Iterator[Lab]:
     """With one job that counts, whatever the test before has done."""
     flink.start(optional_lab, optional_lab.say)
     yield optional_lab
-    jobs.abort_open(optional_lab, optional_bdops)
+    job_control.abort_open(optional_lab, optional_bdops)
 
 
 def ok(done: Ran) -> Ran:
@@ -44,7 +44,7 @@ def error_of(bdops: Bdops, *argv: str) -> dict[str, Any]:
 
 
 def newest_job(lab: Lab) -> str:
-    return jobs.job_folders(lab)[0].name
+    return job_control.job_folders(lab)[0].name
 
 
 def savepoints(lab: Lab) -> set[str]:
@@ -71,7 +71,7 @@ def test_an_upgrade_goes_on_with_the_state(flink_lab: Lab, optional_bdops: Bdops
     with counting(flink_lab, jobs=2):
         ok(optional_bdops(*UPGRADE, "--parallelism", "3"))
     assert flink.live_jobs(flink_lab)[0]["tasks"]["total"] == 5
-    assert len(jobs.newest_events(flink_lab)) == EVENTS
+    assert len(job_control.newest_events(flink_lab)) == EVENTS
     assert jars(flink_lab) == []
 
 
@@ -82,19 +82,19 @@ def test_killed_at_a_request_of_an_upgrade_and_resumed(
 ) -> None:
     before = savepoints(flink_lab)
     with counting(flink_lab, jobs=2):
-        env = jobs.environment(flink_lab, home)
-        assert ran(when, page, *UPGRADE, env=env, timeout_s=300, module="tests.lab.flink.killer").returncode == -9
+        env = job_control.environment(flink_lab, home)
+        assert ran(when, page, *UPGRADE, env=env, timeout_s=300, module="tests.support.flink.killer").returncode == -9
         ok(optional_bdops("jobs", "resume", newest_job(flink_lab), "--yes"))
     assert len(savepoints(flink_lab) - before) == 1
     assert jars(flink_lab) == []
 
 
-@pytest.mark.parametrize(("when", "number"), jobs.moments(EVENTS - 1, 4))
+@pytest.mark.parametrize(("when", "number"), job_control.moments(EVENTS - 1, 4))
 def test_killed_at_an_event_of_an_upgrade_and_resumed(
     flink_lab: Lab, optional_bdops: Bdops, home: Path, when: str, number: int
 ) -> None:
     with counting(flink_lab, jobs=2):
-        jobs.killed(flink_lab, home, when, number, *UPGRADE)
+        job_control.killed(flink_lab, home, when, number, *UPGRADE)
         ok(optional_bdops("jobs", "resume", newest_job(flink_lab), "--yes"))
     assert jars(flink_lab) == []
 
@@ -168,10 +168,10 @@ def test_a_rolling_restart_changes_the_leader_once(flink_lab: Lab, optional_bdop
         logs = (flink_lab.host(host).logs / f"{JOBMANAGER}.log" for host in flink.HOSTS[JOBMANAGER])
         return sum(log.read_text().count("DefaultDispatcherRunner was granted leadership") for log in logs)
 
-    spawns, before = jobs.spawns(flink_lab, "flink"), leaderships()
+    spawns, before = job_control.spawns(flink_lab, "flink"), leaderships()
     with counting(flink_lab):
         ok(optional_bdops("flink", "restart", "--yes", timeout_s=900))
-    assert jobs.spawns(flink_lab, "flink") == {name: number + 1 for name, number in spawns.items()}
+    assert job_control.spawns(flink_lab, "flink") == {name: number + 1 for name, number in spawns.items()}
     assert leaderships() == before + 1
 
 

@@ -17,11 +17,11 @@ import pytest
 from bdops.components.yarn.lab import servers as yarn_servers
 from bdops.components.yarn.settings import MANAGER
 from bdops.lab.lab import Lab
-from tests.contract.cli import Ran, ran
-from tests.faults import jobs
-from tests.lab.flink.tally import commits, counting_in
-from tests.lab.flink.yarn_kit import PREFIX, START_S, OnYarn
-from tests.labs import UP_TIMEOUT_S
+from tests.support import job_control
+from tests.support.cli import Ran, ran
+from tests.support.flink.on_yarn import PREFIX, START_S, OnYarn
+from tests.support.flink.tally import commits, counting_in
+from tests.support.labs import UP_TIMEOUT_S
 
 pytestmark = [
     pytest.mark.lab("yarn", "flink"),
@@ -43,7 +43,9 @@ class Site:
     def run(self, *argv: str, module: str = "bdops.__main__", declared: dict[str, Any] | None = None) -> Ran:
         inventory = self.yarn.inventory(declared or {JOB: {}})
         own = {"BDOPS_INVENTORY": str(inventory), "BDOPS_STATE_DIR": str(self.yarn.shared("state"))}
-        return ran(*argv, env=jobs.environment(self.yarn.lab, self.home, **own), timeout_s=START_S, module=module)
+        return ran(
+            *argv, env=job_control.environment(self.yarn.lab, self.home, **own), timeout_s=START_S, module=module
+        )
 
     def ok(self, *argv: str, **how: Any) -> Any:
         done = self.run(*argv, "-o", "json", **how)
@@ -57,7 +59,7 @@ class Site:
 
     def killed(self, when: str, page: str, *argv: str) -> tuple[str, ...]:
         """Kill bdops at a request; the command that goes on."""
-        done = self.run(when, page, *argv, module="tests.lab.flink.killer")
+        done = self.run(when, page, *argv, module="tests.support.flink.killer")
         assert done.returncode == -9, done.stderr
         return "jobs", "resume", self.newest_job(), "--yes"
 

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.lab.flink.tally import counting
-from tests.labs import UP_TIMEOUT_S, against, own_lab
+from tests.support.flink.tally import counting
+from tests.support.labs import UP_TIMEOUT_S, against, own_lab
 
 
 @pytest.mark.timeout(UP_TIMEOUT_S)

@@ -8,9 +8,9 @@ from bdops.components.flink.lab import servers as flink
 from bdops.components.flink.settings import JOBMANAGER
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.lab.flink.tally import counting
 from tests.lab.flink.test_jobs import START, UPGRADE, error_of, flink_lab, ok, savepoints, with_job
+from tests.support import job_control
+from tests.support.flink.tally import counting
 
 __all__ = ["flink_lab"]
 
@@ -32,7 +32,7 @@ def test_a_password_in_the_arguments_reaches_no_plan_or_journal(
         runs = [
             ok(optional_bdops(*UPGRADE, *inventory, *more)) for more in (("--dry-run", "--plan-out", str(plan)), ())
         ]
-    written = [plan, *(file for file in jobs.job_folders(flink_lab)[0].rglob("*") if file.is_file())]
+    written = [plan, *(file for file in job_control.job_folders(flink_lab)[0].rglob("*") if file.is_file())]
     assert [file for file in written if CANARY.encode() in file.read_bytes()] == []
     assert [run for run in runs if CANARY in run.stdout + run.stderr] == []
 

@@ -7,9 +7,9 @@ from pathlib import Path
 from bdops.components.flink.lab import servers as flink
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.lab.flink.tally import counting
 from tests.lab.test_init import roles_found
+from tests.support import job_control
+from tests.support.flink.tally import counting
 
 
 def test_the_count_goes_on_while_a_taskmanager_is_stopped_and_started(
@@ -23,23 +23,23 @@ def test_the_count_goes_on_while_a_taskmanager_is_stopped_and_started(
 
     flink.start(lab, lab.say)
     name = eventually(busy, 60)[0]
-    others = {one: pid for one, pid in jobs.pids(lab, "flink").items() if one != name}
+    others = {one: pid for one, pid in job_control.pids(lab, "flink").items() if one != name}
     try:
         with counting(lab):
             stopped = bdops("flink", "stop", name, "--yes", timeout_s=600)
             assert stopped.returncode == 0, stopped.stderr
-            assert jobs.pids(lab, "flink") == {**others, name: None}
+            assert job_control.pids(lab, "flink") == {**others, name: None}
         eventually(lambda: (now := busy()) and name not in now, 60)
         with counting(lab):
             started = bdops("flink", "start", name, "--yes", timeout_s=600)
             assert started.returncode == 0, started.stderr
-        after = jobs.pids(lab, "flink")
+        after = job_control.pids(lab, "flink")
         assert after.pop(name) is not None
         assert after == others
         eventually(lambda: flink.healthy(lab) is None, 60)
-        assert jobs.remains(lab) == []
+        assert job_control.remains(lab) == []
     finally:
-        jobs.abort_open(lab, bdops)
+        job_control.abort_open(lab, bdops)
         flink.start(lab, lab.say)
 
 

@@ -11,22 +11,22 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.components.hdfs import metasave
-from bdops.components.hdfs.gates import READINGS, gate_facts
+from bdops.components.hdfs.client import metasave
+from bdops.components.hdfs.client.connect import active_namenode
+from bdops.components.hdfs.client.webhdfs import WebFiles
+from bdops.components.hdfs.collect.collector import candidate_readings, read_state
+from bdops.components.hdfs.gates.stop import READINGS, gate_facts
 from bdops.components.hdfs.lab import faults
 from bdops.components.hdfs.lab import servers as hdfs
-from bdops.components.hdfs.read import candidate_readings, read_state
 from bdops.components.hdfs.snapshots import calls
-from bdops.components.hdfs.source import active_namenode
-from bdops.components.hdfs.web_files import WebFiles
 from bdops.core.gate import evaluate
 from bdops.core.model import Deployment
-from bdops.hadoop.rpc import Connection
 from bdops.inventory.load import load_inventory
 from bdops.lab.lab import Lab
 from bdops.registry import COMPONENTS, settings
-from tests import hdfs_trees
+from bdops.transport.hadoop.rpc import Connection
 from tests.lab.hdfs.test_copies import being_written, holder
+from tests.support.hdfs import trees
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(600)]
 
@@ -71,7 +71,7 @@ def write(lab: Lab, name: str, replication: int) -> str:
 
 def move_to_snapshot(lab: Lab, name: str) -> str:
     faults.active(lab, lambda n: calls.allow_snapshots(n, ROOT))
-    hdfs_trees.take_snapshot(lab, ROOT, "s")
+    trees.take_snapshot(lab, ROOT, "s")
     faults.active(lab, lambda n: calls.delete_path(n, f"{ROOT}/{name}"))
     return f"{ROOT}/.snapshot/s/{name}"
 
@@ -102,7 +102,7 @@ def test_single_replicas_are_found_without_a_walk(lab: Lab, large: Path, eventua
         assert {file for file in reasons["HDFS_SINGLE_COPY"] if file.startswith(ROOT)} == files
         assert methods["getListing"] == 0
     finally:
-        hdfs_trees.remove(lab, ROOT)
+        trees.remove(lab, ROOT)
 
 
 def test_the_limits_for_several_datanodes_equal_those_of_a_walk(lab: Lab, large: Path) -> None:
@@ -142,7 +142,7 @@ def test_under_replicated_blocks_come_from_the_queues(
         assert (methods["metaSave"], methods["getListing"]) == (1, 0)
         assert leftovers(lab) == []
     finally:
-        hdfs_trees.remove(lab, ROOT)
+        trees.remove(lab, ROOT)
         faults.await_whole(lab)
 
 
@@ -178,6 +178,6 @@ def test_a_failover_hides_no_block_from_a_restart(bdops: Any, lab: Lab, large: P
         assert refused.returncode == 5
         assert path in refused.stderr
     finally:
-        hdfs_trees.remove(lab, ROOT)
+        trees.remove(lab, ROOT)
     restarted = bdops("hdfs", "restart", "@datanode", "--yes", "-i", str(large))
     assert restarted.returncode == 0, restarted.stderr

@@ -10,24 +10,24 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import run_checks
+from bdops.components.hdfs.client.connect import nameservice
+from bdops.components.hdfs.client.fsck import fsck
+from bdops.components.hdfs.client.namenode import NameNode, Nameservice
+from bdops.components.hdfs.client.servers import ZKFC, DataNodeServer, FailoverController
+from bdops.components.hdfs.collect.collector import ALL, read_state
 from bdops.components.hdfs.component import COMPONENT
-from bdops.components.hdfs.fsck import fsck
 from bdops.components.hdfs.lab import faults as hdfs_faults
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab.recipe import RECIPE
 from bdops.components.hdfs.lab.releases import release_of
-from bdops.components.hdfs.namenode import NameNode, Nameservice
-from bdops.components.hdfs.read import ALL, read_state
-from bdops.components.hdfs.servers import ZKFC, DataNodeServer, FailoverController
-from bdops.components.hdfs.source import nameservice
-from bdops.core.checks import run_checks
 from bdops.core.model import Deployment, Tls
 from bdops.errors import NotAuthorised, OperationFailed, Unreachable
-from bdops.hadoop.http import HttpServer
-from bdops.hadoop.rpc import Connection
 from bdops.lab.recipe import Fault
-from tests import needs
-from tests.sampling import faults
+from bdops.transport.hadoop.http import HttpServer
+from bdops.transport.hadoop.rpc import Connection
+from tests.support import requirements
+from tests.support.sampling import faults
 
 pytestmark = pytest.mark.lab("hdfs")
 
@@ -201,7 +201,7 @@ def test_a_fault_is_shown_by_the_checks_it_names_and_by_none_after_healing(
     fault: Fault, bdops, eventually, lab
 ) -> None:
     if fault.name == "hdfs-volume-full" and not lab.has_small_volume("hdfs", hdfs.SMALL_VOLUME_HOST):
-        needs.root("mounting a small volume")
+        requirements.root("mounting a small volume")
     try:
         put_in = bdops("lab", "fault", fault.name, "--name", lab.name)
         assert put_in.returncode == 0, put_in.stderr

@@ -7,13 +7,13 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from bdops.components.hdfs.federation import strange_pools
+from bdops.components.hdfs.client.webhdfs import WebFiles
+from bdops.components.hdfs.collect.collector import read_state
+from bdops.components.hdfs.gates.federation import strange_pools
 from bdops.components.hdfs.lab.faults import active
-from bdops.components.hdfs.read import read_state
 from bdops.components.hdfs.snapshots import calls
-from bdops.components.hdfs.web_files import WebFiles
 from bdops.lab.lab import Lab
-from tests import hdfs_trees
+from tests.support.hdfs import trees
 
 SIZE_BYTES = 400_000
 """More than a client keeps for itself before it sends a packet to the DataNodes."""
@@ -69,7 +69,7 @@ def test_the_only_copy_of_a_file_that_is_being_written_is_seen(bdops, lab, event
             assert host is not None
             assert path in single_copies(bdops, host)
     finally:
-        hdfs_trees.remove(lab, path)
+        trees.remove(lab, path)
 
 
 def test_the_only_copy_of_a_file_that_only_a_snapshot_has_is_seen(bdops, lab) -> None:
@@ -80,15 +80,15 @@ def test_the_only_copy_of_a_file_that_only_a_snapshot_has_is_seen(bdops, lab) ->
         host = holder(lab, path)
         assert host is not None
         active(lab, lambda n: calls.allow_snapshots(n, root))
-        hdfs_trees.take_snapshot(lab, root, "y2025")
-        hdfs_trees.take_snapshot(lab, root, "later")
+        trees.take_snapshot(lab, root, "y2025")
+        trees.take_snapshot(lab, root, "later")
         active(lab, lambda n: calls.delete_path(n, "/kept/y2025"))
         held = "/kept/.snapshot/later/y2025/report"
         assert held in single_copies(bdops, host)
         listed = bdops("hdfs", "blocks", "--path", root, "-o", "json").json["data"]["blocks"]
         assert [r["file"] for r in listed] == [held]
     finally:
-        hdfs_trees.remove(lab, root)
+        trees.remove(lab, root)
 
 
 def test_the_datanodes_have_the_block_pool_of_their_nameservice_alone(lab) -> None:

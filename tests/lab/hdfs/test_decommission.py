@@ -13,22 +13,22 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs import beans
-from bdops.components.hdfs.balancing.bandwidth import Bandwidth
-from bdops.components.hdfs.decommission import leaving
-from bdops.components.hdfs.decommission.hosts_files import COMBINED_CLASS, PROVIDER
+from bdops.components.hdfs.client.servers import DataNodeServer
+from bdops.components.hdfs.collect import parse
+from bdops.components.hdfs.collect.collector import read_state
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab.faults import active, active_host, heal_exclude
-from bdops.components.hdfs.read import read_state
-from bdops.components.hdfs.servers import DataNodeServer
-from bdops.core.actor import Override
-from bdops.hadoop import doors
-from bdops.hadoop.server_files import xml
+from bdops.components.hdfs.operations.decommission import steps
+from bdops.components.hdfs.operations.decommission.hosts_files import COMBINED_CLASS, PROVIDER
+from bdops.components.hdfs.operations.rebalance.bandwidth import Bandwidth
 from bdops.lab.lab import Lab
-from tests import hdfs_trees
+from bdops.plugin.driver import Override
+from bdops.transport.hadoop import connections
+from bdops.transport.hadoop.server_files import xml
 from tests.conftest import Bdops
-from tests.faults import jobs
 from tests.lab.hdfs.test_copies import being_written, holder
+from tests.support import job_control
+from tests.support.hdfs import trees
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(600)]
 OTHERS = "somebody-elses-host\n"
@@ -54,8 +54,8 @@ def settled(lab: Lab, eventually: Callable[..., Any]) -> None:
     def rest() -> bool:
         host = active_host(lab)
         instance = next(i for i in lab.deployment("hdfs").instances if i.host.name == host and "namenode" in i.roles)
-        with doors.web(instance, timeout_s=20) as http:
-            bean, _ = http.bean(beans.NAMESYSTEM)
+        with connections.web(instance, timeout_s=20) as http:
+            bean, _ = http.bean(parse.NAMESYSTEM)
         return not bean["ExcessBlocks"] and not bean["PostponedMisreplicatedBlocks"]
 
     for host in hdfs.DATANODES:
@@ -157,38 +157,38 @@ def test_a_writer_may_close_its_file_first(
         with ExitStack() as stack:
             with being_written(lab, path):
                 host = eventually(lambda: holder(lab, path), 60)
-                leaving = jobs.running(lab, home, "hdfs", "decommission", host, "--yes", *LESS)
+                leaving = job_control.running(lab, home, "hdfs", "decommission", host, "--yes", *LESS)
                 job, await_event = stack.enter_context(leaving)
                 await_event("step_started")
                 time.sleep(3)
-                assert not jobs.events_of(lab, "gate_passed")
+                assert not job_control.events_of(lab, "gate_passed")
             _, err = job.communicate(timeout=120)
             assert job.returncode == 0, err
             assert "HDFS_LEAVE_WRITTEN" in err
         eventually(lambda: holder(lab, path, but=host), 60)
     finally:
-        hdfs_trees.remove(lab, path)
+        trees.remove(lab, path)
 
 
 @pytest.mark.thorough  # tests/unit/jobs kills jobs at every event
 def test_killed_it_goes_on_and_a_pause_takes_our_entries_back(
     lab: Lab, bdops: Bdops, home: Path, settled: None, files: list[Path], eventually: Callable[..., Any]
 ) -> None:
-    with jobs.running(lab, home, "hdfs", "decommission", "node4", "--yes", *LESS) as (job, await_event):
+    with job_control.running(lab, home, "hdfs", "decommission", "node4", "--yes", *LESS) as (job, await_event):
         await_event("borrowed", key="hosts entries")
         job.send_signal(signal.SIGKILL)
         job.wait()
-    again = jobs.started(lab, home, "jobs", "resume")
-    eventually(lambda: jobs.newest_state(lab).runs == 2 and states(lab, "node4") != {"normal"}, 60)
+    again = job_control.started(lab, home, "jobs", "resume")
+    eventually(lambda: job_control.newest_state(lab).runs == 2 and states(lab, "node4") != {"normal"}, 60)
     again.send_signal(signal.SIGINT)
-    eventually(lambda: jobs.signal_again(again, signal.SIGINT), 30)
+    eventually(lambda: job_control.signal_again(again, signal.SIGINT), 30)
     again.wait(60)
     assert texts(files) == {OTHERS}
     await_state(lab, "node4", "normal")
     done = bdops("jobs", "resume")
     assert done.returncode == 0, done.stderr
     await_state(lab, "node4", "decommissioned")
-    undone = bdops("jobs", "undo", jobs.job_folders(lab)[0].name, "--yes")
+    undone = bdops("jobs", "undo", job_control.job_folders(lab)[0].name, "--yes")
     assert undone.returncode == 0, undone.stderr
     assert texts(files) == {OTHERS}
 
@@ -202,11 +202,11 @@ def test_an_undo_does_not_end_the_decommission_of_another_job(lab: Lab, bdops: B
     assert (undone.returncode, "not taken back" in undone.stderr) == (5, True), undone.stderr
 
     state = read_state(lab.deployment("hdfs"), timeout_s=30)
-    (rest,) = leaving.targets(
-        state, [e.name for e in state.expected_of("datanode") if e.host == "node4"], leaving.MAINTENANCE, 60
+    (rest,) = steps.targets(
+        state, [e.name for e in state.expected_of("datanode") if e.host == "node4"], steps.MAINTENANCE, 60
     )
     earlier: Any = replace(rest, args={**rest.args, "already": []})
-    assert [one.acts for one in leaving.way_back(state, [earlier])] == [()]
+    assert [one.acts for one in steps.way_back(state, [earlier])] == [()]
 
     assert bdops("jobs", "undo", first, "--yes").returncode == 0
     await_state(lab, "node4", "normal")

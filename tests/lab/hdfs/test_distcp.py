@@ -18,7 +18,7 @@ from bdops.components.hdfs.snapshots.hadoop_command import LARGE_BYTES, copy_arg
 from bdops.lab import jars
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.hdfs_trees import by_hand, read, remove, take_snapshot
+from tests.support.hdfs.trees import by_hand, read, remove, take_snapshot
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.thorough, pytest.mark.timeout(600)]
 

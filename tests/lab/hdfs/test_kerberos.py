@@ -15,13 +15,13 @@ from typing import Any
 import pytest
 import yaml
 
+from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.lab import servers as hdfs
-from bdops.components.hdfs.web_files import WebFiles
 from bdops.errors import BdopsError
 from bdops.lab import kdc
 from bdops.lab.lab import Lab
-from tests.contract.cli import Ran
-from tests.labs import UP_TIMEOUT_S, against, kinit, own_lab
+from tests.support.cli import Ran
+from tests.support.labs import UP_TIMEOUT_S, against, kinit, own_lab
 
 TICKET_S, COPY_S = 8, 10
 

@@ -10,16 +10,16 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs.advice import CHECKPOINT_NOW, RESTORE
+from bdops.components.hdfs.checks.namenode_advice import CHECKPOINT_NOW, RESTORE
+from bdops.components.hdfs.collect.collector import read_state
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab.config import USER
 from bdops.components.hdfs.lab.faults import active_host, heal_exclude
-from bdops.components.hdfs.read import read_state
 from bdops.lab.lab import Lab
-from tests.answers import checks_of
 from tests.conftest import Bdops
-from tests.hdfs_trees import by_hand
 from tests.lab.hdfs.test_decommission import await_state, states
+from tests.support.answers import checks_of
+from tests.support.hdfs.trees import by_hand
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.thorough, pytest.mark.timeout(600)]
 

@@ -10,18 +10,18 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.components.hdfs.decommission.replication import set_copies
+from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab import web as hdfs_web
 from bdops.components.hdfs.lab.faults import active as on_active
 from bdops.components.hdfs.lab.load import EC_POLICY
+from bdops.components.hdfs.operations.decommission.replication import set_copies
 from bdops.components.hdfs.snapshots import calls
-from bdops.components.hdfs.web_files import WebFiles
 from bdops.errors import OperationFailed
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.hdfs_trees import by_hand, read, remove, take_snapshot
+from tests.support import job_control
+from tests.support.hdfs.trees import by_hand, read, remove, take_snapshot
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(600)]
 
@@ -73,7 +73,7 @@ def payroll(lab: Lab, bdops: Bdops) -> Iterator[None]:
     on_active(lab, lambda n: calls.allow_snapshots(n, ROOT))
     take_snapshot(lab, ROOT, "one")
     yield
-    if jobs.job_folders(lab) and jobs.newest_state(lab).status not in ("done", "aborted"):
+    if job_control.job_folders(lab) and job_control.newest_state(lab).status not in ("done", "aborted"):
         bdops("jobs", "abort", timeout_s=120)
     remove(lab, ROOT, "/.bdops")
 
@@ -139,7 +139,7 @@ def test_a_replaced_file_is_saved_in_a_held_snapshot(lab: Lab, bdops: Bdops) -> 
 def test_a_copy_that_is_deleted_with_its_parent_is_made_again(lab: Lab, home: Path, bdops: Bdops) -> None:
     before = metadata(lab)
     hdfs_web.delete(lab, f"{YEAR}/q1")
-    with jobs.running(lab, home, *RESTORE, "--yes") as (process, await_event):
+    with job_control.running(lab, home, *RESTORE, "--yes") as (process, await_event):
         await_event("act_announced", act="restore-compare")
         process.kill()
     hdfs_web.delete(lab, TEAM)

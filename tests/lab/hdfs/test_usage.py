@@ -10,17 +10,17 @@ from typing import Any
 import pytest
 import yaml
 
+from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.lab import web
 from bdops.components.hdfs.lab.faults import active
+from bdops.components.hdfs.operations.usage.empty_trash import delete_in_pieces
+from bdops.components.hdfs.operations.usage.throttle import Gentle
+from bdops.components.hdfs.operations.usage.trash import NAME_FORMAT, clock_readings, read_settings
 from bdops.components.hdfs.snapshots import calls
-from bdops.components.hdfs.usage.emptying import delete_in_pieces
-from bdops.components.hdfs.usage.gentle import Gentle
-from bdops.components.hdfs.usage.trash import NAME_FORMAT, clock_readings, read_settings
-from bdops.components.hdfs.web_files import WebFiles
 from bdops.lab.lab import Lab
-from tests import hdfs_trees
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control
+from tests.support.hdfs import trees
 
 pytestmark = [pytest.mark.lab("hdfs"), pytest.mark.timeout(600)]
 TOP, USER = "/usage", "usage"
@@ -30,7 +30,7 @@ TRASH = f"/user/{USER}/.Trash"
 @pytest.fixture(autouse=True)
 def cleaned(lab: Lab) -> Iterator[None]:
     yield
-    hdfs_trees.remove(lab, TOP, f"/user/{USER}")
+    trees.remove(lab, TOP, f"/user/{USER}")
 
 
 def inside(lab: Lab, path: str) -> list[str]:
@@ -136,7 +136,7 @@ def test_what_came_into_current_during_a_pause_is_not_deleted(lab: Lab, home: Pa
     argv = ("trash", "empty", USER, "--older-than", "7d", "--current")
     web.make_directory(lab, f"{TRASH}/Current/old")
     assert [loss["amount"] for loss in data(bdops, *argv, "--dry-run")["losses"]] == [2]
-    assert jobs.killed(lab, home, "after", 2, "hdfs", *argv, "--yes") == -9
+    assert job_control.killed(lab, home, "after", 2, "hdfs", *argv, "--yes") == -9
     web.make_directory(lab, f"{TRASH}/Current/new")
     try:
         paused = bdops("jobs", "resume")

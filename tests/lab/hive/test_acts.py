@@ -14,18 +14,18 @@ from pathlib import Path
 import pytest
 from kazoo.client import KazooClient
 
-from bdops.components.hive import standing
 from bdops.components.hive.client.discovery import delete_znode, read_discovery
 from bdops.components.hive.client.metastore import any_metastore
 from bdops.components.hive.client.server import Server, StatementFailed
 from bdops.components.hive.client.wire import FIRST_TRY_S
+from bdops.components.hive.facts import servers
 from bdops.components.hive.lab import servers as hive
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.errors import BdopsError
 from bdops.lab.lab import Lab
-from bdops.net.failover import Failover
+from bdops.transport.failover import Failover
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control
 
 PATIENT = ("--timeout", "30s")
 
@@ -87,7 +87,7 @@ def test_a_snapshot_is_proved_and_a_damaged_one_is_not(
     assert snapshot("drill", "--yes") == 0
     assert f'"schema_version": "{optional_lab.release("hive").name}.0"' in (tmp_path / "one.json").read_text()
     assert "proved_at" in (tmp_path / "one.json").read_text()
-    assert jobs.drills(optional_lab) == []
+    assert job_control.drills(optional_lab) == []
     with (tmp_path / "one.pgdump").open("r+b") as file:
         file.write(b"damage")
     assert snapshot("verify") != 0
@@ -108,7 +108,7 @@ def test_a_metastore_is_not_restarted_under_a_long_ddl(
             adding = beside.submit(server.execute, "ALTER TABLE slow_ddl ADD PARTITION (d=1)")
             eventually(lambda: "HIVE_DDL_RUNS" in bdops("hive", "can-stop", "node2", *PATIENT).stdout, 30)
             before = lab.pid(METASTORE, "node2")
-            restart = jobs.started(lab, home, "hive", "restart", "node2", "--yes", *PATIENT)
+            restart = job_control.started(lab, home, "hive", "restart", "node2", "--yes", *PATIENT)
             assert any("the gate" in line and "slow_ddl" in line for line in restart.stderr or ())
             assert lab.pid(METASTORE, "node2") == before
         finally:
@@ -126,7 +126,7 @@ def test_a_client_that_has_just_read_zookeeper_is_still_served(optional_lab: Lab
     def has_left() -> bool:
         return not any("=node3:" in znode for znode in read_discovery(lab.deployment("hive").settings, 30).znodes)
 
-    restart = jobs.started(lab, home, "hive", "restart", "node3", "--yes", *PATIENT)
+    restart = job_control.started(lab, home, "hive", "restart", "node3", "--yes", *PATIENT)
     try:
         lab.wait("node3 to leave ZooKeeper", has_left, 120)
         with Server(hive.instance(lab, SERVER, "node3"), timeout_s=120) as late:
@@ -176,7 +176,7 @@ def test_a_znode_that_may_be_its_own_stops_the_job(optional_lab: Lab, optional_b
 def found_in_zookeeper(lab: Lab) -> Server:
     """As the JDBC driver does: any server that is registered, and the next one if that gives no session."""
     znodes = read_discovery(lab.deployment("hive").settings, 30).znodes
-    *others, last = (standing.address_in(z).partition(":")[0] for z in random.sample(znodes, len(znodes)))
+    *others, last = (servers.address_in(z).partition(":")[0] for z in random.sample(znodes, len(znodes)))
     for host in others:
         try:
             return Server(hive.instance(lab, SERVER, host), timeout_s=180)
@@ -203,7 +203,7 @@ def test_no_statement_fails_in_a_rolling_restart(optional_lab: Lab, optional_bdo
                 failed.append(str(e))
 
     assert optional_bdops("hive", "can-stop", "node3,node4", *PATIENT).returncode == 2
-    before = jobs.spawns(optional_lab, "hive")
+    before = job_control.spawns(optional_lab, "hive")
     with ThreadPoolExecutor(1) as beside:
         load = beside.submit(client)
         try:
@@ -217,7 +217,7 @@ def test_no_statement_fails_in_a_rolling_restart(optional_lab: Lab, optional_bdo
     unlucky = [error for error in failed if "DDLTask" in error and "TTransportException" in error]
     assert (failed, len(unlucky) <= 1) == (unlucky, True)
     assert len(answered) >= 10
-    assert sum(jobs.restarts(optional_lab, "hive", before).values()) == 4
+    assert sum(job_control.restarts(optional_lab, "hive", before).values()) == 4
 
 
 @pytest.mark.thorough

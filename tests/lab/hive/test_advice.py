@@ -15,21 +15,21 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive.advice.advise import Advice, advice
-from bdops.components.hive.advice.examine import Hive, opened
-from bdops.components.hive.advice.plan import counters_in
-from bdops.components.hive.advice.prove import MEASURING, MOST_ROWS, Proof, same_rows
-from bdops.components.hive.advice.sql import Statement
+from bdops.components.hive.advisor.advise import Advice, advice
+from bdops.components.hive.advisor.examine import Hive, opened
+from bdops.components.hive.advisor.plan import counters_in
+from bdops.components.hive.advisor.prove import MEASURING, MOST_ROWS, Proof, same_rows
+from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.server import Answer, Server, StatementFailed
 from bdops.components.hive.lab import servers, warehouse
 from bdops.components.hive.settings import SERVER
 from bdops.components.hive.tables.problems import Problem
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.unit.hive import recorded
-from tests.unit.hive.queries import BAD, GOOD, MORE_BAD, NOT_REWRITTEN
-from tests.unit.hive.recorded import Recorded
-from tests.unit.hive.test_hive_bloat import nested
+from tests.support.hive import recorded
+from tests.support.hive.queries import BAD, GOOD, MORE_BAD, NOT_REWRITTEN
+from tests.support.hive.recorded import Recorded
+from tests.unit.components.hive.test_hive_bloat import nested
 
 UNCACHED = {**MEASURING, "hive.query.results.cache.enabled": "false", "hive.optimize.index.filter": "true"}
 STATEMENT_S = 900

@@ -9,9 +9,10 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive import chores, standing
+from bdops.components.hive.collect.collector import read_state
+from bdops.components.hive.facts import servers as standing
 from bdops.components.hive.lab import servers
-from bdops.components.hive.read import read_state
+from bdops.components.hive.operations import maintenance
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import Lock
 from bdops.errors import OperationFailed
@@ -79,12 +80,12 @@ def test_a_compaction_whose_worker_was_killed_is_named_and_not_waited_for(
         servers.sql(lab, f"{HALF_AN_HOUR_AGO.format(transaction)}; {BEGUN_HALF_AN_HOUR_AGO.format(transaction)}")
         lost = f"its transaction {transaction} has had no heartbeat for 3"
         assert lost in " ".join(optional_bdops("hive", "check", "-v", *PATIENT).stdout.split())
-        monkeypatch.setattr(chores, "QUEUE_EVERY_S", 0.0)
-        monkeypatch.setattr(chores, "GONE_S", 0.0)
+        monkeypatch.setattr(maintenance, "QUEUE_EVERY_S", 0.0)
+        monkeypatch.setattr(maintenance, "GONE_S", 0.0)
         looks = iter(range(5))
         context: Any = SimpleNamespace(say=print, waiting=print, pause_if_due=lambda: None, wait=lambda _: next(looks))
         with pytest.raises(OperationFailed, match=lost):
-            chores.compact(lab.deployment("hive"), chores.Compact(table="default.left_over"), context)
+            maintenance.compact(lab.deployment("hive"), maintenance.Compact(table="default.left_over"), context)
 
         # An initiator that starts takes back the compactions of its own host, and the lab has one host name.
         ids(lab, f"ABORT TRANSACTIONS {transaction}")

@@ -14,12 +14,12 @@ import pytest
 from bdops.components.hive.client import database as client
 from bdops.components.hive.settings import Database
 from bdops.components.hive.snapshots import postgres
-from bdops.components.hive.snapshots.drill import start_database
 from bdops.components.hive.snapshots.dump import OWNER, RESTORED, Restored
+from bdops.components.hive.snapshots.restore_test import start_database
 from bdops.errors import ConfigError, OperationFailed
 from bdops.lab.lab import Lab
-from bdops.snapshots import throwaway
-from tests import needs
+from bdops.snapshots import temp_server
+from tests.support import requirements
 
 pytestmark = pytest.mark.xdist_group("postgres")
 
@@ -66,13 +66,13 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     try:
         postgres.require(None, [])
     except ConfigError as e:
-        needs.missing(f"{e.message}: apt-get install postgresql")
+        requirements.missing(f"{e.message}: apt-get install postgresql")
     folder = tmp_path_factory.mktemp("postgres")
     context: Any = SimpleNamespace(wait=time.sleep, waiting=print)
     try:
         yield start_database(postgres, folder, context, run_as=Lab.unprivileged(()), bin_dir=None), folder
     finally:
-        throwaway.remove(folder)
+        temp_server.remove(folder)
 
 
 @pytest.fixture

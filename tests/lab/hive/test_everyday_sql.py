@@ -6,11 +6,11 @@ import os
 
 import pytest
 
-from bdops.components.hive.advice.examine import Hive
+from bdops.components.hive.advisor.examine import Hive
 from tests.lab.hive.test_advice import Owner, advised, owner, real
-from tests.unit.hive import recorded
-from tests.unit.hive.recorded import Recorded, printed
-from tests.unit.hive.test_hive_warehouse_sql import CASES, FILE
+from tests.support.hive import recorded
+from tests.support.hive.recorded import Recorded, printed
+from tests.unit.components.hive.test_hive_warehouse_sql import CASES, FILE
 
 __all__ = ["owner", "real"]
 

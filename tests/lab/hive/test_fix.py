@@ -11,13 +11,13 @@ from typing import Any
 import pytest
 
 from bdops.components.hive.lab import warehouse
-from bdops.components.hive.tables import mend
+from bdops.components.hive.tables import fix as mend
 from bdops.components.hive.tables.problems import Problem
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
 from tests.lab.hive.test_advice import Owner, owner
 from tests.lab.hive.test_losses import FULL, GO, put
+from tests.support import job_control
 
 __all__ = ["owner"]
 
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.thorough
 @pytest.fixture(autouse=True)
 def no_job_left(optional_lab: Lab, optional_bdops: Bdops) -> Iterator[None]:
     yield
-    jobs.abort_open(optional_lab, optional_bdops)
+    job_control.abort_open(optional_lab, optional_bdops)
 
 
 def fix(bdops: Bdops, *options: str) -> Any:

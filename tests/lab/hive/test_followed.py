@@ -9,14 +9,14 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive.advice.examine import Hive
-from bdops.components.hive.advice.prove import only_these
+from bdops.components.hive.advisor.examine import Hive
+from bdops.components.hive.advisor.prove import only_these
 from bdops.components.hive.lab import warehouse
 from bdops.components.hive.lab.servers import WAREHOUSE_URI
 from bdops.components.hive.tables import catalog, statements
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, owner, real
-from tests.unit.hive.recorded import printed
+from tests.support.hive.recorded import printed
 
 __all__ = ["owner", "real"]
 

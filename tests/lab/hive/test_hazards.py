@@ -6,10 +6,10 @@ import re
 
 import pytest
 
-from bdops.components.hive.advice import advise, comparison, examine, prove, reading, way_round
-from bdops.components.hive.advice.examine import Hive
-from bdops.components.hive.advice.hazards import ANTI_JOIN
-from bdops.components.hive.advice.sql import Statement
+from bdops.components.hive.advisor import advise, comparison, examine, prove, reading, way_round
+from bdops.components.hive.advisor.examine import Hive
+from bdops.components.hive.advisor.hazards import ANTI_JOIN
+from bdops.components.hive.advisor.sql import Statement
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, advised, owner, real
 from tests.lab.hive.test_everyday_sql import notes

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hive.advice.examine import Hive
-from bdops.components.hive.advice.explained import INDEX_FILTER
+from bdops.components.hive.advisor.examine import Hive
+from bdops.components.hive.advisor.explained import INDEX_FILTER
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.lab import warehouse
 from bdops.lab.lab import Lab
@@ -40,7 +40,7 @@ from tests.lab.hive.test_hive_3 import (
     test_the_count_of_a_copy_sees_the_files_of_others,
 )
 from tests.lab.hive.test_queues import test_one_statement_that_compiles_holds_up_all, test_statements_wait_for_a_thread
-from tests.unit.hive.queries import BAD, GOOD
+from tests.support.hive.queries import BAD, GOOD
 
 __all__ = [
     "owner",

@@ -8,16 +8,16 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hive import standing
-from bdops.components.hive.advice.advise import advice
-from bdops.components.hive.advice.examine import CACHE, Hive
-from bdops.components.hive.advice.explained import INDEX_FILTER
-from bdops.components.hive.advice.plan_hazards import VECTORIZED
-from bdops.components.hive.advice.rules import BROADCAST_LIMIT
-from bdops.components.hive.advice.sql import Statement
+from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.examine import CACHE, Hive
+from bdops.components.hive.advisor.explained import INDEX_FILTER
+from bdops.components.hive.advisor.plan_hazards import VECTORIZED
+from bdops.components.hive.advisor.rules import BROADCAST_LIMIT
+from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.metastore import Metastore
+from bdops.components.hive.collect.collector import read_state
+from bdops.components.hive.facts import servers as standing
 from bdops.components.hive.lab import servers, warehouse
-from bdops.components.hive.read import read_state
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.tables import catalog, statements
 from bdops.lab.lab import Lab
@@ -38,7 +38,7 @@ from tests.lab.hive.test_followed import test_a_shared_folder_is_seen_in_any_par
 from tests.lab.hive.test_losses import test_one_delta_of_each_kind_is_too_few_for_a_minor_compaction
 from tests.lab.hive.test_queues import test_one_statement_that_compiles_holds_up_all, test_statements_wait_for_a_thread
 from tests.lab.hive.test_transactions import test_a_delta_that_the_metastore_does_not_know_is_seen
-from tests.labs import own_lab
+from tests.support.labs import own_lab
 
 __all__ = [
     "owner",

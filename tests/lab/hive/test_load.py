@@ -13,14 +13,14 @@ from pathlib import Path
 import pytest
 
 from bdops.components.hive.client import database
-from bdops.components.hive.gates import READINGS
-from bdops.components.hive.read import read_state
-from bdops.components.hive.read_load import read_database_load, read_processes
+from bdops.components.hive.collect.collector import read_state
+from bdops.components.hive.collect.metastore_load import read_database_load, read_processes
+from bdops.components.hive.gates.restart import READINGS
 from bdops.components.hive.settings import METASTORE, SERVER, with_role
 from bdops.components.hive.state import Process
 from bdops.core.model import Deployment
-from bdops.hosts.ssh import SshPool
 from bdops.lab.lab import Lab
+from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
 
 KEEPS_40_MB = """

@@ -9,15 +9,15 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.components.hive import waits
+from bdops.checks.engine import Severity, run_checks
 from bdops.components.hive.client.server import Server
+from bdops.components.hive.collect.collector import read_state
 from bdops.components.hive.component import COMPONENT
-from bdops.components.hive.gates import gate_facts
+from bdops.components.hive.facts import waits
+from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.lab import servers as hive
-from bdops.components.hive.read import read_state
 from bdops.components.hive.settings import SERVER
 from bdops.components.hive.state import HiveState
-from bdops.core.checks import Severity, run_checks
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.field.test_reports_hive_doris import result

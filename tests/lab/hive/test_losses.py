@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive.advice.examine import Hive
+from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.client.server import Server, StatementFailed
 from bdops.components.hive.lab import servers, warehouse
 from bdops.components.hive.settings import SERVER
@@ -19,8 +19,8 @@ from bdops.components.hive.tables.statements import copy
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, owner, problem_of, real
 from tests.lab.hive.test_followed import fetched
-from tests.plan_files import UNCHECKED, saved
-from tests.unit.hive.queries import BAD
+from tests.support.hive.queries import BAD
+from tests.support.plan_files import UNCHECKED, saved
 
 __all__ = ["owner", "real"]
 

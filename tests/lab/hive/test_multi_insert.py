@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.advice.advise import advice
-from bdops.components.hive.advice.examine import Hive, inputs, plan
-from bdops.components.hive.advice.plan import counters_in
-from bdops.components.hive.advice.script import statements
-from bdops.components.hive.advice.sql import Statement
+from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.examine import Hive, inputs, plan
+from bdops.components.hive.advisor.plan import counters_in
+from bdops.components.hive.advisor.script import statements
+from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.lab.warehouse import ROWS
 from tests.lab.hive.test_advice import Owner, compared, owner, real
-from tests.unit.hive.recorded import printed
+from tests.support.hive.recorded import printed
 
 __all__ = ["owner", "real"]
 

@@ -15,22 +15,22 @@ from typing import Any
 import pytest
 
 from bdops.components.hive.client import mysql as client
+from bdops.components.hive.collect.collector import COUNTED, read_database
+from bdops.components.hive.collect.ids import read_counters, read_schema_versions
+from bdops.components.hive.collect.metastore_load import read_database_load
 from bdops.components.hive.lab.releases import RELEASES
-from bdops.components.hive.read import COUNTED, read_database
-from bdops.components.hive.read_ids import read_counters, read_schema_versions
-from bdops.components.hive.read_load import read_database_load
 from bdops.components.hive.settings import Database
 from bdops.components.hive.snapshots import mysql
-from bdops.components.hive.snapshots.drill import start_database
+from bdops.components.hive.snapshots.restore_test import start_database
 from bdops.components.hive.state_database import TableWaits
 from bdops.core.model import SecretRef, Tls
 from bdops.errors import BdopsError, ConfigError, NotAuthorised
-from bdops.folders import cache_dir
 from bdops.lab import jars
 from bdops.lab.lab import Lab
-from bdops.snapshots import throwaway
-from tests import needs
-from tests.contract.cli import Ran, bdops
+from bdops.snapshots import temp_server
+from bdops.storage.directories import cache_dir
+from tests.support import requirements
+from tests.support.cli import Ran, bdops
 
 pytestmark = [pytest.mark.thorough, pytest.mark.timeout(jars.RESOLVE_TIMEOUT_S)]
 
@@ -69,7 +69,7 @@ def owner(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
     try:
         mysql.require(None, [])
     except ConfigError as e:
-        needs.missing(f"{e.message}: apt-get install mariadb-server libmariadb-java")
+        requirements.missing(f"{e.message}: apt-get install mariadb-server libmariadb-java")
     (packed,) = jars.resolve("hive", RELEASES[0].artifacts, cache=cache_dir(), say=print).glob("hive-*.tar.gz")
     with tarfile.open(packed) as tar:
         script = tar.extractfile(next(one for one in tar if one.name.endswith("/hive-schema-4.0.0.mysql.sql")))
@@ -82,7 +82,7 @@ def owner(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
         client.run(database, schema + CONTENT, timeout_s=300)
         yield database
     finally:
-        throwaway.remove(folder)
+        temp_server.remove(folder)
 
 
 @pytest.fixture
@@ -334,4 +334,4 @@ def test_a_dump_is_restored_without_rights_on_the_server(owner: Database, tmp_pa
             with pytest.raises(NotAuthorised):
                 client.run(restored, harm, timeout_s=60)
     finally:
-        throwaway.remove(folder)
+        temp_server.remove(folder)

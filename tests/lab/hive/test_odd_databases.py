@@ -17,18 +17,18 @@ import pytest
 import yaml
 
 from bdops.components.hive.client import database as postgres
+from bdops.components.hive.collect.collector import read_database
+from bdops.components.hive.collect.ids import read_counters, read_schema_versions
 from bdops.components.hive.lab import servers
-from bdops.components.hive.read import read_database
-from bdops.components.hive.read_ids import read_counters, read_schema_versions
 from bdops.components.hive.settings import Database
 from bdops.components.hive.snapshots.postgres import dumped
 from bdops.errors import NotAuthorised, OperationFailed
-from bdops.folders import cache_dir
-from bdops.hosts.secrets import reveal
 from bdops.lab.lab import Lab
-from bdops.snapshots.throwaway import free_port
-from tests import needs
-from tests.contract.cli import Ran, bdops
+from bdops.snapshots.temp_server import free_port
+from bdops.storage.directories import cache_dir
+from bdops.transport.secrets import reveal
+from tests.support import requirements
+from tests.support.cli import Ran, bdops
 
 pytestmark = pytest.mark.thorough
 
@@ -235,7 +235,7 @@ def test_a_user_without_rights_sees_who_waits(optional_lab: Lab, sql: Any, event
 def pooled(optional_lab: Lab, sql: Any, tmp_path: Path, eventually: Any) -> Iterator[Database]:
     """Through a PgBouncer that lends three connections in turn, each for one transaction."""
     if not (program := shutil.which("pgbouncer", path="/usr/sbin:/usr/bin")):
-        needs.missing("no PgBouncer: apt-get install pgbouncer")
+        requirements.missing("no PgBouncer: apt-get install pgbouncer")
     real, port = servers.database_of(optional_lab), free_port()
     assert real.password
     (tmp_path / "users").write_text(f'"{real.user}" "{reveal(real.password)}"\n')

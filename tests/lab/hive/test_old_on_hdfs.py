@@ -15,7 +15,7 @@ from tests.lab.hive.test_on_hdfs import (
     test_a_sound_table_has_no_note_and_is_compacted,
     test_advice_counts_no_staging_files,
 )
-from tests.labs import own_lab
+from tests.support.labs import own_lab
 
 __all__ = [
     "far",

@@ -6,8 +6,8 @@ from itertools import product
 
 import pytest
 
-from bdops.components.hive.advice import decimals, lineage, reading
-from bdops.components.hive.advice.sql import Statement
+from bdops.components.hive.advisor import decimals, lineage, reading
+from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.tables.facts import Table
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, owner

@@ -1,6 +1,6 @@
 """Some plans of Hive 4.0.1 give wrong rows. bdops names such a plan, and leads to none.
 
-With BDOPS_RECORD set, Hive's answers are kept for tests/unit/hive/test_hive_plan_hazards.py.
+With BDOPS_RECORD set, Hive's answers are kept for tests/unit/components/hive/test_hive_plan_hazards.py.
 """
 
 from __future__ import annotations
@@ -10,13 +10,13 @@ from collections.abc import Iterator
 
 import pytest
 
-from bdops.components.hive.advice.examine import CACHE, Hive
-from bdops.components.hive.advice.rules import BROADCAST_LIMIT
+from bdops.components.hive.advisor.examine import CACHE, Hive
+from bdops.components.hive.advisor.rules import BROADCAST_LIMIT
 from bdops.components.hive.tables.statements import VECTORIZED
 from tests.lab.hive.test_advice import real
-from tests.unit.hive import recorded
-from tests.unit.hive.recorded import Recorded
-from tests.unit.hive.test_hive_plan_hazards import (
+from tests.support.hive import recorded
+from tests.support.hive.recorded import Recorded
+from tests.unit.components.hive.test_hive_plan_hazards import (
     BROADCASTS,
     FILE,
     QUERIES,

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hive.advice.examine import Hive
+from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.tables.problems import with_reason
 from bdops.components.hive.tables.statements import copy

@@ -12,23 +12,24 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive import kills, stages
-from bdops.components.hive.advice.running import slow_compiles
+from bdops.checks.engine import Severity
+from bdops.components.hive.advisor.running import slow_compiles
 from bdops.components.hive.client.server import Server, StatementFailed
-from bdops.components.hive.gates import gate_facts
+from bdops.components.hive.client.sessions import free_server
+from bdops.components.hive.collect.collector import read_state
+from bdops.components.hive.facts import stages
+from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.lab import servers
-from bdops.components.hive.read import read_state
-from bdops.components.hive.sessions import free_server
+from bdops.components.hive.operations import kill
 from bdops.components.hive.settings import SERVER
 from bdops.components.hive.state import HiveState
-from bdops.core.checks import Severity
 from bdops.core.gate import evaluate
 from bdops.errors import BdopsError, Unreachable
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.field.test_reports_hive_doris import result
 from tests.lab.hive.test_acts import PATIENT
-from tests.servers import serving
+from tests.support.servers import serving
 
 HOST = "node4"
 LOAD = "LOAD DATA INPATH '{}' INTO TABLE queued"
@@ -110,7 +111,7 @@ def test_one_statement_that_compiles_holds_up_all(optional_lab: Lab, optional_bd
     assert not evaluate(facts, {jammed}).reasons
     is_hive_2 = optional_lab.release("hive").name == "2.3"
     with pytest.raises(BdopsError, match="has no KILL QUERY" if is_hive_2 else "KILL QUERY would wait"):
-        kills.kill_targets(later(state, 300), [rows[0]["query"]])
+        kill.kill_targets(later(state, 300), [rows[0]["query"]])
 
 
 def test_advice_passes_over_a_jammed_server(optional_lab: Lab, eventually, monkeypatch: pytest.MonkeyPatch) -> None:

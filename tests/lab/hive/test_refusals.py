@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hive.advice.examine import Hive
+from bdops.components.hive.advisor.examine import Hive
+from bdops.components.hive.advisor.keywords import FOREIGN_FUNCTIONS, RESERVED
 from bdops.components.hive.client.server import StatementFailed
-from bdops.components.hive.keywords import FOREIGN_FUNCTIONS, RESERVED
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, advised, owner, real
-from tests.unit.hive.test_hive_refusals import CASES, WRITES
+from tests.unit.components.hive.test_hive_refusals import CASES, WRITES
 
 __all__ = ["owner", "real"]
 

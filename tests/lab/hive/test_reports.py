@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.components.hive.advice.examine import Hive
+from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.lab import servers, warehouse
 from bdops.components.hive.tables.facts import NULL_PARTITION

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.advice.examine import Hive
+from bdops.components.hive.advisor.examine import Hive
 from tests.lab.hive.test_advice import real
-from tests.unit.hive.recorded import printed
+from tests.support.hive.recorded import printed
 
 __all__ = ["real"]
 

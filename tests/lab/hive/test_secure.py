@@ -14,15 +14,15 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.components.hive import standing
 from bdops.components.hive.client.server import Server, StatementFailed
+from bdops.components.hive.facts import servers as standing
 from bdops.components.hive.lab import logins, servers
 from bdops.components.hive.lab.releases import RELEASES, release_of
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.lab import kdc, security
 from bdops.lab.lab import Lab
 from tests.conftest import Ran
-from tests.labs import UP_TIMEOUT_S, against, own_lab
+from tests.support.labs import UP_TIMEOUT_S, against, own_lab
 
 # Six labs, one after the other, and many restarts: half an hour. Hive 2 and 3 need Java 8.
 pytestmark = [pytest.mark.thorough, pytest.mark.timeout(UP_TIMEOUT_S)]

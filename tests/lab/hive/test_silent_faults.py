@@ -9,19 +9,19 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.hive import standing
-from bdops.components.hive.actor import SITE_FILES_S, HiveActor
+from bdops.checks.engine import CheckResult, Severity
 from bdops.components.hive.client import database
 from bdops.components.hive.client.server import StatementFailed
+from bdops.components.hive.collect.collector import read_database, read_state
+from bdops.components.hive.collect.site_files import USER
+from bdops.components.hive.facts import servers as standing
 from bdops.components.hive.lab import servers
-from bdops.components.hive.read import read_database, read_state
-from bdops.components.hive.read_sites import USER
+from bdops.components.hive.operations.driver import SITE_FILES_S, HiveActor
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import SiteFile
-from bdops.core.checks import CheckResult, Severity
-from bdops.hosts.ssh import SshPool
 from bdops.lab import security
 from bdops.lab.lab import Lab
+from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
 from tests.field.test_reports_hive_doris import result
 from tests.lab.hive.test_acts import PATIENT

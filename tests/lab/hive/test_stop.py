@@ -4,24 +4,24 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bdops.components.hive import standing
-from bdops.components.hive.advice.examine import opened
-from bdops.components.hive.advice.prove import refuse_local_mode
+from bdops.components.hive.advisor.examine import opened
+from bdops.components.hive.advisor.prove import refuse_local_mode
 from bdops.components.hive.client.discovery import read_discovery
 from bdops.components.hive.client.server import Server
+from bdops.components.hive.facts import servers
 from bdops.components.hive.lab import servers as hive
 from bdops.components.hive.settings import SERVER
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.unit.hive.queries import BAD
+from tests.support import job_control
+from tests.support.hive.queries import BAD
 
 PATIENT = ("--timeout", "30s")
 
 
 def registered(lab: Lab) -> list[str]:
     znodes = read_discovery(lab.deployment("hive").settings, 30).znodes
-    return sorted(standing.address_in(znode).partition(":")[0] for znode in znodes)
+    return sorted(servers.address_in(znode).partition(":")[0] for znode in znodes)
 
 
 def test_a_minor_compaction_merges_the_deltas_and_writes_no_base(optional_lab: Lab, optional_bdops: Bdops) -> None:
@@ -78,8 +78,8 @@ def test_a_hiveserver2_is_stopped_and_started_and_the_last_one_stays(optional_la
         started = bdops("hive", "start", "node4", "--yes", *PATIENT, timeout_s=700)
         assert started.returncode == 0, started.stderr
         assert (registered(lab), hive.healthy(lab)) == (["node3", "node4"], None)
-        assert jobs.remains(lab) == []
+        assert job_control.remains(lab) == []
     finally:
-        jobs.abort_open(lab, bdops)
+        job_control.abort_open(lab, bdops)
         lab.start(SERVER, "node4")
         hive.await_serving(lab, SERVER, ["node4"])

@@ -7,15 +7,15 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.components.hive.checks.acid import what_holds_the_cleaner
 from bdops.components.hive.client.metastore import Metastore, shapes
 from bdops.components.hive.client.server import Server, StatementFailed
+from bdops.components.hive.collect.collector import read_state
+from bdops.components.hive.collect.web import STARTED_S, read_web
 from bdops.components.hive.lab import servers
-from bdops.components.hive.read import read_state
-from bdops.components.hive.read_web import STARTED_S, read_web
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState
-from bdops.core.checks import Severity
 from bdops.lab.lab import Lab
 from tests.lab.hive.test_advice import Owner, owner
 from tests.lab.hive.test_losses import FULL

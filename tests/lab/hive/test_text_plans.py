@@ -8,15 +8,15 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.hive.advice import examine, old_plan, reading, text_plan
-from bdops.components.hive.advice.examine import Hive
-from bdops.components.hive.advice.plan import Plan
-from bdops.components.hive.advice.sql import Statement
+from bdops.components.hive.advisor import examine, old_plan, reading, text_plan
+from bdops.components.hive.advisor.examine import Hive
+from bdops.components.hive.advisor.plan import Plan
+from bdops.components.hive.advisor.sql import Statement
 from tests.lab.hive.test_advice import Owner, advised, owner, real
-from tests.unit.hive import recorded
-from tests.unit.hive.queries import BAD, GOOD, MORE_BAD
-from tests.unit.hive.recorded import Recorded, printed
-from tests.unit.hive.test_hive_text_plan import FILE, NEED_THE_OPTIMIZER, ORPHANS, QUERIES
+from tests.support.hive import recorded
+from tests.support.hive.queries import BAD, GOOD, MORE_BAD
+from tests.support.hive.recorded import Recorded, printed
+from tests.unit.components.hive.test_hive_text_plan import FILE, NEED_THE_OPTIMIZER, ORPHANS, QUERIES
 
 __all__ = ["owner", "real"]
 

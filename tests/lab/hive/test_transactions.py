@@ -12,22 +12,23 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import step_arguments
-from bdops.components.hive import chores, waits
 from bdops.components.hive.client.metastore import Metastore
 from bdops.components.hive.client.server import Server
+from bdops.components.hive.collect.collector import read_state
+from bdops.components.hive.facts import waits
 from bdops.components.hive.lab import servers
-from bdops.components.hive.read import read_state
+from bdops.components.hive.operations import maintenance
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.components.hive.state import HiveState
-from bdops.components.hive.tables import mend
+from bdops.components.hive.tables import fix
+from bdops.core.step_arguments import step_arguments
 from bdops.errors import OperationFailed, StillRunning
 from tests.conftest import Bdops
-from tests.faults.jobs import newest_plan
 from tests.lab.hive.test_advice import Owner, owner
 from tests.lab.hive.test_followed import fetched
 from tests.lab.hive.test_losses import FULL, GO, TEXT, filled, put
-from tests.plan_files import saved
+from tests.support.job_control import newest_plan
+from tests.support.plan_files import saved
 
 __all__ = ["owner"]
 
@@ -160,7 +161,7 @@ def test_a_compaction_that_only_the_cleaner_refuses_has_not_failed(
     else:
         owner.run(f"ALTER TABLE unswept {NO_CLEANER}")
     context: Any = SimpleNamespace(wait=until_refused, say=said.append, waiting=print, pause_if_due=lambda: None)
-    chores.compact(deployment, chores.Compact(table="shop.unswept", partition="unswept=1"), context)
+    maintenance.compact(deployment, maintenance.Compact(table="shop.unswept", partition="unswept=1"), context)
     assert "is compacted" in said[-1]
     assert [*servers.warehouse(owner.lab).glob("managed/shop.db/unswept/*/base_*")]
 
@@ -224,13 +225,13 @@ def test_a_table_that_was_altered_after_the_plan_is_not_compacted(
     owner.run(f"CREATE TABLE {owner.own('cut')} (s string) {FULL}", *["INSERT INTO cut VALUES ('abcdef')"] * 2)
     deployment = owner.lab.deployment("hive")
     start = saved(optional_bdops, tmp_path, "hive", "compact", "shop.cut")
-    (target,) = chores.compacting(deployment, "shop.cut", (), minor=False)
+    (target,) = maintenance.compacting(deployment, "shop.cut", (), minor=False)
     owner.run("ALTER TABLE cut CHANGE s s varchar(2)")
     done = optional_bdops(*start, timeout_s=300)
     assert (done.returncode, "altered or replaced" in done.stderr) == (5, True), done.stderr
     resumed: Any = SimpleNamespace()
     with pytest.raises(OperationFailed, match="altered or replaced"):
-        chores.compact(deployment, step_arguments(target, chores.Compact), resumed)
+        maintenance.compact(deployment, step_arguments(target, maintenance.Compact), resumed)
     owner.run("ALTER TABLE cut CHANGE s s string")
     assert fetched(owner, "cut") == [("abcdef",)] * 2
 
@@ -251,7 +252,7 @@ def test_a_saved_analyze_outlasts_a_write_and_passes_over_a_dropped_table(
     owner.run("DROP TABLE bare")
     said: list[str] = []
     resumed: Any = SimpleNamespace(say=said.append)
-    mend.analyze(owner.lab.deployment("hive"), newest_plan(owner.lab).steps[0], resumed)
+    fix.analyze(owner.lab.deployment("hive"), newest_plan(owner.lab).steps[0], resumed)
     assert "dropped or renamed" in said[0]
 
 
@@ -268,12 +269,12 @@ def test_a_compaction_in_a_pool_without_workers_is_not_waited_for(
 ) -> None:
     owner.run(f"CREATE TABLE {owner.own('pooled')} (id int) {FULL}", *["INSERT INTO pooled VALUES (1)"] * 2)
     owner.run("ALTER TABLE pooled COMPACT 'major' POOL 'nobody'")
-    monkeypatch.setattr(chores, "QUEUE_EVERY_S", 0.0)
-    monkeypatch.setattr(chores, "UNTAKEN_S", 0.0)
+    monkeypatch.setattr(maintenance, "QUEUE_EVERY_S", 0.0)
+    monkeypatch.setattr(maintenance, "UNTAKEN_S", 0.0)
     looks = iter(range(5))
     context: Any = SimpleNamespace(say=print, waiting=print, pause_if_due=lambda: None, wait=lambda _: next(looks))
     with pytest.raises(StillRunning, match="no worker has taken") as failed:
-        chores.compact(owner.lab.deployment("hive"), chores.Compact(table="shop.pooled"), context)
+        maintenance.compact(owner.lab.deployment("hive"), maintenance.Compact(table="shop.pooled"), context)
     assert "worker.nobody.threads" in str(failed.value.hint)
 
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive.advice.examine import Hive
+from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.lab import warehouse
 from tests.conftest import Bdops
 from tests.lab.hive.test_advice import Owner, advised, owner, problem_of, real

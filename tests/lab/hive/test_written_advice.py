@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.components.hive.advice.examine import Hive
+from bdops.components.hive.advisor.examine import Hive
 from bdops.components.hive.lab import warehouse
 from tests.lab.hive.test_advice import Owner, advised, owner, real
 

@@ -10,16 +10,16 @@ from typing import Any
 
 import pytest
 
-from bdops.components.kafka import restart
-from bdops.components.kafka.actor import KafkaActor
 from bdops.components.kafka.checks.common import name_of
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import servers as kafka
-from bdops.components.kafka.reassign.delay import MOST_S, led_by, replication_delay_s
+from bdops.components.kafka.operations import restart
+from bdops.components.kafka.operations.driver import KafkaActor
+from bdops.components.kafka.operations.reassign.delay import MOST_S, led_by, replication_delay_s
 from bdops.components.kafka.state import Partition
-from bdops.core.actor import Override
 from bdops.core.plan import Step
 from bdops.lab.lab import Lab
+from bdops.plugin.driver import Override
 from tests.conftest import Bdops
 
 pytestmark = pytest.mark.lab("kafka")

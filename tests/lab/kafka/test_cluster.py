@@ -12,21 +12,21 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import CheckResult, run_checks
+from bdops.components.kafka.collect.collector import connected
 from bdops.components.kafka.component import COMPONENT
-from bdops.components.kafka.identity import broker_numbers
+from bdops.components.kafka.facts.identity import broker_numbers
 from bdops.components.kafka.lab import load as kafka_load
 from bdops.components.kafka.lab import servers as kafka
 from bdops.components.kafka.lab.recipe import RECIPE
-from bdops.components.kafka.read import connected
 from bdops.components.kafka.settings import Sasl, Security
 from bdops.components.kafka.state import KafkaState
-from bdops.core.checks import CheckResult, run_checks
 from bdops.core.model import CheckOverride, Deployment, Instance, SecretRef
 from bdops.lab.lab import Lab
 from bdops.lab.recipe import Fault
-from tests import needs
-from tests.sampling import faults
-from tests.servers import serving, silent
+from tests.support import requirements
+from tests.support.sampling import faults
+from tests.support.servers import serving, silent
 
 pytestmark = pytest.mark.lab("kafka")
 
@@ -130,7 +130,7 @@ def test_a_fault_is_shown_by_the_checks_it_names_and_by_none_after_healing(
     fault: Fault, bdops, eventually, lab: Lab
 ) -> None:
     if fault.name == "kafka-disk-full" and not lab.has_small_volume("kafka", kafka.SMALL_VOLUME_HOST):
-        needs.root("mounting a small volume")
+        requirements.root("mounting a small volume")
     try:
         put_in = bdops("lab", "fault", fault.name, "--name", lab.name)
         assert put_in.returncode == 0, put_in.stderr

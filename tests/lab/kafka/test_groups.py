@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.kafka import history
+from bdops.components.kafka.collect import history
+from bdops.components.kafka.facts.lag import Condition, Rules, judged_groups
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import load as kafka_load
-from bdops.components.kafka.lag import Condition, Rules, judged_groups
 from bdops.lab.lab import Lab
 from tests.lab.kafka.test_cluster import judged, read
 

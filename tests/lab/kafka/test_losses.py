@@ -10,13 +10,13 @@ import pytest
 import yaml
 
 from bdops.components.kafka.lab import client, load
-from bdops.components.kafka.offsets.losses import committed_offsets
+from bdops.components.kafka.operations.offsets.losses import committed_offsets
 from bdops.components.kafka.snapshots import requests
+from bdops.components.kafka.snapshots.collect import opened_brokers, read_metadata
 from bdops.components.kafka.snapshots.content import acl_text
-from bdops.components.kafka.snapshots.read import opened_brokers, read_metadata
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.kafka.heartbeats import share_member, streams_member
+from tests.support.kafka.heartbeats import share_member, streams_member
 
 pytestmark = pytest.mark.lab("kafka")
 KEPT, LOST, GROUP = "test-loss-kept", "test-loss-lost", "test-loss-group"

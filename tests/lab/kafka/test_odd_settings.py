@@ -8,14 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from bdops.components.kafka import alter
+from bdops.components.kafka.client import alter
 from bdops.components.kafka.lab import client, load
 from bdops.components.kafka.lab import servers as kafka
-from bdops.components.kafka.reassign.throttle import FOLLOWER_RATE, LEADER_RATE, RATES
-from bdops.components.kafka.snapshots.read import opened_brokers, read_metadata
+from bdops.components.kafka.operations.reassign.throttle import FOLLOWER_RATE, LEADER_RATE, RATES
+from bdops.components.kafka.snapshots.collect import opened_brokers, read_metadata
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
+from tests.support import job_control
 
 pytestmark = pytest.mark.lab("kafka")
 TOPIC, DOOMED = "test-odd-kept", "test-odd-doomed"
@@ -26,7 +26,7 @@ BROKER = 4
 @pytest.fixture(autouse=True)
 def cleaned(lab: Lab, bdops: Bdops) -> Iterator[None]:
     yield
-    jobs.abort_open(lab, bdops)
+    job_control.abort_open(lab, bdops)
     client.delete_topics(lab, [TOPIC, DOOMED])
 
 
@@ -78,18 +78,18 @@ def test_a_move_overrides_inherited_and_own_rates_and_restores_them(lab: Lab, bd
     try:
         lab.wait("the rates", lambda: dynamic_rates(lab) == before, 30)
         move = ("kafka", "set-replication", "3", "--topic", "test-odd-*", "--to", "3", "--throttle", "150KB/s", "--yes")
-        with jobs.running(lab, home, *move) as (process, await_event):
+        with job_control.running(lab, home, *move) as (process, await_event):
             await_event("act_announced", act="move")
             during = {("1", LEADER_RATE): "150000", ("2", LEADER_RATE): "150000", ("3", FOLLOWER_RATE): "150000"}
             lab.wait("the job's rates", lambda: dynamic_rates(lab) == before | during, 30)
             process.kill()
             process.wait()
-        assert bdops("jobs", "throttle", jobs.job_folders(lab)[0].name, "100MB/s").returncode == 0
+        assert bdops("jobs", "throttle", job_control.job_folders(lab)[0].name, "100MB/s").returncode == 0
         resumed = bdops("jobs", "resume", timeout_s=180)
         assert resumed.returncode == 0, resumed.stderr
         lab.wait("the previous rates", lambda: dynamic_rates(lab) == before, 30)
     finally:
-        jobs.abort_open(lab, bdops)
+        job_control.abort_open(lab, bdops)
         set_broker(lab, None, dict.fromkeys(RATES))
         set_broker(lab, 1, {LEADER_RATE: None})
 
@@ -99,7 +99,7 @@ def test_a_move_skips_a_topic_that_is_deleted_before_its_throttle_is_set(lab: La
         client.create_topic(lab, name, [[1, 2]])
         load.fill(lab, name, [0], 10)
     move = ("kafka", "set-replication", "3", "--topic", "test-odd-*", "--to", "3", "--yes")
-    jobs.killed(lab, home, "after", "act_announced", *move)
+    job_control.killed(lab, home, "after", "act_announced", *move)
     client.delete_topics(lab, [DOOMED])
     resumed = bdops("jobs", "resume", timeout_s=180)
     assert resumed.returncode == 0, resumed.stderr

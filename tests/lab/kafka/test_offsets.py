@@ -12,20 +12,20 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import as_json
-from bdops.components.kafka.group_questions import committed_offsets
+from bdops.components.kafka.client.groups import committed_offsets
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import load as kafka_load
-from bdops.components.kafka.snapshots.carry import carry_out
-from bdops.components.kafka.snapshots.read import opened_brokers
+from bdops.components.kafka.operations.topics.apply import apply
+from bdops.components.kafka.operations.topics.plan import CHANGE, Change
+from bdops.components.kafka.snapshots.collect import opened_brokers
+from bdops.components.kafka.snapshots.execute import carry_out
 from bdops.components.kafka.snapshots.requests import commit_offsets, coordinator
-from bdops.components.kafka.topics.apply import apply
-from bdops.components.kafka.topics.plan import CHANGE, Change
 from bdops.core.plan import Target
+from bdops.core.step_arguments import as_json
 from bdops.errors import Refused
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.plan_files import UNCHECKED, saved
+from tests.support.plan_files import UNCHECKED, saved
 
 pytestmark = pytest.mark.lab("kafka")
 TOPIC, GROUP = "test-offsets", "test-offsets"

@@ -20,15 +20,15 @@ from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import servers as kafka
 from bdops.components.kafka.lab import users as kafka_users
 from bdops.components.kafka.settings import Sasl, Security
-from bdops.components.kafka.snapshots.read import read_metadata
+from bdops.components.kafka.snapshots.collect import read_metadata
 from bdops.components.kafka.state import KafkaState
 from bdops.core.model import Deployment, SecretRef
 from bdops.lab import kdc, security
 from bdops.lab.lab import Lab
-from tests import stores
-from tests.labs import UP_TIMEOUT_S
-from tests.secured import Secured, secured_lab
-from tests.servers import serving
+from tests.support import stores
+from tests.support.labs import UP_TIMEOUT_S
+from tests.support.secured import Secured, secured_lab
+from tests.support.servers import serving
 
 pytestmark = pytest.mark.timeout(UP_TIMEOUT_S)
 

@@ -9,10 +9,10 @@ import pytest
 from kafka.protocol.producer import ProduceRequest
 from kafka.record.default_records import DefaultRecordBatchBuilder
 
-from bdops.components.kafka import questions
+from bdops.components.kafka.client import queries
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import load as kafka_load
-from bdops.components.kafka.snapshots.read import opened_brokers
+from bdops.components.kafka.snapshots.collect import opened_brokers
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 
@@ -46,7 +46,7 @@ def write_late(lab: Lab, producer: int, age_s: float) -> bool:
 
 def stable_offset(lab: Lab) -> int:
     with opened_brokers(lab.deployment("kafka"), 30) as brokers:
-        return questions.stable_offsets(brokers.connections[1], [PARTITION], time.monotonic() + 30)[PARTITION]
+        return queries.stable_offsets(brokers.connections[1], [PARTITION], time.monotonic() + 30)[PARTITION]
 
 
 @pytest.mark.thorough  # a producer begins a transaction, and two jobs run

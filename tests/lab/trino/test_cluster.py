@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.faults import jobs
-from tests.labs import UP_TIMEOUT_S, against, own_lab
+from tests.support import job_control
+from tests.support.labs import UP_TIMEOUT_S, against, own_lab
 
 
 @pytest.mark.timeout(UP_TIMEOUT_S)
@@ -17,10 +17,10 @@ def test_it_comes_up_is_green_and_restarts_a_worker(home: Path, new_state_dir: C
     with own_lab("trino", ["trino"], ["trino"], home=home, state_dir=new_state_dir()) as lab:
         checked = against(lab, "trino", "check", "--timeout", "30s", home=home)
         assert checked.returncode == 0, checked.stdout
-        before = jobs.spawns(lab, "trino")
+        before = job_control.spawns(lab, "trino")
         done = against(lab, "trino", "restart", "node4", "--yes", home=home, timeout_s=600)
         assert done.returncode == 0, done.stderr
-        assert jobs.restarts(lab, "trino", before) == {"node1": 0, "node2": 0, "node3": 0, "node4": 1}
+        assert job_control.restarts(lab, "trino", before) == {"node1": 0, "node2": 0, "node3": 0, "node4": 1}
         # At a wrong port all seem down, and no gate has anything to keep.
         inventory = yaml.safe_load(lab.inventory.read_text())
         trino = inventory["clusters"][lab.name]["components"]["trino"]

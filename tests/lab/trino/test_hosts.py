@@ -10,9 +10,9 @@ from bdops.components.flink.settings import TASKMANAGER
 from bdops.components.trino.lab import servers
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.lab.flink.tally import counting
-from tests.lab.trino.clients import querying
+from tests.support import job_control
+from tests.support.flink.tally import counting
+from tests.support.trino.clients import querying
 
 pytestmark = [pytest.mark.lab("trino", "flink", "hdfs"), pytest.mark.thorough, pytest.mark.timeout(1500)]
 
@@ -32,10 +32,10 @@ def test_engines_stop_before_the_datanode_and_lose_no_work(
     print(done.stderr, len(seen.good), "queries")
     assert proof.exists()
     assert (seen.bad, bool(seen.good)) == ([], True)
-    order = [step.instance.split("/")[1] for step in jobs.newest_plan(lab).steps if step.instance]
+    order = [step.instance.split("/")[1] for step in job_control.newest_plan(lab).steps if step.instance]
     engines, storage = {"trino", "flink"}, {"hdfs"}
     order = [system for system in order if system in engines | storage]
     assert set(order[: order.index("hdfs")]) == engines, order
     assert order[-1] in engines, order
     assert all(lab.pid(program, HOST) not in (None, pid) for program, pid in before.items())
-    assert jobs.remains(lab) == []
+    assert job_control.remains(lab) == []

@@ -5,14 +5,14 @@ from __future__ import annotations
 import time
 from pathlib import Path
 
+from bdops.checks.engine import run_checks
+from bdops.components.trino.collect.collector import read_server
 from bdops.components.trino.component import COMPONENT
 from bdops.components.trino.lab import faults, servers
-from bdops.components.trino.read import read_server
-from bdops.core.checks import run_checks
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
-from tests.lab.trino.clients import querying
+from tests.support import job_control
+from tests.support.trino.clients import querying
 
 
 def test_a_check_takes_little_more_than_the_servers(optional_lab: Lab) -> None:
@@ -29,17 +29,17 @@ def test_no_query_fails_in_a_restart_of_all_workers_though_bdops_is_killed(
     optional_lab: Lab, optional_bdops: Bdops, home: Path, eventually
 ) -> None:
     lab, first = optional_lab, faults.instance(optional_lab, "node2")
-    before = jobs.spawns(lab, "trino")
+    before = job_control.spawns(lab, "trino")
     with querying(lab) as seen:
-        with jobs.running(lab, home, "trino", "restart", "@worker", "--yes"):
+        with job_control.running(lab, home, "trino", "restart", "@worker", "--yes"):
             eventually(lambda: read_server(first, 10).state == "SHUTTING_DOWN", 120)
-        done = optional_bdops("jobs", "resume", jobs.job_folders(lab)[0].name, "--yes", timeout_s=1200)
+        done = optional_bdops("jobs", "resume", job_control.job_folders(lab)[0].name, "--yes", timeout_s=1200)
     assert done.returncode == 0, done.stderr
     print(f"{len(seen.good)} queries, the slowest in {max(seen.good):.1f} s")
     assert seen.bad == []
     assert len(seen.good) > 20
-    assert jobs.restarts(lab, "trino", before) == {"node1": 0, "node2": 1, "node3": 1, "node4": 1}
-    assert jobs.remains(lab) == []
+    assert job_control.restarts(lab, "trino", before) == {"node1": 0, "node2": 1, "node3": 1, "node4": 1}
+    assert job_control.remains(lab) == []
 
 
 def test_the_coordinator_needs_consent_and_waits_for_a_query_that_can_be_killed_meanwhile(
@@ -51,7 +51,7 @@ def test_the_coordinator_needs_consent_and_waits_for_a_query_that_can_be_killed_
     assert (refused.returncode, "--accept-risk TRINO_OUTAGE" in refused.stderr) == (5, True), refused.stderr
     pid = lab.pid(servers.PROGRAM, servers.COORDINATOR)
     argv = ("trino", "restart", "@coordinator", "--accept-risk", "TRINO_OUTAGE", "--yes")
-    with jobs.running(lab, home, *argv) as (process, await_event):
+    with job_control.running(lab, home, *argv) as (process, await_event):
         await_event("step_started")
         assert held in optional_bdops("trino", "queries", "--heavy", "-o", "name").stdout
         assert lab.pid(servers.PROGRAM, servers.COORDINATOR) == pid

@@ -10,14 +10,14 @@ from typing import Any
 
 import pytest
 
+from bdops.components.trino.collect.collector import read_state
 from bdops.components.trino.lab import faults, servers
-from bdops.components.trino.read import read_state
 from bdops.components.trino.state import TrinoState
 from bdops.core.model import SecretRef
 from bdops.lab import security
 from bdops.lab.lab import Lab
 from bdops.lab.security import OPERATOR, READER
-from tests.labs import UP_TIMEOUT_S, own_lab
+from tests.support.labs import UP_TIMEOUT_S, own_lab
 
 # A lab of its own: a minute.
 pytestmark = [pytest.mark.thorough, pytest.mark.timeout(UP_TIMEOUT_S)]

@@ -7,9 +7,9 @@ from pathlib import Path
 from bdops.components.trino.lab import servers
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
 from tests.lab.test_init import roles_found
-from tests.lab.trino.clients import Seen, querying
+from tests.support import job_control
+from tests.support.trino.clients import Seen, querying
 
 
 def test_no_query_fails_when_a_worker_is_stopped_and_started(
@@ -36,9 +36,9 @@ def test_no_query_fails_when_a_worker_is_stopped_and_started(
             assert servers.healthy(lab) is None
             more_queries(seen)
         assert seen.bad == []
-        assert jobs.remains(lab) == []
+        assert job_control.remains(lab) == []
     finally:
-        jobs.abort_open(lab, bdops)
+        job_control.abort_open(lab, bdops)
         servers.start(lab, lab.say)
 
 

@@ -17,8 +17,8 @@ import yaml
 from bdops.components.kafka.lab.client import state_of
 from bdops.components.kafka.lab.load import GROUPS, TOPICS
 from bdops.lab.lab import Lab
-from tests.contract.cli import Ran
-from tests.labs import UP_TIMEOUT_S, against, own_lab
+from tests.support.cli import Ran
+from tests.support.labs import UP_TIMEOUT_S, against, own_lab
 
 pytestmark = pytest.mark.timeout(UP_TIMEOUT_S)
 

@@ -9,7 +9,7 @@ import pytest
 
 from bdops.components.yarn.lab.recipe import RECIPE
 from bdops.lab.recipe import Fault
-from tests.lab.yarn import kit
+from tests.support.yarn import lab as kit
 
 CAUSES = {
     "yarn-rm-down": ("YARN_RM_DOWN", "connection refused"),

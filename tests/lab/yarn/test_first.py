@@ -6,8 +6,8 @@ from functools import partial
 
 import pytest
 
-from tests.lab.yarn import kit
-from tests.labs import against, own_lab
+from tests.support.labs import against, own_lab
+from tests.support.yarn import lab as kit
 
 
 @pytest.mark.timeout(900)

@@ -13,9 +13,9 @@ import pytest
 from bdops.components.yarn.lab import applications, servers
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults import jobs
 from tests.lab.test_init import roles_found
-from tests.lab.yarn import kit
+from tests.support import job_control
+from tests.support.yarn import lab as kit
 
 pytestmark = pytest.mark.lab("yarn", "hdfs")
 
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.lab("yarn", "hdfs")
 @pytest.fixture
 def both(optional_lab: Lab, optional_bdops: Bdops) -> Iterator[Lab]:
     yield optional_lab
-    jobs.abort_open(optional_lab, optional_bdops)
+    job_control.abort_open(optional_lab, optional_bdops)
 
 
 @pytest.fixture
@@ -46,7 +46,10 @@ def test_maintain_drains_the_nodemanager_before_the_datanode_stops_and_warns_of_
     before = {role: lab.pid(role, node) for role in ("nodemanager", "datanode")}
     assert None not in before.values()
     script = "".join(f"test ! -e /proc/{pid} && " for pid in before.values()) + f"touch {proof}"
-    with jobs.running(lab, home, "host", "maintain", node, "--yes", "--", "sh", "-c", script) as (process, await_event):
+    with job_control.running(lab, home, "host", "maintain", node, "--yes", "--", "sh", "-c", script) as (
+        process,
+        await_event,
+    ):
         await_event("act_announced", act="drain")
         eventually(lambda: kit.node_states(bdops)[node] == "draining", 60)
         assert (lab.pid("datanode", node), kit.containers(lab)) == (before["datanode"], containers)
@@ -54,7 +57,7 @@ def test_maintain_drains_the_nodemanager_before_the_datanode_stops_and_warns_of_
         _, said = process.communicate(timeout=kit.JOB_S)
         assert process.returncode == 0, said
     assert proof.exists()
-    plan = jobs.newest_plan(lab)
+    plan = job_control.newest_plan(lab)
     acts = [(s.role, act) for s in plan.steps for act in s.acts if (s.instance or "").endswith(tuple(before))]
     assert [one for one in acts if one[1] == "stop"] == [("nodemanager", "stop"), ("datanode", "stop")], acts
     assert acts[-1][0] == "nodemanager", acts
@@ -62,22 +65,22 @@ def test_maintain_drains_the_nodemanager_before_the_datanode_stops_and_warns_of_
     assert "HRegionServer" in warning
     assert not any(known in warning for known in ("NodeManager", "DataNode", "NameNode", "QuorumPeerMain")), warning
     assert all(lab.pid(role, node) not in (None, pid) for role, pid in before.items())
-    assert (kit.excluded(lab), servers.unhealthy(lab), jobs.remains(lab)) == (["", ""], None, [])
+    assert (kit.excluded(lab), servers.unhealthy(lab), job_control.remains(lab)) == (["", ""], None, [])
 
 
 def test_drain_stops_the_nodemanager_alone_and_undrain_brings_it_back(both: Lab, optional_bdops: Bdops) -> None:
     lab, bdops = both, optional_bdops
     applications.kill(lab, "")
-    storage = jobs.pids(lab, "hdfs")
+    storage = job_control.pids(lab, "hdfs")
     try:
         kit.done(bdops, "host", "drain", "node4")
         assert (lab.pid("nodemanager", "node4"), kit.excluded(lab)) == (None, ["node4.lab.test\n"] * 2)
         assert kit.node_states(bdops)["node4"] == "drained"
     finally:
-        jobs.abort_open(lab, bdops)
+        job_control.abort_open(lab, bdops)
         kit.done(bdops, "host", "undrain", "node4")
     assert (kit.excluded(lab), set(kit.node_states(bdops).values())) == (["", ""], {"running"})
-    assert (jobs.pids(lab, "hdfs"), servers.unhealthy(lab), jobs.remains(lab)) == (storage, None, [])
+    assert (job_control.pids(lab, "hdfs"), servers.unhealthy(lab), job_control.remains(lab)) == (storage, None, [])
 
 
 def test_one_server_tells_of_the_others(optional_lab: Lab, optional_bdops: Bdops, tmp_path: Path) -> None:

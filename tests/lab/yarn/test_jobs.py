@@ -10,8 +10,8 @@ import pytest
 import yaml
 
 from bdops.components.yarn.lab import applications, servers
-from tests.faults import jobs
-from tests.lab.yarn import kit
+from tests.support import job_control
+from tests.support.yarn import lab as kit
 
 
 @pytest.fixture
@@ -19,7 +19,7 @@ def loaded(optional_lab, optional_bdops, eventually) -> Iterator[dict[str, set[i
     """The containers of the three applications."""
     applications.load(optional_lab, 1, print)
     yield eventually(lambda: len(found := kit.containers(optional_lab)) == 15 and found, 60)
-    jobs.abort_open(optional_lab, optional_bdops)
+    job_control.abort_open(optional_lab, optional_bdops)
 
 
 def busy_node(containers: dict[str, set[int]]) -> str:
@@ -35,8 +35,8 @@ def impatient(lab, folder: Path) -> str:
 
 
 def test_all_doors_are_open_and_a_check_is_quick(optional_lab, optional_bdops, loaded) -> None:
+    from bdops.checks.engine import required_fields, run_checks
     from bdops.components.yarn.component import COMPONENT
-    from bdops.core.checks import required_fields, run_checks
 
     doors = optional_bdops("doctor", "connect", f"{optional_lab.name}/yarn")
     assert doors.returncode == 0, doors.stdout
@@ -49,11 +49,11 @@ def test_all_doors_are_open_and_a_check_is_quick(optional_lab, optional_bdops, l
 
 
 def test_a_restart_of_all_servers_loses_no_container(optional_lab, optional_bdops, loaded) -> None:
-    lab, before, counted = optional_lab, jobs.spawns(optional_lab, "yarn"), kit.running(optional_lab)
+    lab, before, counted = optional_lab, job_control.spawns(optional_lab, "yarn"), kit.running(optional_lab)
     leader = kit.active(lab).host.name
     print(kit.done(optional_bdops, "yarn", "restart"))
-    assert list(jobs.restarts(lab, "yarn", before).values()) == [1] * 6
-    assert jobs.steps_done(lab)[1] == f"{leader}/resourcemanager"
+    assert list(job_control.restarts(lab, "yarn", before).values()) == [1] * 6
+    assert job_control.steps_done(lab)[1] == f"{leader}/resourcemanager"
     assert (kit.containers(lab), kit.running(lab)) == (loaded, counted)
 
 
@@ -75,7 +75,7 @@ def test_a_drain_kills_nothing_holds_restarts_and_is_taken_back(optional_lab, op
     assert kit.node_states(bdops)[node] == "draining"
     refused = bdops("yarn", "restart", "@resourcemanager", "--dry-run")
     assert (refused.returncode, "YARN_DRAIN_RUNS" in refused.stderr) == (5, True), refused.stderr
-    assert jobs.abort_open(lab, bdops)
+    assert job_control.abort_open(lab, bdops)
     assert kit.node_states(bdops)[node] == "running"
     assert (kit.excluded(lab), kit.containers(lab)) == (["", ""], loaded)
 
@@ -93,9 +93,9 @@ def test_a_stop_that_is_killed_goes_on_when_the_applications_end(
     optional_lab, optional_bdops, loaded, home, eventually
 ):
     lab, bdops, node = optional_lab, optional_bdops, busy_node(loaded)
-    with jobs.running(lab, home, "yarn", "stop", f"{node}/nodemanager", "--yes"):
+    with job_control.running(lab, home, "yarn", "stop", f"{node}/nodemanager", "--yes"):
         eventually(lambda: kit.node_states(bdops)[node] == "draining", 60)
-        job, (first, *others) = jobs.job_folders(lab)[0].name, kit.running(lab)
+        job, (first, *others) = job_control.job_folders(lab)[0].name, kit.running(lab)
         assert " in root." in kit.done(bdops, "yarn", "kill", first)  # while the drain has the lease
     kit.done(bdops, "yarn", "kill", ",".join(others))
     print(kit.done(bdops, "jobs", "resume", job))
@@ -113,7 +113,7 @@ def test_a_deadline_that_is_accepted_ends_the_drain_and_undo_brings_the_node_bac
     assert forced.returncode == 0, forced.stderr
     assert kit.node_states(bdops)[node] == "drained"
     eventually(lambda: not any(name.startswith(node) for name in kit.containers(lab)), 30)
-    print(kit.done(bdops, "jobs", "undo", jobs.job_folders(lab)[0].name))
+    print(kit.done(bdops, "jobs", "undo", job_control.job_folders(lab)[0].name))
     assert (kit.excluded(lab), kit.node_states(bdops)[node]) == (["", ""], "running")
     applications.kill(lab, "")
 

@@ -13,8 +13,8 @@ import yaml
 from bdops.components.yarn.lab import applications
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.lab.yarn import kit
-from tests.labs import UP_TIMEOUT_S, against, own_lab
+from tests.support.labs import UP_TIMEOUT_S, against, own_lab
+from tests.support.yarn import lab
 
 # A lab of its own: two minutes.
 pytestmark = [pytest.mark.thorough, pytest.mark.timeout(UP_TIMEOUT_S)]
@@ -37,7 +37,7 @@ def operator(realm: Lab, home: Path) -> Bdops:
 def test_with_a_keytab_all_doors_are_open_and_all_checks_are_ok(realm: Lab, operator: Bdops) -> None:
     doors = operator("doctor", "connect", f"{realm.name}/yarn")
     assert doors.returncode == 0, doors.stdout
-    assert kit.not_ok(operator) == {}
+    assert lab.not_ok(operator) == {}
 
 
 def test_without_a_ticket_nothing_is_down_and_nothing_may_stop(realm: Lab, operator: Bdops, tmp_path: Path) -> None:
@@ -46,21 +46,21 @@ def test_without_a_ticket_nothing_is_down_and_nothing_may_stop(realm: Lab, opera
         del inventory["clusters"][realm.name]["components"]["yarn"][key]
     (file := tmp_path / "inventory.yaml").write_text(yaml.safe_dump(inventory))
     stranger = partial(operator, BDOPS_INVENTORY=str(file), KRB5CCNAME=f"FILE:{tmp_path}/none")
-    assert set(kit.not_ok(stranger).values()) == {"unknown"}
+    assert set(lab.not_ok(stranger).values()) == {"unknown"}
     assert "Kerberos" in stranger("yarn", "check").stdout
     assert stranger("yarn", "can-stop", "node3").returncode != 0
 
 
 def test_a_restart_of_all_servers_loses_no_container(realm: Lab, operator: Bdops, eventually) -> None:
-    before = eventually(lambda: len(found := kit.containers(realm)) == 15 and found, 120)
-    kit.done(operator, "yarn", "restart")
-    assert kit.containers(realm) == before
+    before = eventually(lambda: len(found := lab.containers(realm)) == 15 and found, 120)
+    lab.done(operator, "yarn", "restart")
+    assert lab.containers(realm) == before
 
 
 def test_applications_are_killed_and_a_node_is_drained_and_comes_back(realm: Lab, operator: Bdops) -> None:
-    kit.done(operator, "yarn", "kill", ",".join(kit.running(realm)))
-    assert applications.named(kit.active(realm), "") == []
-    kit.done(operator, "yarn", "drain", "node4")
-    assert kit.node_states(operator)["node4"] == "drained"
-    kit.done(operator, "yarn", "undrain", "node4")
-    assert (kit.excluded(realm), kit.node_states(operator)["node4"]) == (["", ""], "running")
+    lab.done(operator, "yarn", "kill", ",".join(lab.running(realm)))
+    assert applications.named(lab.active(realm), "") == []
+    lab.done(operator, "yarn", "drain", "node4")
+    assert lab.node_states(operator)["node4"] == "drained"
+    lab.done(operator, "yarn", "undrain", "node4")
+    assert (lab.excluded(realm), lab.node_states(operator)["node4"]) == (["", ""], "running")

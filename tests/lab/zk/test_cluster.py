@@ -10,10 +10,10 @@ from typing import Any
 
 import pytest
 
-from bdops.components.zk import ensemble
 from bdops.components.zk.client.session import session
 from bdops.components.zk.client.tree import walk
-from bdops.components.zk.read import read_state
+from bdops.components.zk.collect.collector import read_state
+from bdops.components.zk.facts import ensemble
 from bdops.components.zk.state import ZkState
 from bdops.core.model import Deployment, SecretRef
 from bdops.errors import NotAuthorised, OperationFailed, Unreachable

@@ -9,7 +9,7 @@ import pytest
 from bdops.components.zk.lab import servers as zk
 from bdops.components.zk.lab.recipe import RECIPE
 from bdops.lab.recipe import Fault
-from tests.sampling import faults
+from tests.support.sampling import faults
 
 pytestmark = pytest.mark.lab("zk")
 

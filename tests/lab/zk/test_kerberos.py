@@ -15,8 +15,8 @@ from bdops.components.zk.client.session import session
 from bdops.components.zk.lab.servers import HOSTS, config_file
 from bdops.lab import kdc
 from bdops.lab.lab import Lab
-from tests.contract.cli import Ran
-from tests.labs import UP_TIMEOUT_S, against, own_lab
+from tests.support.cli import Ran
+from tests.support.labs import UP_TIMEOUT_S, against, own_lab
 
 pytestmark = pytest.mark.timeout(UP_TIMEOUT_S)
 

@@ -11,16 +11,16 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.components.zk import ensemble
-from bdops.components.zk.actor import ZkActor
 from bdops.components.zk.client.probe import PREFIX, read_probes, verify_write
 from bdops.components.zk.client.session import session
+from bdops.components.zk.collect.collector import read_state
+from bdops.components.zk.facts import ensemble
 from bdops.components.zk.lab import servers as zk
-from bdops.components.zk.read import read_state
+from bdops.components.zk.operations.driver import ZkActor
 from bdops.core.model import Deployment
 from bdops.errors import BdopsError
-from bdops.hosts.ssh import SshPool
 from bdops.lab.lab import Lab
+from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
 
 pytestmark = pytest.mark.lab("zk")

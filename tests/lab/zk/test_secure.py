@@ -13,9 +13,9 @@ from kazoo.security import make_acl, make_digest_acl
 from bdops.components.zk.client.session import session
 from bdops.components.zk.lab import servers as zk
 from bdops.lab import security
-from tests import stores
-from tests.labs import UP_TIMEOUT_S
-from tests.secured import Secured, secured_lab
+from tests.support import stores
+from tests.support.labs import UP_TIMEOUT_S
+from tests.support.secured import Secured, secured_lab
 
 # test_kerberos.py has a secured ensemble too; the TLS is that of the secured labs of Kafka and Elasticsearch.
 pytestmark = [pytest.mark.timeout(UP_TIMEOUT_S), pytest.mark.thorough]

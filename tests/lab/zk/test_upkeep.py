@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 import yaml
 
-from bdops.components.zk import ensemble
 from bdops.components.zk.client.session import session
+from bdops.components.zk.collect.collector import read_state
+from bdops.components.zk.facts import ensemble
 from bdops.components.zk.lab import servers as zk
-from bdops.components.zk.read import read_state
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 

@@ -6,10 +6,10 @@ import json
 from dataclasses import replace
 from pathlib import Path
 
+from bdops.collect.state_file import save_state
 from bdops.components.kafka.state import Reassignment, partition_name
-from bdops.readings.state_file import save_state
 from benchmarks.states.kafka import generate
-from tests.contract.cli import bdops
+from tests.support.cli import bdops
 
 
 def test_when_nothing_may_stop_equal_reasons_are_one_row(tmp_path: Path) -> None:

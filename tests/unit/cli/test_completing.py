@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.cli.completing import (
+from bdops.cli.completion import (  # fmt: skip
     FOLDER,
     TREE,
     Names,
@@ -17,9 +17,9 @@ from bdops.cli.completing import (
     remember_topics,
     seen_file,
     split_line,
-)  # fmt: skip
-from bdops.cli.seen import noting
-from bdops.core.result import Column, Report, Table
+)
+from bdops.cli.completion_cache import noting
+from bdops.core.report import Column, Report, Table
 
 COMMANDS = json.loads(TREE.read_text())
 CLUSTERS = {

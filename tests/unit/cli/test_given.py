@@ -9,8 +9,8 @@ import sys
 
 import pytest
 
-from bdops.cli.changes import confirm
-from bdops.cli.on_hosts import deadline_s
+from bdops.cli.host_batches import deadline_s
+from bdops.cli.job_runner import confirm
 from bdops.cli.session import Session
 from bdops.errors import UsageError
 

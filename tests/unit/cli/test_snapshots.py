@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from bdops.cli.snapshots import Snapshots
-from bdops.cli.throwaway import temp_server_factory
+from bdops.cli.temp_server import temp_server_factory
 from bdops.errors import ConfigError, OperationFailed
 from bdops.snapshots.record import SnapshotRecord, Status
 from bdops.snapshots.reports import records_report, verified_report

@@ -5,10 +5,10 @@ from datetime import UTC, datetime, timedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.core.changes import FLAPS, MAX_OBJECTS, Sample, Series, changes, episodes, flaps, is_news, sample_of
-from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.conclusion import summarize_results
-from bdops.core.past import first_occurrences
+from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.survey import summarize_results
+from bdops.diagnosis.changes import FLAPS, MAX_OBJECTS, Sample, Series, changes, episodes, flaps, is_news, sample_of
+from bdops.diagnosis.history_summary import first_occurrences
 
 START = datetime(2026, 3, 1, tzinfo=UTC)
 OK, WARNING, UNKNOWN, CRITICAL = Severity

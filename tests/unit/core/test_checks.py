@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.core.checks import (
+from bdops.checks.engine import (
     Check,
     CheckText,
     Finding,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.core.log_entries import silent_s
+from bdops.logs.entries import silent_s
 
 CLOCKS = ("2026-12-26 18:10:00", "2026-12-26 10:10:00")
 

@@ -11,10 +11,10 @@ from random import Random
 
 import pytest
 
-from bdops.core import log_search, log_tally
-from bdops.core.log_messages import explain
-from bdops.core.log_search import Tail, TextSearch
-from bdops.readings.log_texts import build_matcher
+from bdops.logs import search, tally
+from bdops.logs.loader import build_matcher
+from bdops.logs.matcher import explain
+from bdops.logs.search import Tail, TextSearch
 from bdops.registry import component
 from benchmarks.log_generator import entries, write_log
 from tests.field.test_log_lines import cases
@@ -29,9 +29,9 @@ NOISE = [DENIED] * 1200
 
 @pytest.fixture
 def small_windows(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(log_search, "BLOCK_CHARS", 5000)
-    monkeypatch.setattr(log_tally, "WINDOW_CHARS", 20_000)
-    monkeypatch.setattr(log_tally, "SMALL_WINDOW_LINES", 100)
+    monkeypatch.setattr(search, "BLOCK_CHARS", 5000)
+    monkeypatch.setattr(tally, "WINDOW_CHARS", 20_000)
+    monkeypatch.setattr(tally, "SMALL_WINDOW_LINES", 100)
 
 
 def findings(lines: Iterable[str], system: str = "kafka") -> list[tuple[str, int, str]]:
@@ -42,8 +42,8 @@ def findings(lines: Iterable[str], system: str = "kafka") -> list[tuple[str, int
 
 def in_one_window(lines: list[str], system: str = "kafka") -> list[tuple[str, int, str]]:
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(log_tally, "WINDOW_CHARS", 1 << 40)
-        patch.setattr(log_tally, "SMALL_WINDOW_LINES", 1 << 40)
+        patch.setattr(tally, "WINDOW_CHARS", 1 << 40)
+        patch.setattr(tally, "SMALL_WINDOW_LINES", 1 << 40)
         return findings(lines, system)
 
 

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.core.moments import parse_moment, parse_window
+from bdops.core.times import parse_moment, parse_window
 
 NOW = datetime(2026, 3, 1, 12, tzinfo=UTC)
 

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.core import pace
-from bdops.core.pace import Rate
+from bdops.core import rate
+from bdops.core.rate import Rate
 
 
 @pytest.fixture
 def clock(monkeypatch: pytest.MonkeyPatch) -> list[float]:
     now = [100.0]
-    monkeypatch.setattr(pace.time, "monotonic", lambda: now[0])
+    monkeypatch.setattr(rate.time, "monotonic", lambda: now[0])
     return now
 
 

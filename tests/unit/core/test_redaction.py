@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bdops.core.redaction import HIDDEN, redact, redact_config, redact_data, remember_secret
-from tests.canaries import CANARY, FILES
+from tests.support.canaries import CANARY, FILES
 
 SECRET = "hunter2"
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from enum import IntEnum
 
 from bdops.components.hdfs.settings import HdfsRules
-from bdops.core.said import field_docstrings
+from bdops.core.field_docs import field_docstrings
 from bdops.errors import ExitCode
 
 

@@ -9,16 +9,16 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-from bdops.core.changes import Sample, Series
-from bdops.core.checks import CheckResult, Severity
+from bdops.checks.engine import CheckResult, Severity
 from bdops.core.plan import Plan, Step
-from bdops.core.timeline import Timeline, check_events, dated_events, difference_events, longest_gap, merge_events
-from bdops.core.traces import PROCESS, Difference, StartTime
+from bdops.diagnosis.changes import Sample, Series
+from bdops.diagnosis.timeline import Timeline, check_events, dated_events, difference_events, longest_gap, merge_events
 from bdops.history.store import History
-from bdops.jobs.happenings import job_events
+from bdops.jobs.timeline import job_events
+from bdops.plugin.changes import PROCESS, Difference, StartTime
 from bdops.registry import component
 from bdops.render.timeline import timeline_lines
-from tests.unit.kafka import kit
+from tests.support.kafka import builders
 
 NODE = "prod/kafka/node1"
 RESULT = CheckResult(code="X", severity=Severity.OK, subject="prod/kafka", summary="")
@@ -29,7 +29,7 @@ def at(minute: float) -> datetime:
 
 
 def kafka(retention: str, **partitions: int) -> Any:
-    state = kit.cluster(4, *(kit.topic(name, *[(1, 2, 3)] * count) for name, count in partitions.items()))
+    state = builders.cluster(4, *(builders.topic(name, *[(1, 2, 3)] * count) for name, count in partitions.items()))
     return replace(state, topic_configs={name: {"retention.ms": retention} for name in partitions})
 
 

@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.core.checks import CheckResult, Metric, Severity
-from bdops.core.trend import DAY_S, MAX_POINTS, Forecast, Point, Recorded, forecasts, slopes_of, thinned
+from bdops.checks.engine import CheckResult, Metric, Severity
+from bdops.diagnosis.trends import DAY_S, MAX_POINTS, Forecast, Point, Recorded, forecasts, slopes_of, thinned
 
 
 def told(

@@ -9,10 +9,10 @@ from datetime import UTC, datetime
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.core.checks import CheckResult, Severity
-from bdops.core.conclusion import summarize_results
-from bdops.core.uses import causes_elsewhere, unread_notes, used_by
-from bdops.core.why import Causation, CauseGraph, ExternalDependency, Problem, Tier, merge_causation
+from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.survey import summarize_results
+from bdops.diagnosis.causes import Causation, CauseGraph, ExternalDependency, Problem, Tier, merge_causation
+from bdops.diagnosis.dependencies import causes_elsewhere, unread_notes, used_by
 from bdops.registry import COMPONENTS, component
 from tests.unit.core.test_why import CAUSATION, CODES, DISK, chain, result
 

@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.why import CauseGraph, Explanation, Problem, find_problems, host_of, matching
+from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.diagnosis.causes import CauseGraph, Explanation, Problem, find_problems, host_of, matching
 from bdops.registry import COMPONENTS, causation, component
 
 CAUSATION = causation()

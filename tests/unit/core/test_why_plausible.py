@@ -7,12 +7,12 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.core.changes import Series, sample_of
-from bdops.core.checks import CheckResult, Severity
-from bdops.core.why import CauseGraph, find_problems, matching
-from tests.answers import checks_of
+from bdops.checks.engine import CheckResult, Severity
+from bdops.diagnosis.causes import CauseGraph, find_problems, matching
+from bdops.diagnosis.changes import Series, sample_of
+from tests.support.answers import checks_of
+from tests.unit.components.host.test_checks import data_dir, host, state
 from tests.unit.core.test_why import CAUSATION, DISK, DOWN, SERVICE, chain, result
-from tests.unit.host.test_checks import data_dir, host, state
 
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)
 BROKER = ("prod/kafka/node3",)

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.changes import MAX_OBJECTS
-from bdops.core.checks import CheckResult, Finding, Metric, Severity
+from bdops.checks.engine import CheckResult, Finding, Metric, Severity
+from bdops.diagnosis.changes import MAX_OBJECTS
 from bdops.errors import ConfigError, OperationFailed
 from bdops.history import store
 from bdops.history.store import KEPT_FOR, History
@@ -154,7 +154,7 @@ RECORD = """
 import sys
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from bdops.core.checks import CheckResult, Severity
+from bdops.checks.engine import CheckResult, Severity
 from bdops.history.store import History
 for i in range(20):
     one = CheckResult(code="KAFKA_X", severity=Severity.OK, subject="prod/kafka", summary="")

@@ -9,16 +9,16 @@ import pytest
 import yaml
 
 from bdops.__main__ import run
-from bdops.components.es.discovery import found as es_node
-from bdops.components.kafka.discovery import controllers_of
-from bdops.components.zk.discovery import found as zk_member
+from bdops.components.es.collect.discovery import found as es_node
+from bdops.components.kafka.collect.discovery import controllers_of
+from bdops.components.zk.collect.discovery import found as zk_member
 from bdops.components.zk.state import Member
-from bdops.core.discovery import DiscoveredServer, Discovery
 from bdops.errors import ConfigError, ExitCode, UsageError
 from bdops.inventory import discovered
+from bdops.inventory.cli_settings import parse_cli_settings
 from bdops.inventory.discovered import SeedAddress, inventory_text, seed_instance
-from bdops.inventory.given import parse_cli_settings
 from bdops.inventory.load import load_inventory
+from bdops.plugin.discovery import DiscoveredServer, Discovery
 from bdops.registry import COMPONENTS, settings
 
 

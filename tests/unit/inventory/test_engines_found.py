@@ -11,10 +11,10 @@ import yaml
 
 from bdops.errors import BdopsError
 from bdops.inventory.discovered import SeedAddress, discover_from_seed, inventory_text, require_valid
-from tests import servers
-from tests.answers import deployment_of
-from tests.unit.flink.kit import ANSWERS
-from tests.unit.yarn.kit import DATA
+from tests.support import servers
+from tests.support.answers import deployment_of
+from tests.support.flink.builders import ANSWERS
+from tests.support.yarn.builders import DATA
 
 HERE = "127.0.0.1"
 NODES = (DATA / "server" / "nodes.json").read_text()

@@ -8,7 +8,7 @@ import pytest
 
 from bdops.errors import ConfigError
 from bdops.inventory.load import load_inventory
-from tests.unit.inventory.kit import SETTINGS, errors_of
+from tests.support.inventory_builders import SETTINGS, errors_of
 
 HEAD = "version: 1\nclusters:\n  c:\n    hosts: {'n[1-3]': {}}\n"
 """Four lines; the text under test begins in line 5."""

@@ -104,9 +104,16 @@ def test_the_selectors_of_the_documentation_select_something() -> None:
 
 
 def test_every_field_of_the_model_is_documented() -> None:
-    from bdops.inventory import edge
+    from bdops.inventory import documents
 
-    for model in (edge.ClusterDoc, edge.HostDoc, edge.SshDoc, edge.ServiceDoc, edge.MuteDoc, edge.ComponentDoc):
+    for model in (
+        documents.ClusterDoc,
+        documents.HostDoc,
+        documents.SshDoc,
+        documents.ServiceDoc,
+        documents.MuteDoc,
+        documents.ComponentDoc,
+    ):
         for name in model.model_fields:
             assert f"`{name}`" in DOC, f"{model.__name__}.{name}"
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from bdops.core.model import CheckOverride, SecretRef
 from bdops.inventory.load import load_inventory
-from tests.unit.inventory.kit import SETTINGS, instances, load
+from tests.support.inventory_builders import SETTINGS, instances, load
 
 WHOLE = """
 version: 1

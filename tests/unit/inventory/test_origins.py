@@ -10,7 +10,7 @@ import pytest
 from bdops.errors import ConfigError, UsageError
 from bdops.inventory.known_checks import require_known_checks
 from bdops.inventory.reports import explain_report, hosts_report, show_report
-from tests.unit.inventory.kit import errors_of, load
+from tests.support.inventory_builders import errors_of, load
 
 TEXT = """version: 1
 clusters:

@@ -11,7 +11,7 @@ import pytest
 
 from bdops.core.model import SecretRef
 from bdops.errors import ConfigError
-from bdops.hosts.secrets import reveal
+from bdops.transport.secrets import reveal
 
 
 def secret_file(folder: Path, content: bytes, mode: int = 0o600) -> str:

@@ -12,9 +12,9 @@ from hypothesis import strategies as st
 from bdops.core.model import Inventory
 from bdops.errors import UsageError
 from bdops.inventory.ranges import BadRange, expand, fold
+from bdops.inventory.selector_terms import Term, combine, parse_terms
 from bdops.inventory.selectors import fold_instances, narrow, select, select_hosts
-from bdops.inventory.terms import Term, combine, parse_terms
-from tests.unit.inventory.kit import load
+from tests.support.inventory_builders import load
 
 TEXT = """
 clusters:

@@ -14,19 +14,19 @@ from types import SimpleNamespace
 
 import pytest
 
-from bdops.cli.changes import run_planned, store
-from bdops.cli.paused import resume_if_paused
+from bdops.cli.job_runner import run_planned, store
+from bdops.cli.resume import resume_if_paused
 from bdops.cli.rolling import window_seconds
 from bdops.cli.session import Session
 from bdops.cli.site import open_site
-from bdops.core.board import LeaseOwner
 from bdops.core.plan import Plan
 from bdops.errors import BdopsError, ExitCode
 from bdops.jobs.executor import Limits
 from bdops.jobs.journal import Journal
 from bdops.jobs.launch import Site
 from bdops.jobs.planning import Planned, fingerprint
-from tests.unit.jobs.simulation import SimActor, World, plan_of, simulated_services
+from bdops.plugin.job_marker import LeaseOwner
+from tests.support.job_simulation import SimActor, World, plan_of, simulated_services
 
 NAMES = [f"sim/zk/node{n}" for n in (1, 2, 3)]
 HOUR_S = 3600
@@ -144,7 +144,9 @@ def test_who_is_wrong_about_being_alone_is_told_who_else_works(world: World) -> 
 
 def test_a_late_yes_does_not_move_the_window(slow: SimActor, monkeypatch: pytest.MonkeyPatch) -> None:
     later = SimpleNamespace(time=lambda: time.time() + 9 * HOUR_S)
-    monkeypatch.setattr("bdops.cli.changes.confirm", lambda *_: monkeypatch.setattr("bdops.jobs.executor.time", later))
+    monkeypatch.setattr(
+        "bdops.cli.job_runner.confirm", lambda *_: monkeypatch.setattr("bdops.jobs.executor.time", later)
+    )
     assert stopped(slow, Session(alone=True), hours(-1, 8)).message == "paused at the end of the window"
     assert set(slow.world.starts.values()) == {0}
 

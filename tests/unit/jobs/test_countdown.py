@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from bdops.core.plan import PAUSES, Plan, Step
 from bdops.jobs.countdown import Countdown
-from bdops.jobs.fold import JobState
+from bdops.jobs.state import JobState
 
 
 def plan_of(*roles: str, **args: object) -> Plan:

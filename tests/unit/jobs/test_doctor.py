@@ -7,13 +7,13 @@ from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 
-from bdops.hosts.acts import start_detached, wait_detached
-from bdops.hosts.ssh import SshPool
 from bdops.jobs.journal import Journal
 from bdops.jobs.store import JobStore
-from tests.contract.cli import bdops
-from tests.sshd import own_address, running_sshd
-from tests.unit.jobs.simulation import World, plan_of
+from bdops.transport.detached import start_detached, wait_detached
+from bdops.transport.ssh.pool import SshPool
+from tests.support.cli import bdops
+from tests.support.job_simulation import World, plan_of
+from tests.support.sshd import own_address, running_sshd
 
 COLLEAGUES_JOB = "20270101-120000-host-maintain-node1-abcdef"
 

@@ -10,17 +10,17 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.actor import Action, ActionContext, BaseDriver, StartupCheck
 from bdops.core.loss import NoLoss
 from bdops.core.plan import STOP_TAKES_S, Step
-from bdops.drain import DRAIN_DEADLINE, STOP_TIMEOUT, RemainingWork, wait_until_drained
 from bdops.errors import ExitCode, Unreachable
-from bdops.hosts.stop_timeouts import StopTimeout
 from bdops.jobs import steps
 from bdops.jobs.control import Control
+from bdops.jobs.drain import DRAIN_DEADLINE, STOP_TIMEOUT, RemainingWork, wait_until_drained
 from bdops.jobs.executor import Limits, Outcome, execute
 from bdops.jobs.journal import Journal
-from tests.unit.jobs.simulation import SETTING, Killed, SimActor, World, plan_of, run_of, simulated_services
+from bdops.plugin.driver import Action, ActionContext, BaseDriver, StartupCheck
+from bdops.transport.services.stop_timeouts import StopTimeout
+from tests.support.job_simulation import SETTING, Killed, SimActor, World, plan_of, run_of, simulated_services
 
 pytestmark = pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")
 

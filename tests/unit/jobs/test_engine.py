@@ -11,7 +11,6 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.actor import Ticket
 from bdops.core.gate import GateFacts, GateResult, Obstacle, Permission, Reason, gate_result
 from bdops.core.plan import EMPTY, Plan
 from bdops.errors import ExitCode, NotAuthorised, Unreachable
@@ -19,12 +18,13 @@ from bdops.jobs import executor, steps
 from bdops.jobs.control import Control
 from bdops.jobs.executor import Limits, execute
 from bdops.jobs.feed import Feed
-from bdops.jobs.fold import replay
 from bdops.jobs.journal import Journal
 from bdops.jobs.lease import LeaseLost
 from bdops.jobs.run import Context
+from bdops.jobs.state import replay
+from bdops.plugin.driver import Ticket
 from bdops.render.jobs import JobProgress
-from tests.unit.jobs.simulation import SimActor, SimLease, World, carry_out, plan_of, run_of, simulated_services
+from tests.support.job_simulation import SimActor, SimLease, World, carry_out, plan_of, run_of, simulated_services
 
 # A thread of a process that was killed ends with it, without a word.
 pytestmark = pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")

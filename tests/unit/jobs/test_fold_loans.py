@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from bdops.jobs.fold import replay
+from bdops.jobs.state import replay
 
 SETTING = {"component": "es", "object": "cluster", "key": "persistent/allocation"}
 ACT = "allocation-primaries"

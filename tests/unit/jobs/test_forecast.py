@@ -4,14 +4,14 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from bdops.core.actor import Ticket
 from bdops.core.model import Cluster
 from bdops.core.plan import PAUSES, Plan, Step
-from bdops.jobs.fold import JobState
 from bdops.jobs.forecast import fitting, kind
 from bdops.jobs.launch import Site, expiring_tickets
+from bdops.jobs.state import JobState
 from bdops.jobs.store import JobStore
-from tests.unit.jobs.simulation import SimActor, World
+from bdops.plugin.driver import Ticket
+from tests.support.job_simulation import SimActor, World
 
 
 def plan(waves: int) -> Plan:

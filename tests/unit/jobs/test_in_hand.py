@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
-from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.in_hand import mute_planned_work
+from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.planned_work import mute_planned_work
 from bdops.core.plan import EMPTY, Plan, Step
-from bdops.jobs.fold import JobState, replay
-from bdops.jobs.in_hand import PATIENCE, REMOVAL_GRACE, expected_alerts, removals
+from bdops.jobs.expected_alerts import PATIENCE, REMOVAL_GRACE, expected_alerts, removals
+from bdops.jobs.state import JobState, replay
 
 NOW = datetime(2026, 3, 1, 3, tzinfo=UTC)
 NODE3, NODE4 = "prod/kafka/node3", "prod/kafka/node4"

@@ -8,10 +8,9 @@ from typing import Any
 
 import pytest
 
-from bdops.cli.changes import run_and_report, run_planned, store
+from bdops.cli.job_runner import run_and_report, run_planned, store
 from bdops.cli.session import Session
 from bdops.cli.site import open_site
-from bdops.core.actor import Action, ActionContext
 from bdops.core.gate import Permission, Reason
 from bdops.core.loss import NoLoss
 from bdops.core.plan import GATE, INDEPENDENT, Step, Target
@@ -19,7 +18,8 @@ from bdops.errors import BdopsError, ExitCode, OperationFailed, StillRunning, Un
 from bdops.jobs.control import Paused
 from bdops.jobs.executor import Limits
 from bdops.jobs.planning import Options, Part, make_plan
-from tests.unit.jobs.simulation import SimActor, World
+from bdops.plugin.driver import Action, ActionContext
+from tests.support.job_simulation import SimActor, World
 from tests.unit.jobs.test_as_asked import Taken, world
 
 __all__ = ["world"]

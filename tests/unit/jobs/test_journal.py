@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 
 from bdops.errors import ConfigError, OperationFailed
-from bdops.jobs.fold import replay
 from bdops.jobs.journal import Journal, last_kind, read_journal
+from bdops.jobs.state import replay
 
 
 def test_events_are_numbered_private_and_there_for_the_next_reader(tmp_path: Path) -> None:

@@ -12,13 +12,13 @@ from typing import Any
 
 import pytest
 
-from bdops.core.board import LeaseOwner
 from bdops.core.model import Host, Ssh
 from bdops.errors import StateUnknown, Unreachable
-from bdops.hosts.outcomes import Completed
 from bdops.jobs import lease
 from bdops.jobs.lease import TTL_S, Held, Lease, LeaseHeld, LeaseLost, read_leases, require_free
-from tests import needs
+from bdops.plugin.job_marker import LeaseOwner
+from bdops.transport.ssh.results import Completed
+from tests.support import requirements
 
 ANN = LeaseOwner(job="ann-1", command="kafka restart", by="ann@laptop (pid 1)")
 BOB = LeaseOwner(job="bob-1", command="kafka drain", by="bob@laptop (pid 2)")
@@ -61,7 +61,7 @@ class Hosts:
 @pytest.fixture
 def hosts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Hosts:
     """On a busy machine nothing runs out, nor is renewed, in the middle of a test."""
-    needs.program("flock")
+    requirements.program("flock")
     for name in ("TTL_S", "RENEW_EVERY_S"):
         monkeypatch.setattr(lease, name, 3600)
     return Hosts(tmp_path)

@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.actor import Override
 from bdops.errors import OperationFailed
 from bdops.jobs.executor import Limits
 from bdops.jobs.journal import Journal, read_journal
 from bdops.jobs.run import Run
-from tests.unit.jobs.simulation import SETTING, SimActor, World, carry_out, plan_of, run_of, simulated_services
+from bdops.plugin.driver import Override
+from tests.support.job_simulation import SETTING, SimActor, World, carry_out, plan_of, run_of, simulated_services
 
 NAMES = [f"sim/sim/{letter}" for letter in "abcde"]
 

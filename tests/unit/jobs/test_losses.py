@@ -8,7 +8,6 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.core.actor import Action, StatelessDriver
 from bdops.core.loss import DATA_LOSS, LOSS_GREW, Destroys, Loss
 from bdops.core.plan import INDEPENDENT, Target, dump_plan, load_plan
 from bdops.errors import ConfigError, ExitCode, Refused
@@ -16,8 +15,9 @@ from bdops.jobs.executor import Limits, execute
 from bdops.jobs.journal import Journal, read_journal
 from bdops.jobs.losses import limit_to_preview
 from bdops.jobs.planning import Options, Part, make_plan
+from bdops.plugin.driver import Action, StatelessDriver
 from bdops.render.jobs import plan_report
-from tests.unit.jobs.simulation import World, run_of
+from tests.support.job_simulation import World, run_of
 
 
 class Tables(StatelessDriver):

@@ -5,9 +5,9 @@ from dataclasses import replace
 from pathlib import Path
 
 from bdops.core.plan import Plan, Step
-from bdops.jobs.fold import JobState, replay
+from bdops.jobs.estimate import JobEstimate, OpenJobs, estimate_job
 from bdops.jobs.journal import Journal
-from bdops.jobs.outlook import JobEstimate, OpenJobs, estimate_job
+from bdops.jobs.state import JobState, replay
 from bdops.jobs.store import Job, JobStore
 
 AT = "2026-03-01T12:00:00+00:00"

@@ -10,21 +10,21 @@ from typing import Any
 import pytest
 
 from bdops.components.zk.settings import Settings
-from bdops.core.actor import StartupCheck
 from bdops.core.gate import GateFacts, Obstacle, Permission, Reason
 from bdops.core.model import Cluster, Deployment, Host, Instance, Service, Ssh
 from bdops.core.plan import EMPTY, GATE, STOP_TAKES_S, Plan, Step, Target
 from bdops.errors import ConfigError, Refused, StateUnknown
-from bdops.hosts.processes import ServiceProcess
-from bdops.hosts.services import ServiceStatus
-from bdops.hosts.stop_timeouts import StopTimeout
 from bdops.jobs import planning
 from bdops.jobs.control import Control
 from bdops.jobs.launch import Listener, Site, StalePlan, opened, require_same_clusters
 from bdops.jobs.planning import Options, Part, Planned, fingerprint, make_plan, stale_differences
-from bdops.jobs.stopping import start_answer
+from bdops.jobs.stop_checks import start_answer
 from bdops.jobs.store import JobStore
-from tests.unit.jobs.simulation import Seen, SimActor, World, identity, instance_of
+from bdops.plugin.driver import StartupCheck
+from bdops.transport.processes import ServiceProcess
+from bdops.transport.services.managers import ServiceStatus
+from bdops.transport.services.stop_timeouts import StopTimeout
+from tests.support.job_simulation import Seen, SimActor, World, identity, instance_of
 
 INSTANCE = Instance(
     cluster="prod",

@@ -19,14 +19,14 @@ from bdops.errors import BdopsError, ExitCode, OperationFailed
 from bdops.jobs import launch
 from bdops.jobs.control import Control
 from bdops.jobs.executor import Limits, Outcome, execute
-from bdops.jobs.fold import JobState, replay
 from bdops.jobs.journal import Event, Journal, read_journal
 from bdops.jobs.launch import Listener, Site
 from bdops.jobs.planning import Planned, fingerprint
 from bdops.jobs.playbook import Found, PlaybookDriver
 from bdops.jobs.run import Run
+from bdops.jobs.state import JobState, replay
 from bdops.jobs.store import JobStore
-from tests.unit.jobs.simulation import Killed, SimActor, SimLease, World, plan_of, simulated_services
+from tests.support.job_simulation import Killed, SimActor, SimLease, World, plan_of, simulated_services
 from tests.unit.jobs.test_engine import THREE, is_good
 
 pytestmark = pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")

@@ -17,14 +17,14 @@ from bdops.core.model import Cluster, Deployment
 from bdops.core.plan import Plan, Step
 from bdops.core.review import Review
 from bdops.errors import BdopsError, Refused, UsageError
-from bdops.hosts.processes import ServiceProcess
-from bdops.hosts.services import ServiceStatus
 from bdops.jobs import saved
 from bdops.jobs.launch import Site, StalePlan
 from bdops.jobs.planning import fingerprint
 from bdops.jobs.saved import new_reasons, require_unused, save_plan, saved_plan, still_holding, with_review
 from bdops.jobs.store import JobStore
-from tests.unit.jobs.simulation import SimActor, World, identity, instance_of, plan_of
+from bdops.transport.processes import ServiceProcess
+from bdops.transport.services.managers import ServiceStatus
+from tests.support.job_simulation import SimActor, World, identity, instance_of, plan_of
 from tests.unit.jobs.test_unfinished import begun
 
 NAMES = [f"sim/sim/n{n}" for n in range(1, 6)]

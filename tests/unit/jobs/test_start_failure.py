@@ -6,7 +6,7 @@ import pytest
 
 from bdops.jobs import steps
 from bdops.jobs.start_failure import cause_of_failure, lines_since
-from tests.unit.jobs.simulation import World, carry_out, plan_of, simulated_services
+from tests.support.job_simulation import World, carry_out, plan_of, simulated_services
 
 OLD = ["10:00 ERROR disk was full", "java.io.IOException: No space left", "\tat a.B.c(B.java:1)", "10:01 INFO ok"]
 BIND = [

@@ -9,7 +9,7 @@ from pathlib import Path
 from bdops.core.plan import Plan, Step
 from bdops.jobs.journal import Journal
 from bdops.jobs.store import JobStore
-from tests.contract.cli import bdops
+from tests.support.cli import bdops
 
 
 def test_an_undo_without_consent_leaves_the_job_resumable(tmp_path: Path) -> None:

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from bdops.core.plan import GATE, Step
-from bdops.jobs.fold import JobState, StepState
-from bdops.jobs.undoing import steps_to_undo
+from bdops.jobs.state import JobState, StepState
+from bdops.jobs.undo import steps_to_undo
 
 
 @pytest.mark.parametrize(

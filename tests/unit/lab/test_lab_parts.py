@@ -8,7 +8,6 @@ from pathlib import Path
 
 import pytest
 
-from bdops import folders
 from bdops.components.es.lab import opensearch_users
 from bdops.components.es.lab import users as es_users
 from bdops.components.kafka.lab import users as kafka_users
@@ -17,6 +16,7 @@ from bdops.errors import ConfigError, UsageError
 from bdops.lab import hosts, java, operations, preflight, recipes, security, store
 from bdops.lab.hosts import LabHost
 from bdops.lab.lab import Lab
+from bdops.storage import directories
 
 
 @pytest.fixture
@@ -71,15 +71,15 @@ def test_the_runtime_folder_is_short_and_refused_when_another_users(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     deep = Path("/" + "x" * 200) / "labs" / "y"
-    assert len(str(folders.runtime_dir(deep) / "node1.sock")) < 60
-    private = folders.private_folder(tmp_path / "a" / "b")
+    assert len(str(directories.runtime_dir(deep) / "node1.sock")) < 60
+    private = directories.private_folder(tmp_path / "a" / "b")
     assert private.stat().st_mode & 0o777 == 0o700
     (tmp_path / "link").symlink_to(private)
     with pytest.raises(ConfigError):
-        folders.private_folder(tmp_path / "link")
+        directories.private_folder(tmp_path / "link")
     monkeypatch.setattr("os.getuid", lambda: 12345)
     with pytest.raises(ConfigError, match="not a folder of this user"):
-        folders.private_folder(private)
+        directories.private_folder(private)
 
 
 def test_what_a_component_requires_comes_before_it_and_once() -> None:

@@ -7,11 +7,11 @@ from itertools import combinations
 import numpy as np
 import pytest
 
-from bdops.placement import alone
+from bdops.placement import single_rows
 from bdops.placement.exact import propose_exact
 from bdops.placement.model import Layout, Request
-from tests.unit.placement import brute
-from tests.unit.placement.small import make
+from tests.support.placement import brute
+from tests.support.placement.small import make
 
 Verdict = tuple[int, int, int, bool]
 
@@ -44,7 +44,7 @@ def test_each_row_has_the_best_of_all_places(
     asked: str, seed: int, few_arcs: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     if few_arcs:
-        monkeypatch.setattr(alone, "MOST_ARCS", 50)
+        monkeypatch.setattr(single_rows, "MOST_ARCS", 50)
     more = asked == "more copies"
     found = _crossing(seed, factor=2 if more else 3, rows=40)
     request = Request(factors={0: 3}) if more else Request(drain=frozenset({0}))

@@ -14,9 +14,9 @@ from numpy.typing import NDArray
 from bdops.placement.approximate import propose_bytes
 from bdops.placement.domains import domain_cap, domains, even_shares, wanted_factors
 from bdops.placement.model import Layout, Request, Solution
-from tests.sampling import examples
-from tests.unit.placement import brute
-from tests.unit.placement.small import make
+from tests.support.placement import brute
+from tests.support.placement.small import make
+from tests.support.sampling import examples
 
 
 @st.composite

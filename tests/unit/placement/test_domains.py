@@ -7,7 +7,7 @@ import pytest
 
 from bdops.placement.domains import band, capacities, domain_cap, domains, even_shares, row_caps, violations
 from bdops.placement.model import Request
-from tests.unit.placement.small import make
+from tests.support.placement.small import make
 
 
 @pytest.mark.parametrize(

@@ -9,11 +9,11 @@ import pytest
 from numpy.typing import NDArray
 
 from bdops.placement.approximate import propose_bytes
+from bdops.placement.capacity import bytes_until
 from bdops.placement.figures import PlanFigures, plan_figures
 from bdops.placement.model import Layout, Measure, Request
-from bdops.placement.room import bytes_until
-from bdops.placement.work import Work
-from tests.unit.placement.small import make
+from bdops.placement.workspace import Work
+from tests.support.placement.small import make
 
 NODES, GB = 12, 10**9
 EVEN = Request(balance=("bytes", "count"), tolerance={"bytes": 0.02, "count": 0.0}, watermark=1.0)

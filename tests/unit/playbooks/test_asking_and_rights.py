@@ -12,15 +12,15 @@ import pexpect
 import pytest
 
 from bdops.commands.operations import operations
-from bdops.components.es import rights as es
-from bdops.components.kafka import rights as kafka
+from bdops.components.es.client import permissions as es
+from bdops.components.kafka.client import permissions as kafka
 from bdops.core.model import Host
 from bdops.errors import StateUnknown
 from bdops.playbooks.load import load_playbook
 from bdops.playbooks.planning import Surroundings, first_questions, parameters_of, targets_of
-from bdops.shipped import shipped_playbooks
-from tests.contract.cli import bdops, environment
-from tests.sshd import own_address, running_sshd
+from bdops.storage.resources import shipped_playbooks
+from tests.support.cli import bdops, environment
+from tests.support.sshd import own_address, running_sshd
 from tests.unit.playbooks.test_planning import planned
 
 

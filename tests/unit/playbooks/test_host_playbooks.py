@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import Severity
 from bdops.commands.operations import operations
-from bdops.core.checks import Severity
 from bdops.core.plan import Target
 from bdops.playbooks.load import load_playbook
 from bdops.playbooks.planning import Surroundings, parameters_of, targets_of

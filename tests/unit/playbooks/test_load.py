@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 
 from bdops.errors import ConfigError, ConfigErrors
 from bdops.playbooks.load import MAX_BYTES, load_playbook
-from tests.sampling import examples
-from tests.unit.playbooks.books import read
+from tests.support.playbooks import read
+from tests.support.sampling import examples
 
 HEAD = "version: 1\nhelp: A test.\n"
 

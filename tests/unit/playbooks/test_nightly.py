@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 
-from bdops.arguments import step_arguments
 from bdops.commands.operations import operations, told_checks
 from bdops.core.playbook_step import PlaybookArguments
+from bdops.core.step_arguments import step_arguments
 from bdops.playbooks.load import load_playbook
 from bdops.playbooks.planning import Surroundings, parameters_of, ready, targets_of
 

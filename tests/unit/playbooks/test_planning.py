@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from bdops.arguments import step_arguments
 from bdops.core.plan import Target
 from bdops.core.playbook_step import PlaybookArguments
+from bdops.core.step_arguments import step_arguments
 from bdops.errors import ConfigError, UsageError
 from bdops.playbooks.planning import MAX_STEPS, Surroundings, help_of, parameters_of, ready, targets_of
-from tests.unit.playbooks.books import OPERATIONS, read
+from tests.support.playbooks import OPERATIONS, read
 
 HEAD = "version: 1\nhelp: |\n  What it is for.\n"
 AROUND = Surroundings(

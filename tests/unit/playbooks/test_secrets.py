@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.canaries import CANARY
-from tests.contract.cli import bdops
+from tests.support.canaries import CANARY
+from tests.support.cli import bdops
 
 CLUSTER = {"ssh": "none", "hosts": {"node1": {"address": "127.0.0.1"}}}
 

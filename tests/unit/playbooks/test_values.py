@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bdops.playbooks.values import MAX_TEXT_CHARS, holds, names_in, names_in_condition, render
-from tests.sampling import examples
+from bdops.playbooks.templates import MAX_TEXT_CHARS, holds, names_in, names_in_condition, render
+from tests.support.sampling import examples
 
 CONTEXT: dict[str, Any] = {
     "text": "1e3",

@@ -3,8 +3,8 @@ from __future__ import annotations
 import io
 from datetime import UTC, datetime
 
-from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.conclusion import summarize_results
+from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.survey import summarize_results
 from bdops.render.checks import show_survey
 
 NOW = datetime(2026, 3, 1, tzinfo=UTC)

@@ -6,8 +6,8 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from io import StringIO
 
-from bdops.core.door import Certificate, ProbeResult
-from bdops.render.doors import show_doors
+from bdops.plugin.endpoints import Certificate, ProbeResult
+from bdops.render.endpoints import show_doors
 
 KEY = "the host key is not known: ssh-ed25519 SHA256:{}"
 

@@ -9,10 +9,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bdops.core.result import Column, Table
-from bdops.render.page import TextWriter, wrapped
+from bdops.core.report import Column, Table
 from bdops.render.table import write_table
-from tests.contract.captures import Terminal
+from bdops.render.text import TextWriter, wrapped
+from tests.support.captures import Terminal
 
 NOW = datetime(2026, 3, 1, 12, tzinfo=UTC)
 

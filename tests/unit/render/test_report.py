@@ -10,7 +10,7 @@ import yaml
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from bdops.core.result import Column, Report, Table
+from bdops.core.report import Column, Report, Table
 from bdops.errors import UsageError
 from bdops.render.report import show_report
 

@@ -13,17 +13,17 @@ from typing import Any
 import pytest
 from textual.pilot import Pilot
 
+from bdops.checks.engine import Severity
 from bdops.cli.checking import saved_observation
+from bdops.collect.survey import check_states
 from bdops.components.kafka.state import Group
-from bdops.core.checks import Severity
-from bdops.readings.survey import check_states
 from bdops.registry import COMPONENTS, causation, component
 from bdops.render.screen import Sources, WatchApp
 from bdops.render.screen_pages import MAX_ROWS, Place, page_of, tabs, text_matcher
 from bdops.render.watch import JobLine, View
-from tests.unit.kafka import kit
+from tests.support.kafka import builders
 
-UNIT = Path(__file__).parents[1]
+UNIT = Path(__file__).parents[1] / "components"
 BROKER_DOWN = UNIT / "kafka/data/broker_down.json"
 
 
@@ -135,7 +135,7 @@ def test_names_from_servers_are_neither_codes_nor_markup() -> None:
 
 
 def test_a_long_list_is_cut_and_the_filter_finds_what_is_beyond() -> None:
-    view = view_of_kafka(kit.cluster(4, kit.topic("big", *[(1, 2, 3)] * (2 * MAX_ROWS))))
+    view = view_of_kafka(builders.cluster(4, builders.topic("big", *[(1, 2, 3)] * (2 * MAX_ROWS))))
     place = Place("list", "prod/kafka", "partitions")
     whole = page_of(place, view, causation())
     assert (len(tuple(whole.rows)), whole.has_more) == (MAX_ROWS, True)

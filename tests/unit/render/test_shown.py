@@ -10,13 +10,13 @@ from typing import TextIO
 
 import pytest
 
-from bdops.core.changes import Change
-from bdops.core.checks import CheckResult, Finding, Severity
-from bdops.core.conclusion import summarize_results
+from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.survey import summarize_results
 from bdops.core.plan import Plan
-from bdops.core.result import Column, Report, Table
-from bdops.core.shown import sanitize
-from bdops.core.why import Explanation
+from bdops.core.report import Column, Report, Table
+from bdops.core.sanitize import sanitize
+from bdops.diagnosis.causes import Explanation
+from bdops.diagnosis.changes import Change
 from bdops.errors import OperationFailed
 from bdops.render.checks import show_survey
 from bdops.render.errors import show_error

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.checks import CheckResult, Finding, LowIsBad, Metric, Severity
-from bdops.core.conclusion import Survey, summarize_results
+from bdops.checks.engine import CheckResult, Finding, LowIsBad, Metric, Severity
+from bdops.checks.survey import Survey, summarize_results
 from bdops.errors import OperationFailed
 from bdops.render.checks import show_survey
 from bdops.render.nagios import nagios_text

@@ -9,7 +9,7 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.snapshots.census import MAX_UNCERTAIN, Measurement, Measurements
+from bdops.snapshots.loss_detection import MAX_UNCERTAIN, Measurement, Measurements
 from bdops.snapshots.planning import plan_prune
 from bdops.snapshots.record import SnapshotRecord, with_mark
 from bdops.snapshots.retention import parse_keep

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hive.snapshots.vault import HiveVault
+from bdops.components.hive.snapshots.repository import HiveVault
 from bdops.errors import ConfigError, OperationFailed, Refused
 from bdops.snapshots.planning import plan_creation, plan_prune
 from bdops.snapshots.record import SnapshotRecord

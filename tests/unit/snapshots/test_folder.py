@@ -11,18 +11,18 @@ from typing import Any
 
 import pytest
 
-from bdops.components.hdfs.snapshots.drill import UNHURRIED
 from bdops.components.hdfs.snapshots.image import ImageVault
-from bdops.components.kafka.snapshots.vault import KafkaVault
-from bdops.core.actor import Action
+from bdops.components.hdfs.snapshots.restore_test import UNHURRIED
+from bdops.components.kafka.snapshots.repository import KafkaVault
 from bdops.core.model import Deployment
 from bdops.core.plan import Step
 from bdops.errors import BdopsError, ConfigError, FailedCleanly, OperationFailed, Unreachable, UsageError
+from bdops.plugin.driver import Action
 from bdops.registry import settings
 from bdops.snapshots import claims
 from bdops.snapshots.arguments import CreateArgs, SnapshotArgs
-from bdops.snapshots.file_vault import FileRepository
-from bdops.snapshots.folder import FILE, SHA256, SnapshotDirectory, validate_name
+from bdops.snapshots.directory import FILE, SHA256, SnapshotDirectory, validate_name
+from bdops.snapshots.file_repository import FileRepository
 from bdops.snapshots.holds import hold_before_losses
 from bdops.snapshots.record import CLEAN_UP, COMPARE, CREATE, DELETE, MARK, RESTORE_TEST, SnapshotRecord
 from bdops.snapshots.reports import records_report, verification_report

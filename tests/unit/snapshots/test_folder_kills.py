@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.snapshots.folder import FILE, SHA256, SnapshotDirectory
+from bdops.snapshots.directory import FILE, SHA256, SnapshotDirectory
 from bdops.snapshots.record import SnapshotRecord
 from tests.unit.snapshots.test_folder import NEW, folder, made, step
 

@@ -12,7 +12,7 @@ import pytest
 from bdops.errors import OperationFailed, Refused, StateUnknown
 from bdops.snapshots.record import SnapshotRecord, newest_good
 from bdops.snapshots.restore_tests import unresolved_failure
-from tests.unit.snapshots.shelf import Shelf, TableVault
+from tests.support.snapshot_records import Shelf, TableVault
 
 
 @pytest.fixture

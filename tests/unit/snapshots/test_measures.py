@@ -13,22 +13,22 @@ from uuid import UUID
 
 import pytest
 
-from bdops.components.es.snapshots import census as es_census
+from bdops.components.es.snapshots import document_counts as es_census
 from bdops.components.es.snapshots import parse
 from bdops.components.es.snapshots.confirmation import BATCH_BYTES, Files, restore_tests
 from bdops.components.es.snapshots.indices import LiveIndex
-from bdops.components.flink.savepoints.presence import require_present
+from bdops.components.flink.snapshots.presence import require_present
 from bdops.components.hdfs.snapshots import catalogue
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
-from bdops.components.hive.snapshots.vault import HiveVault
-from bdops.components.kafka.snapshots import vault as kafka_vault
+from bdops.components.hive.snapshots.repository import HiveVault
+from bdops.components.kafka.snapshots import repository as kafka_vault
 from bdops.components.kafka.snapshots.content import Metadata
 from bdops.components.kafka.snapshots.planning import drill as kafka_drill
 from bdops.core.model import Deployment
 from bdops.errors import OperationFailed, StateUnknown
 from bdops.snapshots.arguments import TempServerArgs
-from bdops.snapshots.census import drops
 from bdops.snapshots.confirmation import reliances
+from bdops.snapshots.loss_detection import drops
 from bdops.snapshots.record import SnapshotRecord, newest_good
 
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)

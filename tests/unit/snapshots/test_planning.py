@@ -8,10 +8,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.core.actor import Action
 from bdops.core.plan import Step, Target
 from bdops.errors import Refused, UsageError
-from bdops.snapshots.census import Measurements
+from bdops.plugin.driver import Action
+from bdops.snapshots.loss_detection import Measurements
 from bdops.snapshots.planning import RequestInfo, create, of_age, plan_hold, plan_prune, select_parts
 from bdops.snapshots.record import Reliance, SnapshotRecord
 from bdops.snapshots.reports import pruning_report

@@ -8,7 +8,7 @@ from datetime import timedelta
 
 from bdops.components.hdfs.snapshots import catalogue
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
-from bdops.components.zk.snapshots.vault import MANY, WHAT_MAX, Top
+from bdops.components.zk.snapshots.repository import MANY, WHAT_MAX, Top
 from bdops.snapshots.planning import plan_prune
 from bdops.snapshots.record import SnapshotRecord, left_out_since
 from bdops.snapshots.retention import parse_keep

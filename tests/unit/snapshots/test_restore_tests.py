@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 
-from bdops.core.actor import Action
 from bdops.core.plan import Step
 from bdops.errors import FailedCleanly, OperationFailed
+from bdops.plugin.driver import Action
 from bdops.snapshots import restore_tests
-from tests.unit.snapshots.shelf import CONTEXT
+from tests.support.snapshot_records import CONTEXT
 
 
 @pytest.mark.parametrize(("args", "is_prune"), [({}, True), ({"mark": {"kind": "proved"}}, False)])

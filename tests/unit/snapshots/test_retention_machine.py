@@ -15,9 +15,9 @@ from pathlib import Path
 import pytest
 
 from bdops.errors import OperationFailed, Refused
-from bdops.snapshots.folder import FILE
-from bdops.snapshots.resuming import pre_restore_reason
-from tests.unit.snapshots.shelf import OpaqueVault, Shelf, TableVault
+from bdops.snapshots.directory import FILE
+from bdops.snapshots.pre_restore import pre_restore_reason
+from tests.support.snapshot_records import OpaqueVault, Shelf, TableVault
 
 SEEDS, STEPS = int(os.environ.get("BDOPS_TEST_SEEDS", "6")), 50
 

@@ -9,17 +9,17 @@ from typing import Any
 
 import pytest
 
+from bdops.checks.engine import Severity, run_checks
 from bdops.components.hdfs.snapshots.health import image_snapshots
 from bdops.components.kafka.state import KafkaState
 from bdops.components.zk.state import ZkState
-from bdops.core.checks import Severity, run_checks
 from bdops.core.model import Deployment
 from bdops.registry import component, settings
-from bdops.snapshots.folder import FILE, SHA256, SnapshotDirectory
-from bdops.snapshots.places import default_directory
+from bdops.snapshots.directory import FILE, SHA256, SnapshotDirectory
+from bdops.snapshots.locations import default_directory
 from bdops.snapshots.record import IN_PART, SnapshotRecord
-from bdops.snapshots.standing import MADE_AT, SnapshotStatus, failure_verdict, read_snapshots
-from tests.unit.snapshots.shelf import Shelf
+from bdops.snapshots.status import MADE_AT, SnapshotStatus, failure_verdict, read_snapshots
+from tests.support.snapshot_records import Shelf
 
 AT = datetime(2026, 3, 1, 2, 0, tzinfo=UTC)
 STATES: dict[str, Any] = {"kafka": KafkaState, "zk": ZkState}

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from bdops.errors import ConfigError, OperationFailed
-from bdops.snapshots import throwaway
+from bdops.snapshots import temp_server
 
 SLEEP = "import time; print('up', flush=True); time.sleep(600)"
 STUBBORN = "import signal; signal.signal(signal.SIGTERM, signal.SIG_IGN); " + SLEEP
@@ -38,29 +38,29 @@ def folder(tmp_path: Path) -> Iterator[Path]:
     folder = tmp_path / "drill"
     folder.mkdir()
     yield folder
-    throwaway.remove(folder)
+    temp_server.remove(folder)
 
 
 def argv(folder: Path, code: str) -> list[str]:
-    return [sys.executable, "-c", code, throwaway.marker(folder)]
+    return [sys.executable, "-c", code, temp_server.marker(folder)]
 
 
 def test_it_is_seen_as_soon_as_it_was_started_and_gone_after_its_end(folder: Path) -> None:
-    child = throwaway.launch(folder, argv(folder, SLEEP))
-    assert throwaway.processes(folder) == [child.pid]
-    assert not throwaway.removal_progress(folder).done
-    throwaway.remove(folder)
-    assert throwaway.removal_progress(folder).done
+    child = temp_server.launch(folder, argv(folder, SLEEP))
+    assert temp_server.processes(folder) == [child.pid]
+    assert not temp_server.removal_progress(folder).done
+    temp_server.remove(folder)
+    assert temp_server.removal_progress(folder).done
     assert child.wait(10) == -signal.SIGTERM
-    throwaway.remove(folder)
+    temp_server.remove(folder)
 
 
 def test_one_that_does_not_end_by_itself_is_killed(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(throwaway, "END_S", 0.5)
-    child = throwaway.launch(folder, argv(folder, STUBBORN))
-    while "up" not in throwaway.log_tail(folder):
+    monkeypatch.setattr(temp_server, "END_S", 0.5)
+    child = temp_server.launch(folder, argv(folder, STUBBORN))
+    while "up" not in temp_server.log_tail(folder):
         time.sleep(0.02)
-    throwaway.remove(folder)
+    temp_server.remove(folder)
     assert child.wait(10) == -signal.SIGKILL
 
 
@@ -68,25 +68,25 @@ def test_a_neighbour_is_left_alone(folder: Path, tmp_path: Path) -> None:
     """Another drill whose folder's name begins alike, and a command that merely speaks of this one."""
     other = tmp_path / "drill-2"
     other.mkdir()
-    child = throwaway.launch(other, argv(other, SLEEP))
-    speaks = subprocess.Popen([sys.executable, "-c", SLEEP, f"tail {throwaway.marker(folder)}"])
+    child = temp_server.launch(other, argv(other, SLEEP))
+    speaks = subprocess.Popen([sys.executable, "-c", SLEEP, f"tail {temp_server.marker(folder)}"])
     try:
-        assert throwaway.processes(folder) == []
-        throwaway.remove(folder)
+        assert temp_server.processes(folder) == []
+        temp_server.remove(folder)
         assert child.poll() is None
         assert speaks.poll() is None
     finally:
         speaks.kill()
         speaks.wait()
-        throwaway.remove(other)
+        temp_server.remove(other)
 
 
 def test_one_that_serves_is_waited_for(folder: Path) -> None:
-    throwaway.launch(folder, argv(folder, "import time; time.sleep(0.3); print('up', flush=True); time.sleep(600)"))
+    temp_server.launch(folder, argv(folder, "import time; time.sleep(0.3); print('up', flush=True); time.sleep(600)"))
     context = Context()
-    throwaway.wait_until_serving(
+    temp_server.wait_until_serving(
         folder,
-        lambda: "up" in throwaway.log_tail(folder),
+        lambda: "up" in temp_server.log_tail(folder),
         context,  # type: ignore[arg-type]
         what="it",
         timeout_s=60,
@@ -105,9 +105,9 @@ def test_one_that_serves_is_waited_for(folder: Path) -> None:
 def test_one_that_does_not_serve_is_named_with_the_end_of_its_log(
     code: str, timeout_s: float, says: str, folder: Path
 ) -> None:
-    throwaway.launch(folder, argv(folder, code))
+    temp_server.launch(folder, argv(folder, code))
     with pytest.raises(OperationFailed) as raised:
-        throwaway.wait_until_serving(
+        temp_server.wait_until_serving(
             folder,
             lambda: False,
             Context(),  # type: ignore[arg-type]
@@ -121,4 +121,4 @@ def test_one_that_does_not_serve_is_named_with_the_end_of_its_log(
 
 def test_a_program_that_is_not_there_is_named(folder: Path) -> None:
     with pytest.raises(ConfigError, match="no-such-java"):
-        throwaway.launch(folder, ["no-such-java", throwaway.marker(folder)])
+        temp_server.launch(folder, ["no-such-java", temp_server.marker(folder)])

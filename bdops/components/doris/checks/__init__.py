@@ -5,12 +5,12 @@ from bdops.components.doris.checks import (
     disks,
     drain,
     frontends,
-    in_use,
     jobs,
     loads,
+    maintenance,
     members,
+    resources,
     tablets,
-    upkeep,
 )
 
 CHECKS = (
@@ -22,6 +22,6 @@ CHECKS = (
     *backends.CHECKS,
     *loads.CHECKS,
     *jobs.CHECKS,
-    *in_use.CHECKS,
-    *upkeep.CHECKS,
+    *resources.CHECKS,
+    *maintenance.CHECKS,
 )

@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from bdops.components.doris import standing
-from bdops.components.doris.checks.advice import in_lines, in_one_line, load_in_the_way, with_looks
-from bdops.components.doris.checks.faults import if_no_cause
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Verdict
+from bdops.components.doris.checks.common import in_lines, in_one_line, load_in_the_way, with_looks
+from bdops.components.doris.checks.known_bugs import if_no_cause
 from bdops.components.doris.checks.scheduler import (
     BEHIND_LOADS,
     LONG_QUEUE,
@@ -23,8 +23,8 @@ from bdops.components.doris.checks.scheduler import (
     queued,
     with_hosts,
 )
+from bdops.components.doris.facts import status
 from bdops.components.doris.state import Backend, Database, DorisState, Repair
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.core.units import format_duration, format_list, format_size, plural
 
 RECYCLE_BIN = (
@@ -50,7 +50,7 @@ NOT_COLOCATED = (
     "no table is colocated, so Doris should move them: `ADMIN REPAIR TABLE name` puts them first. Do not end it with "
     "`DROPP BACKEND`: these may be the only replicas"
 )
-NOT_DROPPED = f"an empty BE is still listed: {{why}}. Before you drop it by hand: {standing.UNSENT_ROWS}"
+NOT_DROPPED = f"an empty BE is still listed: {{why}}. Before you drop it by hand: {status.UNSENT_ROWS}"
 IDLE = (
     "ask again in ten minutes. If none has left, `SHOW PROC '/cluster_balance/pending_tablets'` shows what waits, and "
     "`SHOW PROC '/colocation_group'` a group that finds no other BE"
@@ -116,10 +116,10 @@ def _drain(state: DorisState, limits: Limits) -> Verdict:
 
 
 def _why_listed(state: DorisState) -> str:
-    drops = standing.master_settings(state).get(standing.DROPS_EMPTY)
+    drops = status.master_settings(state).get(status.DROPS_EMPTY)
     if drops is None:
-        return f"`{standing.DROPS_EMPTY}` may be off, or a load still open"
-    return f"`{standing.DROPS_EMPTY}` is false" if drops == "false" else "Doris waits until its loads have ended"
+        return f"`{status.DROPS_EMPTY}` may be off, or a load still open"
+    return f"`{status.DROPS_EMPTY}` is false" if drops == "false" else "Doris waits until its loads have ended"
 
 
 def _advice(state: DorisState, stuck: dict[Backend, list[Cause]]) -> Iterator[str | None]:
@@ -132,7 +132,7 @@ def _advice(state: DorisState, stuck: dict[Backend, list[Cause]]) -> Iterator[st
 
 def _causes(state: DorisState, be: Backend) -> list[Cause]:
     """None while it gets on. The scheduler does not say for which BE it works: any move that gets on counts for all."""
-    takers = [one for one in standing.takers(state) if one.group == be.group]
+    takers = [one for one in status.takers(state) if one.group == be.group]
     if sure := list(_cannot_end(state, be, takers)):
         return sure
     if state.repairs == () and _none_must_move(state):
@@ -153,39 +153,39 @@ def _by_the_scheduler(state: DorisState, be: Backend, takers: list[Backend]) -> 
         return [Cause(seen, step), *(one for one in _in_the_way(state, be, takers) if one.step != step)]
     if _none_must_move(state):
         return list(_passed_over(state, be))
-    recent = format_duration(standing.RECENT.total_seconds())
+    recent = format_duration(status.RECENT.total_seconds())
     idle = Cause(f"none was moved in the last {recent}; in its first minutes that is normal", IDLE)
     return list(_in_the_way(state, be, takers)) or [idle]
 
 
 def _cannot_end(state: DorisState, be: Backend, takers: list[Backend]) -> Iterator[Cause]:
     """These hold however many other tablets still move."""
-    if standing.is_on(state, SCHEDULER_OFF):
+    if status.is_on(state, SCHEDULER_OFF):
         yield Cause(f"{SCHEDULER_OFF} is on", SWITCH_ON, is_sure=True)
     if not takers:
         yield Cause(f"no other BE of the group {be.group} is alive and stays", MORE_HOSTS, is_sure=True)
-    elif not any(standing.takes_repairs(state, one) for one in takers):
+    elif not any(status.takes_repairs(state, one) for one in takers):
         yield from _little_room(state, takers, MAKE_ROOM)
 
 
 def _little_room(state: DorisState, takers: list[Backend], step: str) -> Iterator[Cause]:
-    if not any(standing.has_room(state, one) for one in takers):
+    if not any(status.has_room(state, one) for one in takers):
         names = format_list(
-            (f"{one.name}:{d.path}" for one in takers for d in standing.disks_of(state, one) if d.online), 3
+            (f"{one.name}:{d.path}" for one in takers for d in status.disks_of(state, one) if d.online), 3
         )
-        seen = f"all disks that could take them are over {standing.watermark(state):.0f} % full ({names})"
+        seen = f"all disks that could take them are over {status.watermark(state):.0f} % full ({names})"
         if any(
-            (d.used_percent or 0) <= standing.watermark(state) and d.online
+            (d.used_percent or 0) <= status.watermark(state) and d.online
             for one in takers
-            for d in standing.disks_of(state, one)
+            for d in status.disks_of(state, one)
         ):
-            seen = f"{seen}, or have less than {format_size(standing.LEAST_FREE)} free"
+            seen = f"{seen}, or have less than {format_size(status.LEAST_FREE)} free"
         yield Cause(seen, step, is_sure=True)
 
 
 def _too_few_hosts(state: DorisState, be: Backend) -> Iterator[Cause]:
     """A table's replicas may be in several groups, so all hosts count."""
-    hosts = standing.hosts_of([one for one in state.backends or () if not one.draining and not one.only_computes])
+    hosts = status.hosts_of([one for one in state.backends or () if not one.draining and not one.only_computes])
     needs = {one.table: one.most_replicas or one.replicas or 0 for one in state.spreads or () if one.may_be_on(be.id)}
     if tables := [table for table, replicas in needs.items() if replicas > hosts]:
         seen = (
@@ -199,8 +199,8 @@ def _for_its_words(state: DorisState, repair: Repair, takers: list[Backend]) -> 
     """With the cause of what the scheduler says, where the state has it."""
     if re.search("txn|watermark", repair.error or "") and (load := load_in_the_way(state)):
         return load
-    if "dest path" in (repair.error or "") and len(takers) < standing.SAFE_REPLICAS:
-        dead = [be.name for be in standing.dead_holders(state) if not be.draining]
+    if "dest path" in (repair.error or "") and len(takers) < status.SAFE_REPLICAS:
+        dead = [be.name for be in status.dead_holders(state) if not be.draining]
         first = (
             f"start {format_list(dead, 3)}: too few BEs are left"
             if dead
@@ -214,18 +214,18 @@ def _in_the_way(state: DorisState, be: Backend, takers: list[Backend]) -> Iterat
     """What is known to hold up moves, though not known to hold up these."""
     if not be.alive:
         yield Cause("it is down", "start it: a replica that only it has cannot be copied while it is down")
-    if lost := sum(db.counts.get(standing.LOST, 0) for db in state.databases or ()):
+    if lost := sum(db.counts.get(status.LOST, 0) for db in state.databases or ()):
         step = "such a tablet cannot be copied: see DORIS_TABLETS_UNHEALTHY, and keep this BE's data"
         yield Cause(f"{plural(lost, 'tablet')} without any good replica", step)
     if load := load_in_the_way(state):
         yield Cause("a replica is dropped only once earlier loads have ended", load)
     yield from _held_by_jobs(state)
-    full = [one for one in takers if not standing.takes_repairs(state, one)]
-    if full and standing.hosts_of([one for one in takers if one not in full]) < standing.SAFE_REPLICAS:
+    full = [one for one in takers if not status.takes_repairs(state, one)]
+    if full and status.hosts_of([one for one in takers if one not in full]) < status.SAFE_REPLICAS:
         yield Cause(
             f"no room on {format_list((one.name for one in full), 3)}, and the others may have a replica", MAKE_ROOM
         )
-    if silent := [one.name for one, _ in standing.unreported(state)]:
+    if silent := [one.name for one, _ in status.unreported(state)]:
         yield Cause(
             f"no reports come from {format_list(silent, 3)}", "the master needs them for a move: see DORIS_BE_DOWN"
         )
@@ -244,7 +244,7 @@ def _held_by_jobs(state: DorisState) -> Iterator[Cause]:
 
 
 def _held_by_groups(state: DorisState) -> Iterator[Cause]:
-    if standing.is_on(state, COLOCATE_OFF) and state.colocations != ():
+    if status.is_on(state, COLOCATE_OFF) and state.colocations != ():
         yield Cause(f"{COLOCATE_OFF} is on, so those of colocated tables stay", COLOCATE_ON)
     elif group := next((one for one in state.colocations or () if not one.is_stable), None):
         seen = f"the colocation group {group.name} is not stable" + (f": {group.error}" if group.error else "")
@@ -270,8 +270,8 @@ def _none_must_move(state: DorisState) -> bool:
 
 
 def _must_move(database: Database) -> bool:
-    lost = standing.LOST in database.counts
-    return lost or bool(standing.lacking(database)) or bool(standing.MOVING & database.counts.keys())
+    lost = status.LOST in database.counts
+    return lost or bool(status.lacking(database)) or bool(status.MOVING & database.counts.keys())
 
 
 CHECKS = (

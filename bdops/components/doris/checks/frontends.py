@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from bdops.components.doris import standing
-from bdops.components.doris.checks.advice import in_lines, with_looks
-from bdops.components.doris.checks.looks import of_connections
-from bdops.components.doris.standing import IMAGE_PERCENT
+from bdops.checks.engine import NOT_TOLD, Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.components.doris.checks.common import in_lines, with_looks
+from bdops.components.doris.checks.notices import of_connections
+from bdops.components.doris.facts import status
+from bdops.components.doris.facts.status import IMAGE_PERCENT
 from bdops.components.doris.state import DorisState, Figures, Frontend, short
-from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.units import format_list, format_size, plural
 
 USUAL_CONNECTIONS = 1024
@@ -46,7 +46,7 @@ NOT_BEGUN = (
 
 def without_master(state: DorisState) -> Verdict:
     """Of a check that needs the master's metrics, where there are none."""
-    master = standing.master_of(state)
+    master = status.master_of(state)
     if master and master.instance:
         why = state.unread.get(f"figures/{master.instance}", "it is not the master by its own metrics")
         summary = f"not known: the metrics of the master {master.name}: {why}"
@@ -58,9 +58,9 @@ def without_master(state: DorisState) -> Verdict:
 
 
 def _lag(state: DorisState, limits: Limits) -> Verdict | None:
-    if standing.master_of(state) is None:
+    if status.master_of(state) is None:
         return Verdict(f"not known: {DorisState.NO_LEADER}", severity=Severity.UNKNOWN)
-    lags = {fe: standing.behind(state, fe) for fe in state.frontends or () if fe.alive and not fe.is_master}
+    lags = {fe: status.behind(state, fe) for fe in state.frontends or () if fe.alive and not fe.is_master}
     if not lags:
         return None
     findings = []
@@ -77,8 +77,8 @@ def _lag(state: DorisState, limits: Limits) -> Verdict | None:
 
 
 def _why_behind(state: DorisState, fe: Frontend) -> str | None:
-    master = standing.master_of(state)
-    if master and () < standing.release(fe) < standing.release(master):
+    master = status.master_of(state)
+    if master and () < status.release(fe) < status.release(master):
         return f"{fe.name} is of an older release than the master, and may not know its entries: upgrade it"
     return None
 
@@ -102,7 +102,7 @@ def _heap(state: DorisState, limits: Limits) -> Verdict | None:
     looks = [look] if high else []
     if not findings:
         looks += _apart(heaps)
-    master = standing.too_full_for_images(state)
+    master = status.too_full_for_images(state)
     if master and not master.images_written and not findings and not high:
         looks.append(
             f"the master {short(master.name)} has written no image since its start, and old objects fill over "
@@ -126,7 +126,7 @@ def _apart(heaps: Mapping[str, tuple[int, int]]) -> Iterator[str]:
 
 
 def _image(state: DorisState, limits: Limits) -> Verdict:
-    master = standing.master_figures(state)
+    master = status.master_figures(state)
     if master is None:
         return without_master(state)
     if not master.failed:
@@ -191,7 +191,7 @@ def _connections(state: DorisState, limits: Limits) -> Verdict:
         summary = "no FE tells its connections"
         return Verdict(summary, tuple(findings), severity=None if findings else Severity.UNKNOWN)
     summary = f"the busiest FE has {max(shares):.0f} % of its connections in use"
-    if standing.unknown_settings(state):
+    if status.unknown_settings(state):
         summary += f" (a limit that was not read is taken as {USUAL_CONNECTIONS})"
     summary = with_looks(summary, () if findings else of_connections(state))
     metrics = (limit.metric(round(max(shares), 1)),)
@@ -199,14 +199,12 @@ def _connections(state: DorisState, limits: Limits) -> Verdict:
 
 
 CHECKS = (
-    Check(
-        "DORIS_FE_LAG", _lag, needs=("frontends",), thresholds=(Threshold("behind", "", standing.MAX_BEHIND, 50_000),)
-    ),
+    Check("DORIS_FE_LAG", _lag, needs=("frontends",), thresholds=(Threshold("behind", "", status.MAX_BEHIND, 50_000),)),
     Check(
         "DORIS_FE_IMAGE",
         _image,
         needs=("figures",),
-        thresholds=(Threshold("failures", "", 1, None), Threshold("journal", "bytes", standing.LARGE_JOURNAL, None)),
+        thresholds=(Threshold("failures", "", 1, None), Threshold("journal", "bytes", status.LARGE_JOURNAL, None)),
     ),
     Check("DORIS_FE_HEAP", _heap, needs=("figures",), thresholds=(Threshold("old", "%", 90, None),)),
     Check(

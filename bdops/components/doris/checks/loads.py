@@ -6,8 +6,8 @@ import re
 from collections.abc import Container, Iterator
 from itertools import islice
 
-from bdops.components.doris import standing
-from bdops.components.doris.checks.advice import (
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
+from bdops.components.doris.checks.common import (
     LONG_OPEN_S,
     SEND_AGAIN,
     first_looks,
@@ -19,10 +19,10 @@ from bdops.components.doris.checks.advice import (
     wait_for_each_other,
     with_looks,
 )
-from bdops.components.doris.checks.looks import still_heartbeats
-from bdops.components.doris.names import identifier, literal
+from bdops.components.doris.checks.notices import still_heartbeats
+from bdops.components.doris.client.quoting import identifier, literal
+from bdops.components.doris.facts import status
 from bdops.components.doris.state import DorisState, Loads, OpenLoad, RoutineLoad
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
 from bdops.core.units import format_duration, format_list, format_size, plural
 
 BY_HAND = "pauses routine load job"
@@ -151,8 +151,8 @@ def _commits(state: DorisState, limits: Limits) -> Verdict:
             findings.append(Finding(one.database, severity, detail + (f": {one.error}" if one.error else ""), dead))
     summary = f"loads do not become visible in {plural(len(findings), 'database')}"
     metric = limits["age"].metric(round(max(ages.values(), default=0)))
-    is_whole = state.backends and not standing.dead_holders(state)
-    is_before_2 = all(() < standing.release(be) < (2, 0) for be in state.backends or ())
+    is_whole = state.backends and not status.dead_holders(state)
+    is_before_2 = all(() < status.release(be) < (2, 0) for be in state.backends or ())
     steps = (*_holds_up_commits(state, findings), NOT_PUBLISHED, *(() if is_before_2 else (AFTER_UPGRADE,)))
     hint = in_lines(steps) if is_whole else None
     slow = [
@@ -169,10 +169,10 @@ def _holds_up_commits(state: DorisState, findings: list[Finding]) -> Iterator[st
     """What the state shows of the usual causes."""
     yield from filter(None, (wait_for_each_other(state, found.object) for found in findings))
     yield from filter(None, (for_error(found.detail) for found in findings))
-    if silent := [be.name for be, _ in standing.unreported(state)]:
+    if silent := [be.name for be, _ in status.unreported(state)]:
         yield f"no reports come from {format_list(silent, 3)}, which may not reach the master: see DORIS_BE_DOWN"
     for db in state.databases or ():
-        behind = db.counts.get("VersionIncomplete", 0) + db.counts.get(standing.LOST, 0)
+        behind = db.counts.get("VersionIncomplete", 0) + db.counts.get(status.LOST, 0)
         if behind and any(found.object == db.name for found in findings):
             yield f"replicas miss versions in {plural(behind, 'tablet')} of {db.name}: see DORIS_TABLETS_UNHEALTHY"
 
@@ -186,7 +186,7 @@ def _failing(state: DorisState, limits: Limits) -> Verdict:
     findings = tuple(Finding(one.database, how, _failures(one), _missed(state, one)) for one, how in wrong.items())
     dead = any(found.blames for found in findings)
     failed, done = sum(one.failed for one in read), sum(one.done or 0 for one in read)
-    window = format_duration(standing.LOADS_WINDOW.total_seconds())
+    window = format_duration(status.LOADS_WINDOW.total_seconds())
     summary = f"{failed:,} of {plural(failed + done, 'load')} failed in the last {window}"
     if unread := len(state.loads or ()) - len(read):
         summary += f"; no time to ask for {plural(unread, 'database')}"
@@ -204,7 +204,7 @@ def _failing(state: DorisState, limits: Limits) -> Verdict:
 
 def _missed(state: DorisState, loads: Loads) -> tuple[str, ...]:
     """The dead BEs that may be why these loads fail: not for bad rows, and none that was still heard afterwards."""
-    dead = () if BAD_ROWS.search(loads.reason or "") else standing.dead_holders(state)
+    dead = () if BAD_ROWS.search(loads.reason or "") else status.dead_holders(state)
     gone = (be for be in dead if not (be.heard_at and loads.failed_at and be.heard_at > loads.failed_at))
     return tuple(name for be in gone for name in be.blames)
 
@@ -223,13 +223,13 @@ def _of_note(state: DorisState, loads: list[Loads], alarmed: Container[Loads]) -
         if one.failed and one not in alarmed:
             step = in_one_line(for_failure(one.reason, otherwise=UNKNOWN_FAILURE))
             yield with_step(f"in {one.database} {_failures(one)}", step)
-        if (load := one.oldest_open) and standing.age_s(state, load.began_at) >= LONG_OPEN_S:
+        if (load := one.oldest_open) and status.age_s(state, load.began_at) >= LONG_OPEN_S:
             yield still_open(state, one.database, load)
 
 
 def still_open(state: DorisState, database: str, load: OpenLoad) -> str:
     """Of a load that is not committed."""
-    age = format_duration(standing.age_s(state, load.began_at))
+    age = format_duration(status.age_s(state, load.began_at))
     said = f"the load {load.label} of {database} is {load.status} for {age}"
     which = f"{identifier(database)} WHERE label = {literal(load.label)}"
     look = UNKNOWN_FAILURE.replace("database WHERE label = 'label'", which)
@@ -238,7 +238,7 @@ def still_open(state: DorisState, database: str, load: OpenLoad) -> str:
 
 def _for_lag(state: DorisState) -> str:
     """A dead BE comes first, and more tasks do not make up for it."""
-    dead = [be.name for be in standing.dead_holders(state)]
+    dead = [be.name for be in status.dead_holders(state)]
     return f"a BE is down: {format_list(dead, 3)}. {ON_A_DEAD_BACKEND}" if dead else LAGS
 
 
@@ -308,7 +308,7 @@ def _failures(loads: Loads) -> str:
 
 
 def _routine_loads(state: DorisState, limits: Limits) -> Verdict | None:
-    jobs = [one for one in state.routine_loads or () if standing.age_s(state, one.cancelled_at) < CANCELLED_S]
+    jobs = [one for one in state.routine_loads or () if status.age_s(state, one.cancelled_at) < CANCELLED_S]
     if not jobs:
         return None
     paused = [one for one in jobs if one.paused]
@@ -330,10 +330,10 @@ def _routine_loads(state: DorisState, limits: Limits) -> Verdict | None:
 def _of_routine_load(state: DorisState, load: RoutineLoad, lag: Threshold) -> tuple[Finding, str] | None:
     reason = load.reason or load.error or "it tells no reason"
     if load.cancelled_at:
-        ago = format_duration(standing.age_s(state, load.cancelled_at))
+        ago = format_duration(status.age_s(state, load.cancelled_at))
         return Finding(load.name, Severity.WARNING, f"cancelled {ago} ago: {reason}"), _make_anew(load)
     if load.paused:
-        since = f" for {format_duration(since_s)}" if (since_s := standing.age_s(state, load.paused_at)) >= 1 else ""
+        since = f" for {format_duration(since_s)}" if (since_s := status.age_s(state, load.paused_at)) >= 1 else ""
         advice = for_failure(load.reason, load.error, otherwise=UNKNOWN_PAUSE)
         if not load.reason:
             advice = f"{advice}\n{LOST_REASON}" if load.error else f"{LOST_REASON}\n{advice}"

@@ -8,12 +8,12 @@ from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
-from bdops.components.doris import standing
-from bdops.components.doris.checks import faults, looks, quorum
-from bdops.components.doris.checks.advice import before_a_start, in_lines, with_looks
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.components.doris.checks import known_bugs, notices, quorum
+from bdops.components.doris.checks.common import before_a_start, in_lines, with_looks
+from bdops.components.doris.facts import status
 from bdops.components.doris.log_lines import LOG_RULES
 from bdops.components.doris.state import Backend, DorisState, Member, Server, short
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.units import format_duration, format_list, plural
 
 JUST_STARTED_S = 900
@@ -126,26 +126,26 @@ def _down(role: str, state: DorisState, limits: Limits) -> Verdict:
     members: tuple[Member, ...] | None = getattr(state, reading)
     if members is None:
         return _by_own_word(state, role, title, state.unread.get(reading, "not read"))
-    strangers = standing.strangers(state, role)
+    strangers = status.strangers(state, role)
     findings = [_with_loads(state, member, found) for member in members if (found := _of_member(state, member))]
     unheard = list(_without_reports(state)) if role == "be" else []
     findings += unheard
     for name in strangers:
-        server = standing.own_word(state, name)
+        server = status.own_word(state, name)
         silent = f"; it does not answer: {server.error or 'no reason'}" if server and server.answers is False else ""
         findings.append(Finding(short(name), Severity.WARNING, NOT_LISTED + silent, (name,)))
-    up = sum(bool(standing.is_up(state, member)) for member in members)
+    up = sum(bool(status.is_up(state, member)) for member in members)
     summary = f"{up} of {plural(len(members), title)} alive"
     if unknown := [member.address for member in members if not member.instance]:
         summary += f"; not in the inventory: {format_list(unknown, 3)}"
     if not members:
-        is_down = any((server := standing.own_word(state, name)) and server.answers is False for name in strangers)
-        advice = in_lines((looks.on_bridge(state), NO_BACKENDS, NOT_RUNNING * is_down)) if role == "be" else None
+        is_down = any((server := status.own_word(state, name)) and server.answers is False for name in strangers)
+        advice = in_lines((notices.on_bridge(state), NO_BACKENDS, NOT_RUNNING * is_down)) if role == "be" else None
         return Verdict(f"the cluster has no {title}", tuple(findings), severity=Severity.CRITICAL, hint=advice)
     if role == "be" and not findings:
-        summary = with_looks(summary, (*_silent_backends(state), *looks.of_backends(state)))
+        summary = with_looks(summary, (*_silent_backends(state), *notices.of_backends(state)))
     only_strangers = strangers and len(findings) == len(strangers)
-    hint = ON_LOOPBACK if any(address.startswith(looks.LOOPBACK) for address in unknown) else COMPARE
+    hint = ON_LOOPBACK if any(address.startswith(notices.LOOPBACK) for address in unknown) else COMPARE
     if hint == COMPARE and _may_be_listed(state, members, strangers):
         hint = f"{TWO_ADDRESSES}.\nIs it another host? Then {COMPARE}"
     verdict = Verdict(summary, tuple(findings), (Metric("down", len(members) - up),))
@@ -156,7 +156,7 @@ def _down(role: str, state: DorisState, limits: Limits) -> Verdict:
     if stopping and len(findings) == len(stopping):
         return replace(verdict, summary=f"{summary}, {len(stopping)} stopping", hint=STOPPING)
     if only_strangers:
-        return replace(verdict, hint=in_lines((looks.on_bridge(state), hint)))
+        return replace(verdict, hint=in_lines((notices.on_bridge(state), hint)))
     if _have_moved(state, members, strangers):
         return replace(verdict, hint=MOVED)
     if role == "fe" and up == len(members) and any(_hangs(state, member) for member in members):
@@ -166,14 +166,14 @@ def _down(role: str, state: DorisState, limits: Limits) -> Verdict:
 
 def _may_be_listed(state: DorisState, members: Sequence[Member], strangers: Sequence[str]) -> bool:
     """Whether a server that runs, and is not listed, can be a live member that the inventory lacks."""
-    runs = any((server := standing.own_word(state, name)) and server.answers for name in strangers)
+    runs = any((server := status.own_word(state, name)) and server.answers for name in strangers)
     return runs and any(one.alive and not one.instance for one in members)
 
 
 def _have_moved(state: DorisState, members: Sequence[Member], strangers: Sequence[str]) -> bool:
     """Whether each dead member can be a server that runs under another address. All others must be known."""
     gone = [one for one in members if not one.alive]
-    running = [name for name in strangers if (server := standing.own_word(state, name)) and server.answers]
+    running = [name for name in strangers if (server := status.own_word(state, name)) and server.answers]
     return 0 < len(gone) <= len(running) and gone == [one for one in members if not one.instance]
 
 
@@ -181,8 +181,8 @@ def _with_loads(state: DorisState, member: Member, found: Finding) -> Finding:
     """Doris tells only the host that leads a load, so nothing is said where any BE there may still run."""
     host = member.address.rpartition(":")[0]
     there = [be for be in state.backends or () if be.address.rpartition(":")[0] == host]
-    runs = any(standing.is_up(state, be) or standing.answers(state, be) for be in there)
-    if member not in there or runs or not (count := standing.loads_led(state, member)):
+    runs = any(status.is_up(state, be) or status.answers(state, be) for be in there)
+    if member not in there or runs or not (count := status.loads_led(state, member)):
         return found
     left = f"it left {plural(count, 'load')} open, whose labels stay taken until an abort or their timeout"
     return replace(found, detail=f"{found.detail}; {left}")
@@ -190,7 +190,7 @@ def _with_loads(state: DorisState, member: Member, found: Finding) -> Finding:
 
 def _silent_backends(state: DorisState) -> Iterator[str]:
     """Where none answers, the port is closed to this machine."""
-    answers = {be.name: standing.answers(state, be) for be in state.backends or ()}
+    answers = {be.name: status.answers(state, be) for be in state.backends or ()}
     if any(answers.values()) and (silent := [name for name, said in answers.items() if said is False]):
         yield (
             f"{format_list(silent, 3)}: the HTTP port does not answer, though that of other BEs does. "
@@ -200,7 +200,7 @@ def _silent_backends(state: DorisState) -> Iterator[str]:
 
 
 def _hangs(state: DorisState, member: Member) -> bool:
-    server = standing.own_word(state, member.instance)
+    server = status.own_word(state, member.instance)
     return bool(server and _is_late(server))
 
 
@@ -209,17 +209,17 @@ def _is_late(server: Server) -> bool:
 
 
 def _for_reports(state: DorisState) -> str:
-    return looks.piled_reports(state) or WAY_BACK
+    return notices.piled_reports(state) or WAY_BACK
 
 
 def _of_dead(state: DorisState, members: Sequence[Member]) -> str | None:
     """What to do where more is known than that a process is gone."""
-    dead = [member for member in members if standing.is_up(state, member) is False]
+    dead = [member for member in members if status.is_up(state, member) is False]
     hints = {member.name: _of_one_dead(state, member) for member in dead}
     if not any(hints.values()):
         backends = [member.heard_at for member in dead if member in (state.backends or ())]
         tablets = max((be.tablets or 0 for be in state.backends or () if be in dead), default=0)
-        slow = SLOW_START.format(tablets=tablets) if tablets >= standing.MANY_TABLETS else None
+        slow = SLOW_START.format(tablets=tablets) if tablets >= status.MANY_TABLETS else None
         return in_lines((TOGETHER if _at_one_time(state, backends) else None, slow)) or None
     if len({*hints.values()}) == 1:
         return in_lines(hints.values())
@@ -232,9 +232,9 @@ def _of_one_dead(state: DorisState, member: Member) -> str | None:
     if known := next((one for one in LOG_RULES.troubles()["not_joining"] if one.lines_in(error)), None):
         return known.hint
     known_way = next((hint for words, hint in HEARTBEAT_ERRORS.items() if re.search(words, error)), None)
-    if standing.answers(state, member):
+    if status.answers(state, member):
         return known_way if re.search("Read timed out|nknown ?[Hh]ost", error) else RUNS_UNHEARD
-    if standing.is_long_gone(state, member):
+    if status.is_long_gone(state, member):
         return in_lines((known_way, LONG_GONE))
     if not error and member in (state.frontends or ()) and (silent := _if_silent(state, member.instance)):
         return silent
@@ -242,41 +242,39 @@ def _of_one_dead(state: DorisState, member: Member) -> str | None:
         return TOO_OLD
     has_served = member.heard_at or member.started_at or member.version
     is_new = not has_served and any(be == member and not be.tablets for be in state.backends or ())
-    is_new = is_new or any(fe == member and not fe.joined for fe in state.frontends or () if standing.master_of(state))
+    is_new = is_new or any(fe == member and not fe.joined for fe in state.frontends or () if status.master_of(state))
     return known_way or (NEVER_HEARD if is_new else None)
 
 
 def _if_silent(state: DorisState, name: str | None) -> str | None:
     """Of an FE that no master tells about. A process that has ended refuses a connection at once."""
-    server = standing.own_word(state, name)
-    if standing.master_of(state) or not server or not _is_late(server):
+    server = status.own_word(state, name)
+    if status.master_of(state) or not server or not _is_late(server):
         return None
     if any(one.name == name for one in state.figures or ()):
-        return f"its HTTP port answers, so its process runs and needs no start.\n{faults.IF_IT_HANGS}"
-    return f"see whether its host is up, and start it if its process is gone.\n{faults.IF_IT_HANGS}"
+        return f"its HTTP port answers, so its process runs and needs no start.\n{known_bugs.IF_IT_HANGS}"
+    return f"see whether its host is up, and start it if its process is gone.\n{known_bugs.IF_IT_HANGS}"
 
 
 def _is_older_than_master(state: DorisState, member: Member) -> bool:
-    master = standing.master_of(state)
-    return bool(
-        master and member in (state.frontends or ()) and () < standing.release(member) < standing.release(master)
-    )
+    master = status.master_of(state)
+    return bool(master and member in (state.frontends or ()) and () < status.release(member) < status.release(master))
 
 
 def _at_one_time(state: DorisState, moments: Sequence[datetime | None]) -> bool:
-    ages = [standing.age_s(state, at) for at in moments if at]
+    ages = [status.age_s(state, at) for at in moments if at]
     return len(ages) > 1 and max(ages) - min(ages) < TOGETHER_S
 
 
 def _without_reports(state: DorisState) -> Iterator[Finding]:
-    for be, silent_s in standing.unreported(state):
+    for be, silent_s in status.unreported(state):
         when = f"for {format_duration(silent_s)}" if be.has_reported else "yet"
         detail = f"alive, but the master has had no report of its tablets {when}: loads may hang"
         yield Finding(be.name, Severity.WARNING, detail, be.blames)
 
 
 def _of_member(state: DorisState, member: Member) -> Finding | None:
-    server, up = standing.own_word(state, member.instance), standing.is_up(state, member)
+    server, up = status.own_word(state, member.instance), status.is_up(state, member)
     found = partial(Finding, member.name, blames=member.blames)
     if up is None:
         why = server.error if server else "it is not in the inventory"
@@ -327,7 +325,7 @@ def _restarted(state: DorisState, limits: Limits) -> Verdict:
     ages = {m: max(0.0, (state.taken_at - m.started_at).total_seconds()) for m in members if m.alive and m.started_at}
     if not ages:
         return Verdict("not known: no server that is alive tells when it started", severity=Severity.UNKNOWN)
-    notes = {be.name: NOT_YET_COUNTED for be in standing.just_back(state) if be.has_reported is False}
+    notes = {be.name: NOT_YET_COUNTED for be in status.just_back(state) if be.has_reported is False}
     findings = tuple(
         Finding(
             member.name,
@@ -341,29 +339,29 @@ def _restarted(state: DorisState, limits: Limits) -> Verdict:
     young = [be.started_at for be in state.backends or () if ages.get(be, JUST_STARTED_S) < JUST_STARTED_S]
     hint = TOGETHER if len(young) == len(findings) and _at_one_time(state, young) else None
     summary = f"the last start of a server was {format_duration(min(ages.values()))} ago"
-    return Verdict(with_looks(summary, () if findings else looks.started_alone(state, members)), findings, hint=hint)
+    return Verdict(with_looks(summary, () if findings else notices.started_alone(state, members)), findings, hint=hint)
 
 
 def _versions(state: DorisState, limits: Limits) -> Verdict | None:
     members: tuple[Member, ...] = (*(state.frontends or ()), *(state.backends or ()))
-    told = [member for member in members if member.alive and standing.release(member)]
+    told = [member for member in members if member.alive and status.release(member)]
     if not told:
         return None
     versions = sorted({(member.version or "").partition("-")[0] for member in told})
     summary = f"the servers run {format_list(versions)}"
-    newest = max(map(standing.release, told))
-    old = [member for member in told if standing.release(member) < newest]
-    newest_fe = max((standing.release(m) for m in told if m in (state.frontends or ())), default=())
-    is_reversed = any(standing.release(be) < newest_fe for be in state.backends or () if be in told)
-    rest_s = min((standing.age_s(state, member.started_at) for member in told if member.started_at), default=0)
+    newest = max(map(status.release, told))
+    old = [member for member in told if status.release(member) < newest]
+    newest_fe = max((status.release(m) for m in told if m in (state.frontends or ())), default=())
+    is_reversed = any(status.release(be) < newest_fe for be in state.backends or () if be in told)
+    rest_s = min((status.age_s(state, member.started_at) for member in told if member.started_at), default=0)
     master_first = any(_is_older_than_master(state, member) for member in told)
-    oldest = min(map(standing.release, told))
+    oldest = min(map(status.release, told))
     if skipped := [".".join(map(str, release)) for release in RELEASES if oldest < release < newest]:
         summary += f". The upgrade skips {format_list(skipped)}: Doris's manual wants one release after the other"
     severity = Severity.WARNING if is_reversed or master_first else limits["mixed"].severity(rest_s)
     if severity is Severity.OK or not old:
-        mixed = [f"releases are mixed: {format_list(versions)}"] if old else looks.of_builds(told)
-        return Verdict(with_looks(summary, (*mixed, *_away(members, told), *faults.of_age(state))))
+        mixed = [f"releases are mixed: {format_list(versions)}"] if old else notices.of_builds(told)
+        return Verdict(with_looks(summary, (*mixed, *_away(members, told), *known_bugs.of_age(state))))
     others = ".".join(map(str, newest))
     findings = tuple(Finding(m.name, severity, f"it runs {m.version}, and others {others}") for m in old)
     return Verdict(summary, findings, hint=MASTER_FIRST if master_first and not is_reversed else None)
@@ -371,8 +369,8 @@ def _versions(state: DorisState, limits: Limits) -> Verdict | None:
 
 def _away(members: Sequence[Member], told: Sequence[Member]) -> Iterator[str]:
     """The master keeps the version of a dead server's last heartbeat."""
-    releases = {(), *map(standing.release, told)}
-    for one in [one for one in members if not one.alive and standing.release(one) not in releases][:3]:
+    releases = {(), *map(status.release, told)}
+    for one in [one for one in members if not one.alive and status.release(one) not in releases][:3]:
         yield f"{one.name} is down, and last ran {one.version}, which no other server runs"
 
 

@@ -26,7 +26,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
     Example: bdops doris status prod/doris
     """
-    from bdops.components.doris import lists
+    from bdops.components.doris.views import lists
 
     session = get_session(ctx)
     session.show(lists.status(session.state("doris", selector, state, frozenset({"figures"}))))
@@ -47,8 +47,8 @@ def tablets(
 
     Example: bdops doris tablets prod/doris --problems
     """
-    from bdops.components.doris import lists
-    from bdops.components.doris.read import EXAMPLES
+    from bdops.components.doris.collect.collector import EXAMPLES
+    from bdops.components.doris.views import lists
 
     session = get_session(ctx)
     readings = frozenset({"databases", "repairs", "quotas", "views", "colocations", EXAMPLES})
@@ -64,7 +64,7 @@ def doctor(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
     Example: bdops doris doctor prod/doris
     """
-    from bdops.components.doris import lists
+    from bdops.components.doris.views import lists
     from bdops.errors import ExitCode
 
     session = get_session(ctx)

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from bdops.checks.engine import Check
 from bdops.components.es.checks import (
     capacity,
     contexts,
+    expiry,
     followers,
     hot_spots,
     indices,
@@ -14,10 +16,8 @@ from bdops.components.es.checks import (
     recoveries,
     shards,
     snapshots,
-    upkeep,
 )
 from bdops.components.es.state import EsState
-from bdops.core.checks import Check
 
 CHECKS: tuple[Check[EsState], ...] = (
     *nodes.CHECKS,
@@ -31,5 +31,5 @@ CHECKS: tuple[Check[EsState], ...] = (
     *snapshots.CHECKS,
     *policies.CHECKS,
     *followers.CHECKS,
-    *upkeep.CHECKS,
+    *expiry.CHECKS,
 )

@@ -6,12 +6,13 @@ from collections import Counter
 from collections.abc import Collection
 from datetime import timedelta
 
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.es.checks.common import LOST, instances, silent
 from bdops.components.es.checks.data_paths import lopsided, uneven_paths
+from bdops.components.es.checks.disk_usage import filled_by_moves, make_room, overfilled
 from bdops.components.es.checks.files import open_files
 from bdops.components.es.checks.hot_spots import crowded
-from bdops.components.es.checks.room import filled_by_moves, make_room, overfilled
-from bdops.components.es.standing import (
+from bdops.components.es.facts.nodes import (
     SIZELESS,
     Roles,
     holds_data,
@@ -22,10 +23,9 @@ from bdops.components.es.standing import (
     roles,
     unread_part,
 )
+from bdops.components.es.facts.pinned_shards import AFTER_SNAPSHOT, held_by_snapshot
+from bdops.components.es.facts.watermarks import Level, Watermark, Watermarks, heeded, watermarks
 from bdops.components.es.state import Disk, EsState, Server
-from bdops.components.es.staying import AFTER_SNAPSHOT, held_by_snapshot
-from bdops.components.es.watermarks import Level, Watermark, Watermarks, heeded, watermarks
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.units import format_list, format_size, plural
 
 _EFFECT: dict[Level, tuple[Severity, str]] = {

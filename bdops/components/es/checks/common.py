@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from bdops.components.es.lookups import instances_by_node
-from bdops.components.es.standing import numbers, unread_part, versions
+from bdops.checks.engine import NOT_TOLD, Finding, Severity
+from bdops.components.es.facts.lookups import instances_by_node
+from bdops.components.es.facts.nodes import numbers, unread_part, versions
 from bdops.components.es.state import EsState, Server
-from bdops.core.checks import NOT_TOLD, Finding, Severity
 from bdops.core.indexes import per_state
 from bdops.core.units import format_list
 

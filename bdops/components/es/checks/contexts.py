@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.es.state import EsState
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.units import format_list, plural
 
 _KINDS = {

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from bdops.components.es.standing import holds_data, roles
+from bdops.components.es.facts.nodes import holds_data, roles
 from bdops.components.es.state import Disk, EsState
 from bdops.core.shell import command
 from bdops.core.units import format_list

@@ -6,9 +6,9 @@ import re
 from collections import Counter
 from collections.abc import Sequence
 
-from bdops.components.es.names import escape
+from bdops.checks.engine import Finding, Severity
+from bdops.components.es.client.names import escape
 from bdops.components.es.state import EsState, PendingTask, PendingTasks
-from bdops.core.checks import Finding, Severity
 from bdops.core.quorum import majority
 from bdops.core.units import format_duration, format_list
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Shard
-from bdops.core.log_messages import HOST_FILES, MORE_FILES, find_rule
+from bdops.logs.matcher import HOST_FILES, MORE_FILES, find_rule
 
 _FILES = "files of the shard are gone from its disk"
 _CAUSES: tuple[tuple[str, str], ...] = (

@@ -6,8 +6,8 @@ from collections import Counter
 from collections.abc import Collection
 from statistics import median_low
 
+from bdops.checks.engine import Finding, Limits, Severity, Verdict
 from bdops.components.es.state import EsState
-from bdops.core.checks import Finding, Limits, Severity, Verdict
 from bdops.core.units import format_list
 
 _LEAK = 5

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.es.checks.common import is_opensearch
 from bdops.components.es.state import EsState, Follower
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.core.units import format_list, plural
 
 _ANEW = (

@@ -6,14 +6,14 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator
 from statistics import median
 
-from bdops.components.es.allocation import Allocation
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.es.checks.common import instances
-from bdops.components.es.coverage import to_back_up
-from bdops.components.es.lookups import shards_by_index
-from bdops.components.es.mappings import newest_of_series
-from bdops.components.es.standing import Roles, data_roles, holds_data, roles
+from bdops.components.es.collect.mappings import newest_of_series
+from bdops.components.es.facts.allocation import Allocation
+from bdops.components.es.facts.lookups import shards_by_index
+from bdops.components.es.facts.nodes import Roles, data_roles, holds_data, roles
+from bdops.components.es.facts.snapshot_coverage import to_back_up
 from bdops.components.es.state import EsState, Server
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.indexes import per_state
 from bdops.core.units import format_list
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.es.state import EsState, Index
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.units import format_list, format_size, plural
 
 MOST_DOCUMENTS = 2_147_483_519

@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 from bdops.components.es.checks.elections import lacks_votes
+from bdops.components.es.facts.nodes import may_lead, not_joined, roles
 from bdops.components.es.log_lines import LOG_RULES
-from bdops.components.es.standing import may_lead, not_joined, roles
 from bdops.components.es.state import EsState
-from bdops.core.log_messages import LogRule, find_rule, lines_since, split_runs
+from bdops.logs.matcher import LogRule, find_rule, lines_since, split_runs
 
 JOINS_WITHIN = timedelta(minutes=2)
 """A node that has just been started answers before it is in the cluster."""

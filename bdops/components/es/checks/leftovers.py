@@ -7,13 +7,26 @@ from collections import Counter
 from collections.abc import Collection, Iterable
 from datetime import timedelta
 
-from bdops.components.es.allocation import GIVEN_UP, Allocation, No
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.es.checks.common import LOST, instances
 from bdops.components.es.checks.elections import busy_with_moves
-from bdops.components.es.copies import copies_by_shard, staying_away
-from bdops.components.es.coverage import to_back_up
-from bdops.components.es.drain.proof import emptying
-from bdops.components.es.leftovers import (
+from bdops.components.es.client.names import escape
+from bdops.components.es.collect.mappings import newest_of_series
+from bdops.components.es.facts.allocation import GIVEN_UP, Allocation, No
+from bdops.components.es.facts.lookups import shards_by_index
+from bdops.components.es.facts.movement import CURES, slowed
+from bdops.components.es.facts.nodes import holds_data, roles
+from bdops.components.es.facts.pinned_shards import (
+    AFTER_SNAPSHOT,
+    OPEN_THEM,
+    held_by_snapshot,
+    left_on_disks,
+    snapshotted,
+)
+from bdops.components.es.facts.shard_copies import copies_by_shard, staying_away
+from bdops.components.es.facts.shutdowns import void_shutdowns
+from bdops.components.es.facts.snapshot_coverage import to_back_up
+from bdops.components.es.facts.stale_settings import (
     ENABLE,
     PAUSE_ECK,
     SET_ANEW,
@@ -25,16 +38,9 @@ from bdops.components.es.leftovers import (
     switched_off,
     to_be_emptied,
 )
-from bdops.components.es.lookups import shards_by_index
-from bdops.components.es.mappings import newest_of_series
-from bdops.components.es.movement import CURES, slowed
-from bdops.components.es.names import escape
-from bdops.components.es.shutdowns import void_shutdowns
-from bdops.components.es.standing import holds_data, roles
+from bdops.components.es.facts.watermarks import watermarks
+from bdops.components.es.operations.drain.feasibility import emptying
 from bdops.components.es.state import EsState, Shard
-from bdops.components.es.staying import AFTER_SNAPSHOT, OPEN_THEM, held_by_snapshot, left_on_disks, snapshotted
-from bdops.components.es.watermarks import watermarks
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.core.units import format_list, plural
 
 

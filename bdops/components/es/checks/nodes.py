@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Collection
 from datetime import timedelta
 
+from bdops.checks.engine import ABSENT, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
 from bdops.components.es.checks.common import before_7, instances, missing_nodes
 from bdops.components.es.checks.elections import (
     MINIMUM,
@@ -18,16 +19,15 @@ from bdops.components.es.checks.elections import (
     wrong_minimum,
 )
 from bdops.components.es.checks.joining import JOINS_WITHIN, deposed, kept_out, waited_for
-from bdops.components.es.copies import unassigned_since
+from bdops.components.es.collect.overload import BUSY_TASKS, BUSY_WAIT_S
+from bdops.components.es.facts.nodes import ages, elsewhere, may_lead, not_joined, roles
+from bdops.components.es.facts.shard_copies import unassigned_since
 from bdops.components.es.log_lines import LOG_RULES
-from bdops.components.es.overload import BUSY_TASKS, BUSY_WAIT_S
-from bdops.components.es.standing import ages, elsewhere, may_lead, not_joined, roles
 from bdops.components.es.state import NO_SECURITY, NOT_INITIALIZED, EsState
-from bdops.core.checks import ABSENT, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
 from bdops.core.indexes import group_by
-from bdops.core.log_check import advice_from_logs, hint_from_logs, log_check
 from bdops.core.quorum import Quorum
 from bdops.core.units import format_duration, format_list, plural
+from bdops.logs.check import advice_from_logs, hint_from_logs, log_check
 
 _RAN_LONG, _LATELY = timedelta(minutes=5), timedelta(days=1)
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from bdops.components.es.allocation import MAX_RETRIES
+from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
 from bdops.components.es.checks.common import instances
+from bdops.components.es.facts.allocation import MAX_RETRIES
+from bdops.components.es.facts.suggestions import cancel_command
 from bdops.components.es.state import EsState, Shard
-from bdops.components.es.suggestions import cancel_command
-from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
 from bdops.core.units import format_duration, format_list, format_size, plural
 
 AFTER_FAILED_MOVES = (

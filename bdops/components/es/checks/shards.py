@@ -8,17 +8,17 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from bdops.components.es.allocation import Allocation
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.es.checks.advice import advice, asked_for, too_many_copies
 from bdops.components.es.checks.common import LOST, before_7, bring_back, instances, missing_nodes, short_of_heap
+from bdops.components.es.checks.disk_usage import small_shards
 from bdops.components.es.checks.failures import known_from_logs, mended_by
-from bdops.components.es.checks.room import small_shards
 from bdops.components.es.checks.zones import against_zones
-from bdops.components.es.copies import by_shard, unassigned_since, wanted_by_writes
-from bdops.components.es.movement import Movement, balancer_stands, kept
-from bdops.components.es.standing import MOUNTING, data_roles, holds_data, not_loaded, roles
+from bdops.components.es.facts.allocation import Allocation
+from bdops.components.es.facts.movement import Movement, balancer_stands, kept
+from bdops.components.es.facts.nodes import MOUNTING, data_roles, holds_data, not_loaded, roles
+from bdops.components.es.facts.shard_copies import by_shard, unassigned_since, wanted_by_writes
 from bdops.components.es.state import Decision, EsState, Explanation, Index, Member, Shard
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.indexes import per_state
 from bdops.core.units import format_list, plural
 

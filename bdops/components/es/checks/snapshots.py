@@ -6,8 +6,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.es.checks.common import before_7, instances
-from bdops.components.es.coverage import (
+from bdops.components.es.client.names import escape
+from bdops.components.es.facts.snapshot_coverage import (
     GOOD,
     holds_something,
     newest_good,
@@ -15,11 +17,9 @@ from bdops.components.es.coverage import (
     of_this_cluster,
     to_back_up,
 )
-from bdops.components.es.names import escape
-from bdops.components.es.snapshot_failures import DAMAGED, IF_NONE, NEW_PLACE, SAME_PLACE, mended_by
+from bdops.components.es.snapshots.failures import DAMAGED, IF_NONE, NEW_PLACE, SAME_PLACE, mended_by
 from bdops.components.es.snapshots.parse import is_internal
 from bdops.components.es.state import EsState, Repository, Snapshot, SnapshotPolicy
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list, plural
 from bdops.snapshots.checks import AGE, RESTORE_TEST_AGE, age_limit, evaluate_restore_test_age

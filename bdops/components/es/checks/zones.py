@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
 
-from bdops.components.es.allocation import Allocation
-from bdops.components.es.standing import holds_data, roles
+from bdops.checks.engine import Finding, Severity, Verdict
+from bdops.components.es.facts.allocation import Allocation
+from bdops.components.es.facts.nodes import holds_data, roles
 from bdops.components.es.state import EsState, Explanation
-from bdops.core.checks import Finding, Severity, Verdict
 from bdops.core.units import format_list, plural
 
 _ATTRIBUTES = "cluster.routing.allocation.awareness.attributes"

@@ -55,7 +55,7 @@ def register(app: App) -> None:
 def _carry_out(
     session: Session, words: Sequence[str], act: str, accepted: tuple[str, ...] = (), *, stopped: bool = False
 ) -> None:
-    from bdops.components.es.drain import exclusion, stop
+    from bdops.components.es.operations.drain import exclusion, stop
 
     def targets(driver: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
         return stop.targets(state, names) if stopped else exclusion.targets(state, names, act)
@@ -66,13 +66,13 @@ def _carry_out(
 def _show(session: Session, file: Path, words: Sequence[str], accepted: tuple[str, ...], *, stopped: bool) -> None:
     """The proof and the plan of a drain from a saved state."""
     from bdops.cli.saved_plan import show_plan
-    from bdops.components.es.drain import exclusion, preview, proof, stop
     from bdops.components.es.gates import gate_facts
+    from bdops.components.es.operations.drain import exclusion, feasibility, preview, stop
     from bdops.core.gate import evaluate
 
     state = session.state("es", None, file)
     nodes = preview.named(state, words)
-    reasons = proof.obstacles(state, nodes)
+    reasons = feasibility.obstacles(state, nodes)
     steps: Sequence[Target] = [exclusion.target(state, nodes, exclusion.DRAIN)]
     if stopped:
         instances = [n.instance for n in state.expected or () if n.name in nodes]

@@ -17,7 +17,7 @@ from bdops.errors import Refused, StateUnknown, UsageError
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
-    from bdops.components.es.ageing.choice import Aged, Wish
+    from bdops.components.es.operations.retention.selection import Aged, Wish
     from bdops.components.es.state import EsState
 
 AGES = ("name", "created", "newest", "alias")
@@ -96,7 +96,7 @@ def list_indices(
 
     Example: bdops es indices list 'logs-*' --age-by created
     """
-    from bdops.components.es.ageing.reports import index_list
+    from bdops.components.es.operations.retention.reports import index_list
 
     session = get_session(ctx)
     wish = _wish(patterns or ["*"], age_by=age_by, date_format=date_format, date_field=date_field)
@@ -108,7 +108,7 @@ def metrics(ctx: typer.Context, patterns: Some = None, textfile: TextfileOption 
 
     Example: bdops es indices metrics --textfile /var/lib/node_exporter/indices.prom
     """
-    from bdops.components.es.ageing.reports import gauges
+    from bdops.components.es.operations.retention.reports import gauges
     from bdops.render.prometheus import show_gauges
 
     state = _state(get_session(ctx), _READINGS)
@@ -176,7 +176,7 @@ def open_indices(ctx: typer.Context, patterns: Named, exclude: Exclude = None) -
 
     Example: bdops es indices open 'logs-2026.11.*'
     """
-    from bdops.components.es.ageing import steps
+    from bdops.components.es.operations.retention import steps
 
     session, wish = get_session(ctx), _wish(patterns, exclude)
     state, indices = _read(session, wish, snapshots=False)
@@ -193,8 +193,8 @@ def _wish(
     ahead: str | None = None,
     **more: Any,
 ) -> Wish:
-    from bdops.components.es.ageing.choice import Wish
-    from bdops.components.es.ageing.dates import checked_format
+    from bdops.components.es.operations.retention.dates import checked_format
+    from bdops.components.es.operations.retention.selection import Wish
 
     if more.get("age_by", "name") not in AGES:
         raise UsageError(f"--age-by {more['age_by']}: it is none of {', '.join(AGES)}")
@@ -259,9 +259,9 @@ def _state(session: Session, readings: frozenset[str]) -> EsState:
 
 def _read(session: Session, wish: Wish, *, snapshots: bool) -> tuple[EsState, list[Aged]]:
     """The indices that are meant. Raises UsageError for a whole name that no index has, and where none matches."""
-    from bdops.components.es.ageing.choice import NOT_AN_INDEX, aged
-    from bdops.components.es.ageing.facts import newest_document, read_facts, require_right_clock
-    from bdops.components.es.rebalance.requests import answering
+    from bdops.components.es.operations.rebalance.requests import answering
+    from bdops.components.es.operations.retention.selection import NOT_AN_INDEX, aged
+    from bdops.components.es.operations.retention.usage import newest_document, read_facts, require_right_clock
 
     readings = _READINGS | ({"repositories"} if snapshots else set())
     state = _state(session, readings | ({"servers", "members"} if wish.over_percent else set()))
@@ -285,9 +285,9 @@ def _read(session: Session, wish: Wish, *, snapshots: bool) -> tuple[EsState, li
 
 def _verify_snapshots(session: Session, state: EsState, indices: list[Aged], wish: Wish) -> list[Aged]:
     """Return the indices. Those that would be deleted are checked for writes after their snapshot."""
-    from bdops.components.es.ageing.choice import choose
-    from bdops.components.es.ageing.unchanged import with_outdated
-    from bdops.components.es.rebalance.requests import answering
+    from bdops.components.es.operations.rebalance.requests import answering
+    from bdops.components.es.operations.retention.selection import choose
+    from bdops.components.es.operations.retention.snapshot_coverage import with_outdated
 
     candidates, _ = choose(indices, wish, state.taken_at)
     with answering(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as node:
@@ -298,20 +298,20 @@ def _verify_snapshots(session: Session, state: EsState, indices: list[Aged], wis
 def _retire(session: Session, verb: str, wish: Wish, risks: list[str] | None, detailed_exitcode: bool) -> None:
     from dataclasses import replace
 
-    from bdops.cli.changes import confirm
-    from bdops.components.es.ageing import choice, reports, room, steps
-    from bdops.core.result import Report
+    from bdops.cli.job_runner import confirm
+    from bdops.components.es.operations.retention import capacity, reports, selection, steps
+    from bdops.core.report import Report
 
     if wish.over_percent and verb != "delete":
         raise UsageError("a closed index frees no disk", hint="give --over a size, or use `bdops es indices delete`")
     if not wish.has_limit and any(map(_is_pattern, wish.patterns)):
         raise UsageError("a pattern needs a limit", hint="--older-than 30d, or --over 500GB, or whole names")
     accepted = accepted_risks(["es"], risks)
-    wish = replace(wish, foreign_files=room.FOREIGN_FILES in accepted)
+    wish = replace(wish, foreign_files=capacity.FOREIGN_FILES in accepted)
     act = steps.DELETE if verb == "delete" else steps.CLOSE
     state, indices = _read(session, wish, snapshots=act == steps.DELETE)
     for one in indices:
-        if one.facts.name in wish.patterns and (why := choice.protection(one.facts, named=True)):
+        if one.facts.name in wish.patterns and (why := selection.protection(one.facts, named=True)):
             raise Refused(
                 f"refused, nothing was changed: {one.facts.name} is {why}",
                 hint="roll it over, or move the alias, first" if one.facts.written_by else None,
@@ -319,12 +319,12 @@ def _retire(session: Session, verb: str, wish: Wish, risks: list[str] | None, de
             )
     indices = [one for one in indices if one.facts.open or act == steps.DELETE]
     if wish.over_percent:
-        found = room.room_of(state, indices, wish)
+        found = capacity.room_of(state, indices, wish)
         session.say(found.told)
         wish = found.limiting(wish)
     if act == steps.DELETE:
         indices = _verify_snapshots(session, state, indices, wish)
-    going, staying = choice.choose(indices, wish, state.taken_at)
+    going, staying = selection.choose(indices, wish, state.taken_at)
     for line in reports.left_alone(staying):
         session.say(line)
     session.show_first(Report(facts={"_kept": staying}))

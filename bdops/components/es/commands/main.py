@@ -37,10 +37,10 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
     Example: bdops es status prod/es
     """
-    from bdops.components.es import lists
+    from bdops.components.es.views import tables
 
     session = get_session(ctx)
-    session.show(lists.status(session.state("es", selector, state, lists.STATUS_READINGS)))
+    session.show(tables.status(session.state("es", selector, state, tables.STATUS_READINGS)))
 
 
 @app.command(reads=True)
@@ -49,10 +49,10 @@ def nodes(ctx: typer.Context, selector: SelectorArgument = None, state: StateOpt
 
     Example: bdops es nodes prod/es
     """
-    from bdops.components.es import lists
+    from bdops.components.es.views import tables
 
     session = get_session(ctx)
-    session.show(lists.nodes(session.state("es", selector, state, lists.NODES_READINGS)))
+    session.show(tables.nodes(session.state("es", selector, state, tables.NODES_READINGS)))
 
 
 @app.command(reads=True)
@@ -68,11 +68,11 @@ def shards(
 
     Example: bdops es shards --unassigned --index 'logs-*'
     """
-    from bdops.components.es import lists
+    from bdops.components.es.views import tables
 
     session = get_session(ctx)
-    found = session.state("es", selector, state, lists.SHARDS_READINGS)
-    session.show(lists.shards(found, unassigned=unassigned, index=index, node=node))
+    found = session.state("es", selector, state, tables.SHARDS_READINGS)
+    session.show(tables.shards(found, unassigned=unassigned, index=index, node=node))
 
 
 @app.command(reads=True)
@@ -86,12 +86,12 @@ def why(
 
     Example: bdops es why logs-2026
     """
-    from bdops.components.es import lists
+    from bdops.components.es.views import tables
 
     session = get_session(ctx)
-    found = session.state("es", selector, state, lists.WHY_READINGS)
+    found = session.state("es", selector, state, tables.WHY_READINGS)
     if not state:
-        from bdops.components.es.read import with_explanations
+        from bdops.components.es.collect.collector import with_explanations
 
         found = with_explanations(session.deployment("es", selector), found, index, timeout_s=session.timeout_s)
-    session.show(lists.why(found, index))
+    session.show(tables.why(found, index))

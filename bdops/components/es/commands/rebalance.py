@@ -19,8 +19,8 @@ from bdops.errors import UsageError
 if TYPE_CHECKING:
     from bdops.cli.application import App
     from bdops.cli.session import Session
-    from bdops.components.es.rebalance.aims import Asked
-    from bdops.components.es.rebalance.plan import Plan
+    from bdops.components.es.operations.rebalance.goals import Asked
+    from bdops.components.es.operations.rebalance.plan import Plan
     from bdops.components.es.state import EsState
     from bdops.core.plan import Target
 
@@ -39,17 +39,17 @@ def register(app: App) -> None:
 
         Example: bdops es why-uneven prod/es
         """
-        from bdops.components.es.rebalance import pools, uneven
+        from bdops.components.es.operations.rebalance import imbalance, pools
 
         session = get_session(ctx)
         found = session.state("es", selector, state, pools.READINGS)
         undesired = None
         if not state:
-            from bdops.components.es.rebalance.requests import answering, wanted_elsewhere
+            from bdops.components.es.operations.rebalance.requests import answering, wanted_elsewhere
 
             with answering(session.deployment("es", selector), found) as node:
                 undesired = wanted_elsewhere(node, timeout_s=session.timeout_s)
-        session.show(uneven.why_uneven(found, undesired))
+        session.show(imbalance.why_uneven(found, undesired))
 
     @app.command()
     def rebalance(
@@ -92,7 +92,7 @@ def register(app: App) -> None:
         Example: bdops es rebalance --tolerance 5% --dry-run
         """
         from bdops.cli.review import present_plan
-        from bdops.components.es.rebalance.report import plan_report
+        from bdops.components.es.operations.rebalance.report import plan_report
 
         session = get_session(ctx)
         asked, accepted = _asked(balance, tolerance, until, max_move), accepted_risks(["es"], accept_risk)
@@ -113,7 +113,7 @@ def register(app: App) -> None:
 
 def _asked(balance: str, tolerance: str | None, until: str | None, max_move: str | None) -> Asked:
     """`loads` is empty, and not None, where they are still to be measured. Raises UsageError."""
-    from bdops.components.es.rebalance.aims import BALANCES, WRITE_LOAD, Asked
+    from bdops.components.es.operations.rebalance.goals import BALANCES, WRITE_LOAD, Asked
 
     words = {word.strip() for word in balance.split(",")}
     if words != {WRITE_LOAD} and not words <= set(BALANCES):
@@ -144,15 +144,15 @@ def _planned(
     session: Session, asked: Asked, file: Path | None, measure_s: float
 ) -> tuple[EsState, Plan, tuple[str, ...]]:
     """The plan for a file, or for the cluster as it is, which is asked about every move before it is shown."""
-    from bdops.components.es.rebalance import pools
-    from bdops.components.es.rebalance.plan import planned_around, refused_by_rules
+    from bdops.components.es.operations.rebalance import pools
+    from bdops.components.es.operations.rebalance.plan import planned_around, refused_by_rules
 
     if file and asked.loads is not None:
         raise UsageError("a saved state has no write loads: they are measured on the cluster", hint="leave --state out")
     found = session.state("es", None, file, pools.READINGS)
     if file:
         return found, *planned_around(found, asked, partial(refused_by_rules, found))
-    from bdops.components.es.rebalance.requests import answering, move, write_loads
+    from bdops.components.es.operations.rebalance.requests import answering, move, write_loads
 
     deployment, notes = session.deployment("es", None), []
     if asked.loads is not None:
@@ -168,10 +168,10 @@ def _planned(
 
 def _carry_out(session: Session, plan: Plan, *, keep: bool, slots: int, accepted: tuple[str, ...]) -> None:
     from bdops.cli.rolling import plan_and_run
-    from bdops.components.es.acting import level_of
-    from bdops.components.es.leftovers import REBALANCE, THRESHOLD
-    from bdops.components.es.rebalance.moves import Threshold
-    from bdops.components.es.rebalance.moves import targets as targets_of
+    from bdops.components.es.facts.stale_settings import REBALANCE, THRESHOLD
+    from bdops.components.es.operations.overrides import level_of
+    from bdops.components.es.operations.rebalance.moves import Threshold
+    from bdops.components.es.operations.rebalance.moves import targets as targets_of
 
     def targets(driver: Any, state: EsState, names: Collection[str]) -> tuple[Target, ...]:
         threshold = None

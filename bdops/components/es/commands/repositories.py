@@ -12,7 +12,7 @@ from bdops.cli.options import SelectorArgument
 from bdops.cli.session import Session, get_session
 
 if TYPE_CHECKING:
-    from bdops.components.es.client import Node
+    from bdops.components.es.client.http import Node
     from bdops.core.plan import Target
 
 Name = Annotated[str, typer.Argument(metavar="REPOSITORY", help="Its name.")]
@@ -30,7 +30,7 @@ def register(app: App) -> None:
         Example: bdops es repository list
         """
         from bdops.cli.site import open_site
-        from bdops.components.es.snapshots.repository import disabled, listed, registered
+        from bdops.components.es.snapshots.registration import disabled, listed, registered
 
         session = get_session(ctx)
         with open_site(session, session.deployment("es", selector).cluster, ["es"]) as site:
@@ -56,7 +56,7 @@ def register(app: App) -> None:
 
         Example: bdops es repository register nightly --type fs --setting location=/backups/es
         """
-        from bdops.components.es.snapshots.repository import definition, registering, settings_of
+        from bdops.components.es.snapshots.registration import definition, registering, settings_of
 
         wanted = definition(type, settings_of(setting or ()))
         _carry_out(get_session(ctx), selector, "register", lambda node: registering(node, repository, wanted))
@@ -67,7 +67,7 @@ def register(app: App) -> None:
 
         Example: bdops es repository clean-up nightly
         """
-        from bdops.components.es.snapshots.repository import cleaning_up
+        from bdops.components.es.snapshots.registration import cleaning_up
 
         _carry_out(get_session(ctx), selector, "clean-up", lambda node: cleaning_up(node, repository))
 

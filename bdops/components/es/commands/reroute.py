@@ -35,7 +35,7 @@ def register(app: App) -> None:
 
         Example: bdops es reroute retry-failed
         """
-        from bdops.components.es.reroute.orders import retry_target
+        from bdops.components.es.operations.reroute.plan import retry_target
 
         session = get_session(ctx)
         _carry_out(session, [retry_target(session.state("es", None, None, _READINGS))], accept_risk)
@@ -53,15 +53,15 @@ def register(app: App) -> None:
 
         Example: bdops es reroute cancel logs-2026 2
         """
-        from bdops.components.es.reroute import orders
+        from bdops.components.es.operations.reroute import plan
 
         session = get_session(ctx)
         state = session.state("es", None, None, _READINGS)
-        nodes = orders.getting(orders.copies_of(state, index, shard))
-        node = orders.the_one(state, node, nodes, f"is getting a copy of {index}[{shard}]", "--node")
+        nodes = plan.getting(plan.copies_of(state, index, shard))
+        node = plan.the_one(state, node, nodes, f"is getting a copy of {index}[{shard}]", "--node")
         note = "what was copied is dropped; Elasticsearch begins anew if it still wants the copy there"
-        order = orders.Order(index=index, shard=shard, node=node)
-        _carry_out(session, [orders.target(state, orders.CANCEL, order, note)], None)
+        order = plan.Order(index=index, shard=shard, node=node)
+        _carry_out(session, [plan.target(state, plan.CANCEL, order, note)], None)
 
     @reroute.command()
     def move(
@@ -118,9 +118,9 @@ def _move(
     from dataclasses import replace
 
     from bdops.cli.saved_plan import show_plan
-    from bdops.components.es.rebalance import moves, requests
-    from bdops.components.es.reroute.orders import against_move, move_of
-    from bdops.core.result import Report
+    from bdops.components.es.operations.rebalance import moves, requests
+    from bdops.components.es.operations.reroute.plan import against_move, move_of
+    from bdops.core.report import Report
 
     state = session.state("es", None, file, _READINGS | {"sizes"})
     wanted = move_of(state, index, shard, source, to)
@@ -147,25 +147,25 @@ def _move(
 
 
 def _give_up(session: Session, act: str, index: str, shard: int, node: str | None, risks: list[str] | None) -> None:
-    from bdops.cli.changes import confirm_by_name
-    from bdops.components.es.rebalance.requests import answering
-    from bdops.components.es.recoveries import Recoveries
-    from bdops.components.es.reroute import orders
+    from bdops.cli.job_runner import confirm_by_name
+    from bdops.components.es.operations.rebalance.requests import answering
+    from bdops.components.es.operations.recoveries import Recoveries
+    from bdops.components.es.operations.reroute import plan
 
     state = session.state("es", None, None, _READINGS | {"repositories"})
-    primary = orders.lost_primary(state, index, shard)
+    primary = plan.lost_primary(state, index, shard)
     with answering(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as entry:
-        found = orders.stores(Recoveries(lambda: entry).explained(primary))
-    if act == orders.EMPTY and node:
-        node = orders.member(state, node)
+        found = plan.stores(Recoveries(lambda: entry).explained(primary))
+    if act == plan.EMPTY and node:
+        node = plan.member(state, node)
     else:
         # A good copy is refused by the gate, which says why.
         what = f"has a stale copy of {index}[{shard}] that can be read"
-        node = orders.the_one(state, node, found.stale or found.good, what, "--node")
-    order = orders.Order(index=index, shard=shard, node=node, lost_at=orders.lost_at(primary))
-    loss = orders.loss(state, act, order, found)
+        node = plan.the_one(state, node, found.stale or found.good, what, "--node")
+    order = plan.Order(index=index, shard=shard, node=node, lost_at=plan.lost_at(primary))
+    loss = plan.loss(state, act, order, found)
     ask = partial(confirm_by_name, session, f"{loss}.\nThis cannot be undone.", "index", index)
-    _carry_out(session, [orders.target(state, act, order, loss)], risks, ask)
+    _carry_out(session, [plan.target(state, act, order, loss)], risks, ask)
 
 
 def _carry_out(

@@ -28,8 +28,8 @@ Index = Annotated[
 
 
 def _if_none(repository: str) -> str:
-    from bdops.components.es.names import escape
-    from bdops.components.es.snapshot_failures import IF_NONE
+    from bdops.components.es.client.names import escape
+    from bdops.components.es.snapshots.failures import IF_NONE
 
     return IF_NONE.format(escape(repository))
 

@@ -12,7 +12,7 @@ from bdops.errors import BdopsError, Unreachable
 from bdops.lab import security
 
 if TYPE_CHECKING:
-    from bdops.components.es.client import Node
+    from bdops.components.es.client.http import Node
     from bdops.core.model import Instance
     from bdops.lab.lab import Lab
 
@@ -34,7 +34,7 @@ def _instances(lab: Lab) -> Sequence[Instance]:
 
 def node_of(lab: Lab, host: str) -> Node:
     """The client of one host's node."""
-    from bdops.components.es.client import Node
+    from bdops.components.es.client.http import Node
 
     for instance in _instances(lab):
         if instance.host.name == host:
@@ -44,7 +44,7 @@ def node_of(lab: Lab, host: str) -> Node:
 
 def any_node(lab: Lab) -> Node:
     """A node that answers and knows its master. Raises Unreachable when there is none."""
-    from bdops.components.es.client import Node
+    from bdops.components.es.client.http import Node
 
     for timeout_s, instance in product(TIMEOUTS_S, _instances(lab)):
         node = Node(instance)

@@ -15,9 +15,9 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from bdops.components.es.lab import analysis_plugin as es_stand_ins
 from bdops.components.es.lab import load as es_load
 from bdops.components.es.lab import opensearch_users
-from bdops.components.es.lab import stand_ins as es_stand_ins
 from bdops.components.es.lab import users as es_users
 from bdops.components.es.lab.api import any_node, node_of
 from bdops.components.es.lab.releases import release_of

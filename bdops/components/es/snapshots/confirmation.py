@@ -11,10 +11,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from bdops.arguments import as_json
 from bdops.components.es.snapshots import parse
 from bdops.components.es.snapshots.restore import Beside
 from bdops.core.plan import Target
+from bdops.core.step_arguments import as_json
 from bdops.core.units import format_list, format_size
 from bdops.snapshots.record import CLEAN_UP, RESTORE_TEST, Reliance, SnapshotRecord
 

@@ -7,7 +7,7 @@ from dataclasses import asdict, dataclass
 
 from bdops.components.es.snapshots.global_state import PARTS, Difference, Noted, global_differences
 from bdops.components.es.snapshots.parse import IndexSize
-from bdops.core.result import Report
+from bdops.core.report import Report
 from bdops.snapshots.reports import difference_report
 
 INDICES = "indices"

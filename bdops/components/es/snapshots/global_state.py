@@ -16,12 +16,12 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from bdops.components.es.board import PREFIX as LEASE_PREFIX
+from bdops.components.es.operations.job_marker import PREFIX as LEASE_PREFIX
 from bdops.core.redaction import redact_setting
 from bdops.errors import NotAuthorised, StateUnknown
 
 if TYPE_CHECKING:  # The checks come by here, and need no client for a saved state.
-    from bdops.components.es.client import Node
+    from bdops.components.es.client.http import Node
 
 CALL_S = 30.0
 BUILT_IN, ALL = "(built in)", "(all)"

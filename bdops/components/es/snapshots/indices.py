@@ -10,8 +10,8 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any
 
-from bdops.components.es.client import Node
-from bdops.components.es.names import name_lists
+from bdops.components.es.client.http import Node
+from bdops.components.es.client.names import name_lists
 
 CALL_S = 30.0
 _OF_INDICES = (

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from bdops.arguments import step_arguments
-from bdops.components.es.client import Node
+from bdops.components.es.client.http import Node
 from bdops.components.es.snapshots import policies
 from bdops.components.es.snapshots.global_state import read_global_state
 from bdops.components.es.snapshots.indices import live_indices
 from bdops.components.es.snapshots.placement import POLICY, UNAVAILABLE_SHARDS
 from bdops.components.es.snapshots.primaries import Primaries, current_documents, read_primaries
+from bdops.components.es.snapshots.repository import GLOBAL, EsVault, NewSnapshot
 from bdops.components.es.snapshots.restore import Beside, GlobalState, Over, made_later, targets_of, wanted_of
-from bdops.components.es.snapshots.vault import GLOBAL, EsVault, NewSnapshot
 from bdops.core.loss import Loss, LossQuery
 from bdops.core.plan import Step
+from bdops.core.step_arguments import step_arguments
+from bdops.snapshots.pre_restore import NOT_SAVED, pre_restore_reason
 from bdops.snapshots.record import CREATE
-from bdops.snapshots.resuming import NOT_SAVED, pre_restore_reason
 
 
 def restore_losses(vault: EsVault, query: LossQuery) -> Iterator[Loss]:

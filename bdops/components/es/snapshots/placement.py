@@ -11,11 +11,11 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
-from bdops.components.es.allocation import Allocation
 from bdops.components.es.checks.shards import open_copies, shard_limit
+from bdops.components.es.facts.allocation import Allocation
 from bdops.components.es.state import EsState
 from bdops.core.gate import Permission, Reason
-from bdops.snapshots.resuming import NOT_SAVED
+from bdops.snapshots.pre_restore import NOT_SAVED
 
 NO_NODE = "ES_RESTORE_NO_NODE"
 SHARD_LIMIT = "ES_RESTORE_SHARD_LIMIT"

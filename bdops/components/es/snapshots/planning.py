@@ -20,8 +20,8 @@ from bdops.components.es.snapshots.replacement import (
     require_not_newer,
     shown,
 )
+from bdops.components.es.snapshots.repository import EsVault, NewSnapshot, safety_snapshot
 from bdops.components.es.snapshots.restore import Beside, GlobalState
-from bdops.components.es.snapshots.vault import EsVault, NewSnapshot, safety_snapshot
 from bdops.core.plan import GATE, Target
 from bdops.core.shell import command
 from bdops.core.units import format_list

@@ -10,8 +10,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from bdops.components.es.client import Node
-from bdops.components.es.refusals import reason_of
+from bdops.components.es.client.errors import reason_of
+from bdops.components.es.client.http import Node
 from bdops.components.es.snapshots.global_state import ALL, BUILT_IN, SNAPSHOT_POLICIES, GlobalState, global_differences
 from bdops.components.es.snapshots.indices import CALL_S
 from bdops.errors import NotAuthorised, StateUnknown

@@ -7,8 +7,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
-from bdops.components.es.client import Node
-from bdops.components.es.names import name_lists
+from bdops.components.es.client.http import Node
+from bdops.components.es.client.names import name_lists
 from bdops.components.es.snapshots.indices import CALL_S, count_documents
 from bdops.errors import BdopsError
 

@@ -6,13 +6,13 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from bdops.components.es.facts.nodes import numbers
 from bdops.components.es.snapshots.difference import Side, differences
 from bdops.components.es.snapshots.global_state import PARTS, Difference
 from bdops.components.es.snapshots.indices import LiveIndex
 from bdops.components.es.snapshots.parse import BACKING, IndexSize
 from bdops.components.es.snapshots.placement import kept_settings
 from bdops.components.es.snapshots.restore import Over
-from bdops.components.es.standing import numbers
 from bdops.core.units import format_list, plural
 from bdops.errors import Refused
 from bdops.snapshots.record import SnapshotRecord

@@ -14,20 +14,20 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
-from bdops.arguments import step_arguments
-from bdops.components.es.client import Node
-from bdops.components.es.names import name_batches, name_lists
-from bdops.components.es.recoveries import Recoveries
+from bdops.components.es.client.http import Node
+from bdops.components.es.client.names import name_batches, name_lists
+from bdops.components.es.operations.recoveries import Recoveries
 from bdops.components.es.snapshots.indices import CALL_S, LiveIndex, health, live_indices
-from bdops.components.es.snapshots.pace import INTERVAL_S, Pace, seen
 from bdops.components.es.snapshots.placement import kept_settings
 from bdops.components.es.snapshots.primaries import read_primaries
+from bdops.components.es.snapshots.progress import INTERVAL_S, Pace, seen
 from bdops.components.es.snapshots.safety import Saver
 from bdops.components.es.state import Shard
-from bdops.core.actor import DONE, ActionContext, Progress, pending
 from bdops.core.plan import Step
+from bdops.core.step_arguments import step_arguments
 from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError, OperationFailed
+from bdops.plugin.driver import DONE, ActionContext, Progress, pending
 from bdops.snapshots.arguments import DatedArgs, SnapshotArgs
 
 INDICES, CLOSED = "indices", "closed for a restore"

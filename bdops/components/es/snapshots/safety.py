@@ -11,15 +11,15 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from bdops.components.es.client import Node
-from bdops.components.es.names import escape
+from bdops.components.es.client.http import Node
+from bdops.components.es.client.names import escape
 from bdops.components.es.snapshots.indices import CALL_S
 from bdops.components.es.snapshots.primaries import Primaries, read_primaries, sequence_numbers, shard_name
-from bdops.core.actor import ActionContext
 from bdops.core.shell import command
 from bdops.core.units import format_list
 from bdops.errors import BdopsError, OperationFailed
-from bdops.snapshots.resuming import NOT_SAVED
+from bdops.plugin.driver import ActionContext
+from bdops.snapshots.pre_restore import NOT_SAVED
 
 RESTART_S = 120.0
 """Closing an index restarts its shards. A snapshot has to wait for that."""

@@ -6,13 +6,7 @@ import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
-from bdops.components.flink import standing
-from bdops.components.flink.checks import looks, steps
-from bdops.components.flink.checks.looks import LATELY_S
-from bdops.components.flink.checks.steps import ENDS
-from bdops.components.flink.failures import NOT_KNOWN, advice, reason
-from bdops.components.flink.state import WITHOUT_HA, Checkpoint, Failure, FlinkState, Job
-from bdops.core.checks import (
+from bdops.checks.engine import (
     NOT_TOLD,
     WORTH_A_LOOK,
     Check,
@@ -24,6 +18,12 @@ from bdops.core.checks import (
     Verdict,
     with_step,
 )
+from bdops.components.flink import facts
+from bdops.components.flink.checks import causes, notices
+from bdops.components.flink.checks.causes import ENDS
+from bdops.components.flink.checks.failures import NOT_KNOWN, advice, reason
+from bdops.components.flink.checks.notices import LATELY_S
+from bdops.components.flink.state import WITHOUT_HA, Checkpoint, Failure, FlinkState, Job
 from bdops.core.units import format_duration, format_list, format_size, plural
 
 NAMED_APPLICATIONS = 3
@@ -40,7 +40,7 @@ AGE = Threshold("age", "s", 300, 1800)
 WARNING_ROUNDS, CRITICAL_ROUNDS = 3, 6
 """A job with a long interval has so many of them before the limits count."""
 SLOW = Threshold("of_timeout", "%", 50, 80)
-PRESSED = Threshold("pressed", "%", steps.HIGH_PERCENT, None)
+PRESSED = Threshold("pressed", "%", causes.HIGH_PERCENT, None)
 HELD = Threshold("held", "s", 600, None)
 RAN_FOR = Threshold("ran_for", "s", 3600, None)
 """A shorter run was most likely a try, and nobody misses its state."""
@@ -121,25 +121,25 @@ def _worst(limit: Threshold, values: Iterable[float], name: str) -> tuple[Metric
 
 def _lost_ones(state: FlinkState, failures: Iterable[Failure]) -> tuple[str, ...]:
     """The lost TaskManagers, where a failure was on one that is gone, or tells of one. Other errors blame none."""
-    there = {None, *(one.id for one in standing.working(state))}
+    there = {None, *(one.id for one in facts.working(state))}
     told = any(f.taskmanager not in there or _OF_A_LOSS.search(reason(f)) for f in failures)
-    return tuple(standing.lost(state)) if told else ()
+    return tuple(facts.lost(state)) if told else ()
 
 
 def _hanging(state: FlinkState) -> tuple[str, ...]:
     """The TaskManagers that are silent, still registered, and have tasks: checkpoints and records wait for them."""
-    silent = (one for one in state.taskmanagers or () if standing.is_silent(state, one) and one.free_slots != one.slots)
+    silent = (one for one in state.taskmanagers or () if facts.is_silent(state, one) and one.free_slots != one.slots)
     return tuple(one.instance for one in silent if one.instance)
 
 
 def judge_missing(state: FlinkState, limits: Limits) -> Verdict:
-    ended = standing.last_runs(state.jobs or ())
+    ended = facts.last_runs(state.jobs or ())
     findings = []
     # On YARN each application has a configuration of its own.
-    forgets = not state.on_yarn and (setup := standing.setup(state)) is not None and setup.ha == "none"
+    forgets = not state.on_yarn and (setup := facts.setup(state)) is not None and setup.ha == "none"
     unheard = "Flink knows no job of this name" + f", and {WITHOUT_HA} it forgets its jobs at a restart" * forgets
     for name in state.declared:
-        running = standing.live(state, name)
+        running = facts.live(state, name)
         if len(running) > 1:
             ids = format_list(f"{job.id} (for {format_duration(job.age_s)})" for job in running)
             findings.append(Finding(name, Severity.CRITICAL, f"it runs {len(running)} times: {ids}"))
@@ -152,16 +152,16 @@ def judge_missing(state: FlinkState, limits: Limits) -> Verdict:
         Finding(
             job.name,
             limits[(ENDING if job.state in ENDS else STUCK).name].severity(job.in_state_s),
-            f"it {standing.doing(job)}, for {format_duration(job.in_state_s)} now",
+            f"it {facts.doing(job)}, for {format_duration(job.in_state_s)} now",
         )
-        for job in standing.live(state)
+        for job in facts.live(state)
         if job.state in ENDS or not (job.batch or job.whole)
     ]
-    running_now = len(standing.live(state))
+    running_now = len(facts.live(state))
     fine = f"{plural(running_now, 'job')}; " + (
         "each of the inventory runs once" if state.declared else "the inventory names none"
     )
-    fine += looks.at_runs(state)
+    fine += notices.at_runs(state)
     verdict = _verdict(state, findings, "missing, stuck or there twice", fine, Metric("jobs", running_now))
     forgotten = any(WITHOUT_HA in f.detail and f.severity is Severity.CRITICAL for f in findings)
     return replace(verdict, hint=FORGOTTEN if forgotten else verdict.hint or _unstick(state, verdict.findings))
@@ -170,16 +170,16 @@ def judge_missing(state: FlinkState, limits: Limits) -> Verdict:
 def _unstick(state: FlinkState, findings: Sequence[Finding]) -> str | None:
     """What to do where each job with a finding is stuck, or has ended. Else the check's own text holds."""
     names = [f.object for f in findings if f.severity is not Severity.UNKNOWN]
-    runs, ended = [standing.live(state, name) for name in names], standing.last_runs(state.jobs or ())
+    runs, ended = [facts.live(state, name) for name in names], facts.last_runs(state.jobs or ())
     how = {ended[name].state if name in ended else "" for name in names}
-    if len(how) == 1 and (by := steps.ENDED_BY.get(how.pop())):
+    if len(how) == 1 and (by := causes.ENDED_BY.get(how.pop())):
         return (
             f"{by}.\n`bdops flink job start JOB` goes on from its newest state. "
             "After `flink stop --drain` that can give wrong results"
         )
     if not runs or any(len(those) != 1 for those in runs):
         return None
-    return steps.for_stuck(state, runs[0][0])
+    return causes.for_stuck(state, runs[0][0])
 
 
 def judge_failed(state: FlinkState, limits: Limits) -> Verdict:
@@ -191,11 +191,11 @@ def judge_failed(state: FlinkState, limits: Limits) -> Verdict:
             + (reason(job.failures[0]) if job.failures else job.unread or "no reason is told"),
             _lost_ones(state, (job.failures or ())[:1]),
         )
-        for name, job in standing.last_runs(state.jobs or ()).items()
+        for name, job in facts.last_runs(state.jobs or ()).items()
         if job.state == "FAILED"
     ]
     verdict = _verdict(state, findings, "failed", "no job has failed", Metric("jobs_failed", len(findings)))
-    if not (left := [with_step(*look) for look in looks.outliving(state)][:NAMED_APPLICATIONS]):
+    if not (left := [with_step(*look) for look in notices.outliving(state)][:NAMED_APPLICATIONS]):
         return verdict
     if findings:
         return replace(verdict, hint="\n".join((verdict.hint or FIND_THE_ERROR, *left)))
@@ -205,7 +205,7 @@ def judge_failed(state: FlinkState, limits: Limits) -> Verdict:
 def judge_not_restored(state: FlinkState, limits: Limits) -> Verdict:
     """Flink says nothing where the path of a savepoint does not reach it: the job just starts empty."""
     findings = []
-    for job in standing.streaming(state):
+    for job in facts.streaming(state):
         before = [j for j in state.jobs or () if j.name == job.name and j.ended and j.in_state_s >= job.age_s]
         if not before or not job.whole:
             continue
@@ -221,14 +221,14 @@ def judge_not_restored(state: FlinkState, limits: Limits) -> Verdict:
                 f"the run before it, {last.id}, was {last.state} after {format_duration(ran_s)}"
             )
             findings.append(Finding(job.name, severity, detail))
-    fine = f"no job is seen to have left its state behind{looks.at_starts(state)}"
+    fine = f"no job is seen to have left its state behind{notices.at_starts(state)}"
     return _verdict(state, findings, "began without state", fine)
 
 
 def judge_restarting(state: FlinkState, limits: Limits) -> Verdict:
     limit, window = limits[RESTARTS.name], format_duration(state.restart_window_s)
     findings, counts = [], []
-    for job in standing.streaming(state):
+    for job in facts.streaming(state):
         if job.failures is None:
             findings.append(_unknown(job))
             continue
@@ -240,35 +240,35 @@ def judge_restarting(state: FlinkState, limits: Limits) -> Verdict:
             detail = f"{plural(len(recent), 'restart')} in {window}, the last{where}: {reason(last)}"
             detail += _in_common(job, recent) + _in_a_savepoint(job, last) + _behind(job, last, recent)
             findings.append(Finding(job.name, limit.severity(len(recent)), detail, _lost_ones(state, [last])))
-        elif again := standing.recurring(job):
+        elif again := facts.recurring(job):
             last, every_s = again
             detail = (
                 f"it restarts about every {format_duration(every_s)}, last {format_duration(last.age_s)} ago: "
                 f"{reason(last)}"
             )
             findings.append(Finding(job.name, limit.severity(1), detail))
-    fine = f"no job restarted in {window}{_earlier_restart(state)}{looks.at_restarts(state)}"
+    fine = f"no job restarted in {window}{_earlier_restart(state)}{notices.at_restarts(state)}"
     verdict = _verdict(state, findings, "restarted", fine, *_worst(limit, counts, "restarts"))
     loops = any(NO_PROGRESS in f.detail and not f.blames for f in verdict.findings)
     hint = verdict.hint or f"{NOT_KNOWN}. {TO_THE_LOG}"
     restarted = {f.object for f in verdict.findings}
-    if any(j.name in restarted and j.state in ENDS and j.in_state_s >= looks.LONG_S for j in standing.live(state)):
-        return replace(verdict, hint=f"{steps.HANGS}\n{hint}")
+    if any(j.name in restarted and j.state in ENDS and j.in_state_s >= notices.LONG_S for j in facts.live(state)):
+        return replace(verdict, hint=f"{causes.HANGS}\n{hint}")
     return replace(verdict, hint=f"{hint}\n{SAME_AGAIN}") if loops and NOT_KNOWN in hint else verdict
 
 
 def _earlier_restart(state: FlinkState) -> str:
     """The last one; of the night before too, where it was not alone."""
     lately: list[tuple[Failure, int, str]] = []
-    for job in standing.streaming(state):
-        own = [f for f in job.failures or () if not f.planned and f.age_s <= standing.DAY_S]
+    for job in facts.streaming(state):
+        own = [f for f in job.failures or () if not f.planned and f.age_s <= facts.DAY_S]
         if own and ((last := min(own, key=lambda f: f.age_s)).age_s <= LATELY_S or len(own) > 1):
             lately.append((last, len(own), job.name))
     if not lately:
         return ""
     (last, times, name), *others = sorted(lately, key=lambda one: one[0].age_s)
     what = f"{name} restarted {format_duration(last.age_s)} ago" + f" ({times} times in a day)" * (times > 1)
-    also = f"{WORTH_A_LOOK}{format_list((one[2] for one in others), looks.NAMED_JOBS)} restarted within a day too"
+    also = f"{WORTH_A_LOOK}{format_list((one[2] for one in others), notices.NAMED_JOBS)} restarted within a day too"
     return _to_look_at(what, reason(last), last) + also * bool(others)
 
 
@@ -298,7 +298,7 @@ def _in_common(job: Job, recent: Sequence[Failure]) -> str:
         return ""
     places = {f.taskmanager for f in recent}
     said = f"; each on the TaskManager {recent[0].taskmanager}" if len(places) == 1 and None not in places else ""
-    stands = standing.rhythm_s(job) is not None and standing.unsaved_s(job) >= max(f.age_s for f in recent)
+    stands = facts.rhythm_s(job) is not None and facts.unsaved_s(job) >= max(f.age_s for f in recent)
     return said + f"; {NO_PROGRESS}" * stands
 
 
@@ -314,14 +314,14 @@ def age_limit(limit: Threshold, rhythm_s: float) -> Threshold:
 def judge_checkpoint_age(state: FlinkState, limits: Limits) -> Verdict:
     findings, ages, without, unfailed, hanging = [], [], [], [], _hanging(state)
     finished = set()
-    for job in standing.streaming(state):
-        rhythm_s = standing.rhythm_s(job)
+    for job in facts.streaming(state):
+        rhythm_s = facts.rhythm_s(job)
         if job.checkpoints is None:
             findings.append(_unknown(job))
         elif rhythm_s is None:
             without.append(job.name)
         else:
-            ages.append(age_s := standing.unsaved_s(job))
+            ages.append(age_s := facts.unsaved_s(job))
             failed, completed = job.checkpoints.failed, job.checkpoints.completed
             told = failed and failed.age_s <= age_s and failed.error
             why = f"; the last one failed: {_why_failed(failed)}" if failed and told else ""
@@ -329,9 +329,9 @@ def judge_checkpoint_age(state: FlinkState, limits: Limits) -> Verdict:
             detail = f"no checkpoint for {at_least}{format_duration(age_s)}{why}"
             severity = age_limit(limits[AGE.name], rhythm_s).severity(age_s)
             if severity is not Severity.OK and job.whole:
-                if stopping := steps.not_stopped(job):
+                if stopping := causes.not_stopped(job):
                     detail += f"; it {stopping}"
-                    unfailed.append(steps.NOT_STOPPED)
+                    unfailed.append(causes.NOT_STOPPED)
                 elif not why and job.checkpoints.running:
                     late = job.checkpoints.running.late
                     detail += f"; the one in hand waits for {late}" if late else ""
@@ -339,7 +339,7 @@ def judge_checkpoint_age(state: FlinkState, limits: Limits) -> Verdict:
                 elif not why and (saving := job.checkpoints.saving):
                     detail += f"; it has been writing a savepoint for {format_duration(saving.age_s)}"
                     detail += f", which waits for {saving.late}" if saving.late else ""
-                    unfailed.append(looks.SAVEPOINT_WAITS)
+                    unfailed.append(notices.SAVEPOINT_WAITS)
                 elif job.tasks_finished and (not why or any(sign in why for sign in NOT_RUNNING)):
                     detail += f"; {job.tasks_finished} of its {job.tasks} tasks finished"
                     finished.add(job.name)
@@ -347,13 +347,13 @@ def judge_checkpoint_age(state: FlinkState, limits: Limits) -> Verdict:
                 elif not why:
                     unfailed.append(NONE_BEGUN)
             elif severity is not Severity.OK:
-                detail += f"; it {standing.doing(job)}"
-                unfailed.append(steps.for_stuck(state, job))
+                detail += f"; it {facts.doing(job)}"
+                unfailed.append(causes.for_stuck(state, job))
             findings.append(Finding(job.name, severity, detail, hanging))
     fine = f"the oldest is {format_duration(max(ages))} old" if ages else "no job writes checkpoints"
     fine += f"; without checkpoints: {format_list(without, 4)}" if without and ages else ""
     metrics = _worst(limits[AGE.name], ages, "checkpoint_age")
-    fine += _failed_lately(state) + looks.at_checkpoints(state)
+    fine += _failed_lately(state) + notices.at_checkpoints(state)
     verdict = _verdict(state, findings, "no new checkpoint", fine, *metrics)
     if finished:
         others = _advice(state, [f for f in verdict.findings if f.object not in finished])
@@ -363,7 +363,7 @@ def judge_checkpoint_age(state: FlinkState, limits: Limits) -> Verdict:
 
 def _failed_lately(state: FlinkState) -> str:
     """A savepoint or checkpoint that failed, where no other of its kind has been completed since."""
-    for job in standing.streaming(state):
+    for job in facts.streaming(state):
         if job.checkpoints and (failed := job.checkpoints.failed) and failed.error and failed.age_s <= LATELY_S:
             done = job.checkpoints.savepoint if failed.is_savepoint else job.checkpoints.completed
             if done is None or done.age_s > failed.age_s:
@@ -375,7 +375,7 @@ def _failed_lately(state: FlinkState) -> str:
 
 def judge_checkpoint_slow(state: FlinkState, limits: Limits) -> Verdict:
     findings, shares, hanging = [], [], _hanging(state)
-    for job in standing.streaming(state):
+    for job in facts.streaming(state):
         found = job.checkpoints
         if found is None:
             findings.append(_unknown(job))
@@ -396,20 +396,20 @@ def judge_checkpoint_slow(state: FlinkState, limits: Limits) -> Verdict:
             detail = f"{words} {format_duration(took[words])}; the timeout is {format_duration(found.timeout_s)}"
             late = next((one.late for one in (found.running, failed) if one and one.late), None)
             detail += f"; late are {late}" if late else ""
-            large = done and done.size_bytes and done.size_bytes >= steps.LARGE_STATE_BYTES
+            large = done and done.size_bytes and done.size_bytes >= causes.LARGE_STATE_BYTES
             detail += f"; its state has {format_size(done.size_bytes or 0)}" if done and large else ""
             detail += _pressed(job)
             findings.append(Finding(job.name, limits[SLOW.name].severity(share), detail, hanging))
     fine = f"the slowest took {max(shares):.0f} % of its timeout" if shares else "no job has a checkpoint"
     metrics = _worst(limits[SLOW.name], shares, "checkpoint_time")
-    verdict = _verdict(state, findings, "slow checkpoints", fine + looks.at_durations(state), *metrics)
-    return _with_step_of_all(state, verdict, steps.for_slow_checkpoint)
+    verdict = _verdict(state, findings, "slow checkpoints", fine + notices.at_durations(state), *metrics)
+    return _with_step_of_all(state, verdict, causes.for_slow_checkpoint)
 
 
 def _with_step_of_all(state: FlinkState, verdict: Verdict, step_for: Callable[[Job], str | None]) -> Verdict:
     """With the step that fits each job with a finding. Where they differ the check's own text holds, which has all."""
     names = {f.object for f in verdict.findings if f.severity is not Severity.UNKNOWN}
-    found = {step_for(job) for job in standing.streaming(state) if job.name in names}
+    found = {step_for(job) for job in facts.streaming(state) if job.name in names}
     return replace(verdict, hint=verdict.hint or (found.pop() if len(found) == 1 else None))
 
 
@@ -430,12 +430,12 @@ def _folder(job: Job) -> str | None:
 
 def judge_checkpoint_folder(state: FlinkState, limits: Limits) -> Verdict:
     """A `file:` folder may be NFS: it is a finding only when a job has missed a file in it."""
-    folders = [(job, folder) for job in standing.streaming(state) if (folder := _folder(job))]
-    findings = [_unknown(job) for job in standing.streaming(state) if job.checkpoints is None]
+    folders = [(job, folder) for job in facts.streaming(state) if (folder := _folder(job))]
+    findings = [_unknown(job) for job in facts.streaming(state) if job.checkpoints is None]
     for job, folder in folders:
         others = [other.name for other, its in folders if its == folder and other is not job]
         path = re.sub(r"^\w+:(//[^/]*)?", "", folder)
-        since = (f.cause for f in job.failures or () if f.age_s < standing.unsaved_s(job))
+        since = (f.cause for f in job.failures or () if f.age_s < facts.unsaved_s(job))
         if any("FileNotFoundException" in cause and path in cause for cause in since):
             findings.append(Finding(job.name, Severity.CRITICAL, f"it misses files of its checkpoint in {folder}"))
         elif others:
@@ -444,14 +444,14 @@ def judge_checkpoint_folder(state: FlinkState, limits: Limits) -> Verdict:
     fine = "no two jobs share a folder"
     if local := [job.name for job, folder in folders if folder.startswith(("file:", "/"))]:
         fine += f"; {format_list(local, 4)} can restore on another host only if all hosts share the `file:` folder"
-    fine += looks.at_folders(state)
+    fine += notices.at_folders(state)
     return _verdict(state, findings, "may not restore", fine)
 
 
 def judge_backpressure(state: FlinkState, limits: Limits) -> Verdict:
     findings, shares, hanging = [], [], _hanging(state)
     held = limits[HELD.name]
-    for job in (job for job in standing.streaming(state) if job.whole):
+    for job in (job for job in facts.streaming(state) if job.whole):
         found = job.pressure
         if found is None:
             # One that has just started cannot have waited for long.
@@ -464,12 +464,12 @@ def judge_backpressure(state: FlinkState, limits: Limits) -> Verdict:
                 f"{found.task or 'a task'} waits {found.percent:.0f} % of its time for the tasks behind it, "
                 f"{format_duration(found.held_s)} in all{busiest}"
             )
-            detail += f"; {full[0]}" if (full := steps.for_full(job)) else ""
+            detail += f"; {full[0]}" if (full := causes.for_full(job)) else ""
             findings.append(Finding(job.name, limits[PRESSED.name].severity(found.percent), detail, hanging))
     metrics = _worst(limits[PRESSED.name], shares, "backpressure")
-    fine = f"no job is held back for long{looks.at_flow(state)}"
+    fine = f"no job is held back for long{notices.at_flow(state)}"
     verdict = _verdict(state, findings, "cannot keep up", fine, *metrics)
-    return _with_step_of_all(state, verdict, steps.for_backpressure)
+    return _with_step_of_all(state, verdict, causes.for_backpressure)
 
 
 CHECKS = (

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
+from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
 from bdops.components.flink.state import FlinkState
-from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
 from bdops.core.units import format_list, plural
 from bdops.snapshots.checks import AGE, RESTORE_TEST_AGE
-from bdops.snapshots.standing import SnapshotStatus, age_verdict, failure_verdict, restore_test_verdict
+from bdops.snapshots.status import SnapshotStatus, age_verdict, failure_verdict, restore_test_verdict
 
 NONE_ASKED = "the inventory asks for no savepoints (`snapshot_dir` and `jobs`)"
 

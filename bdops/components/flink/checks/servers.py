@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from bdops.components.flink import standing
-from bdops.components.flink.checks import looks, steps
+from bdops.checks.engine import WORTH_A_LOOK, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
+from bdops.components.flink import facts
+from bdops.components.flink.checks import causes, notices
+from bdops.components.flink.facts import short
 from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
-from bdops.components.flink.standing import short
 from bdops.components.flink.state import NO_LEADER, FlinkState, JobManager
-from bdops.core.checks import WORTH_A_LOOK, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
-from bdops.core.log_check import advice_from_logs, hint_from_logs, log_check
-from bdops.core.log_messages import LogRule, find_exit_cause, find_rule, split_runs
 from bdops.core.units import format_duration, format_list, plural
+from bdops.logs.check import advice_from_logs, hint_from_logs, log_check
+from bdops.logs.matcher import LogRule, find_exit_cause, find_rule, split_runs
 
 LOST = Threshold("lost", "%", 0, 50)
 FREE = Threshold("free", "", 0, None, bad="below")
@@ -78,7 +78,7 @@ def judge_jobmanagers(state: FlinkState, limits: Limits) -> Verdict:
         text = NO_LEADER if NO_LEADER in why else f"the leader does not tell its jobs: {why}"
         findings.insert(0, Finding(LEADER, Severity.CRITICAL, text))
         summary = f"{text}; {summary}"
-    summary += "" if findings else looks.at_versions(state)
+    summary += "" if findings else notices.at_versions(state)
     hint = hint_from_logs(state.logs, LOG_RULES, [one.name for one in every if one.answers is False])
     if state.on_yarn and any(one.answers is False for one in every):
         hint = WAITS_IN_YARN
@@ -91,7 +91,7 @@ def judge_ha(state: FlinkState, limits: Limits) -> Verdict | None:
     if not told:
         why = state.unread.get("jobs", "no JobManager tells its configuration")
         return Verdict(f"not known: {why}", severity=Severity.UNKNOWN) if state.jobmanagers else None
-    several = len(standing.expected(state, JOBMANAGER)) > 1
+    several = len(facts.expected(state, JOBMANAGER)) > 1
     harm = "it is a cluster of its own, and no standby" if several else "all its jobs are gone when it stops"
     findings = [
         Finding(
@@ -114,7 +114,7 @@ def judge_ha(state: FlinkState, limits: Limits) -> Verdict | None:
 
 def result_file(state: FlinkState, id: str) -> str:
     """Where Flink keeps the result of a job that it has not cleaned up after, unless `job-result-store.*` says else."""
-    setup = standing.setup_of(state, next((job for job in state.jobs or () if job.id == id), None))
+    setup = facts.setup_of(state, next((job for job in state.jobs or () if job.id == id), None))
     storage, cluster = (setup and setup.ha_storage) or "STORAGE_DIR", (setup and setup.cluster_id) or "CLUSTER_ID"
     return f"{storage.rstrip('/')}/job-result-store/{cluster}/{id}_DIRTY.json"
 
@@ -146,19 +146,19 @@ def why_left_out(state: FlinkState) -> dict[str, tuple[LogRule, str]]:
 
 def judge_taskmanagers(state: FlinkState, limits: Limits) -> Verdict | None:
     assert state.taskmanagers is not None
-    expected, lost = standing.expected(state, TASKMANAGER), standing.lost(state)
-    working = standing.working(state)
+    expected, lost = facts.expected(state, TASKMANAGER), facts.lost(state)
+    working = facts.working(state)
     count = Metric("taskmanagers", len(working))
     if not expected:
         summary = f"{plural(len(working), 'TaskManager')} registered; the inventory names none"
-        return Verdict(summary + looks.at_taskmanagers(state), metrics=(count,))
+        return Verdict(summary + notices.at_taskmanagers(state), metrics=(count,))
     share = 100 * len(lost) / len(expected)
     severity = limits[LOST.name].severity(share)
     findings = [Finding(short(name), severity, f"it {why}", (name,)) for name, why in lost.items()]
     strangers = [one.host or one.id for one in working if one.instance is None]
     summary = f"{len(expected) - len(lost)} of {plural(len(expected), 'TaskManager')} working"
     summary += f"; not in the inventory: {format_list(strangers, 4)}" if strangers else ""
-    summary += "" if lost else looks.at_taskmanagers(state)
+    summary += "" if lost else notices.at_taskmanagers(state)
     hint = hint_from_logs(state.logs, LOG_RULES, lost) or advice_from_logs(why_left_out(state))
     if lost and strangers and not hint:
         hint = "Is one of those that the inventory does not have the same host by another name? Then set `server_name`"
@@ -169,7 +169,7 @@ def judge_taskmanagers(state: FlinkState, limits: Limits) -> Verdict | None:
 
 
 def judge_slots(state: FlinkState, limits: Limits) -> Verdict:
-    working, lost = standing.working(state), tuple(standing.lost(state))
+    working, lost = facts.working(state), tuple(facts.lost(state))
     if any(one.slots is None or one.free_slots is None for one in working):
         return Verdict("not known: a TaskManager's slots are not told", severity=Severity.UNKNOWN)
     total, free = sum(one.slots or 0 for one in working), sum(one.free_slots or 0 for one in working)
@@ -180,22 +180,20 @@ def judge_slots(state: FlinkState, limits: Limits) -> Verdict:
             f"{job.tasks_waiting or 'its'} tasks wait for slots, for {format_duration(job.in_state_s)} now",
             lost,
         )
-        for job in standing.streaming(state)
+        for job in facts.streaming(state)
         # The adaptive scheduler has no tasks before it has slots.
         if not free and (job.tasks_waiting or job.state == "CREATED") and job.in_state_s >= SLOT_WAIT_S
     ]
-    setup = standing.setup(state)
+    setup = facts.setup(state)
     hint = None
     if findings and not lost:
-        hint = (
-            steps.NONE_COMES if setup and setup.elastic else TOO_FEW if standing.expected(state, TASKMANAGER) else None
-        )
+        hint = causes.NONE_COMES if setup and setup.elastic else TOO_FEW if facts.expected(state, TASKMANAGER) else None
     severity = Severity.OK if setup and setup.elastic else limits[FREE.name].severity(free)
     if severity is not Severity.OK and not findings:
         findings.append(Finding("slots", severity, "no job could move if a TaskManager failed", lost))
-        if not lost and standing.expected(state, TASKMANAGER):
+        if not lost and facts.expected(state, TASKMANAGER):
             hint = ALL_IN_USE
-    if findings and not working and not standing.expected(state, TASKMANAGER):
+    if findings and not working and not facts.expected(state, TASKMANAGER):
         hint = hint or NONE_REGISTERED
     metrics = (limits[FREE.name].metric(free, "slots_free"), Metric("slots", total))
     summary = f"{free} of {plural(total, 'slot')} free" + ("" if findings else _piled(state))
@@ -203,13 +201,13 @@ def judge_slots(state: FlinkState, limits: Limits) -> Verdict:
 
 
 def _piled(state: FlinkState) -> str:
-    used = {one: (one.slots or 0) - (one.free_slots or 0) for one in standing.working(state)}
+    used = {one: (one.slots or 0) - (one.free_slots or 0) for one in facts.working(state)}
     most = max(used, key=used.__getitem__, default=None)
     least = min((one for one in used if one.free_slots), key=used.__getitem__, default=None)
     if not most or not least or used[most] < max(used[least] + PILED_SLOTS, 2 * used[least]):
         return ""
     said = f"{used[most]} slots are in use on {most.host or most.id}, and {used[least]} on {least.host or least.id}"
-    jobs = format_list((job.name for job in standing.live(state)), 8)
+    jobs = format_list((job.name for job in facts.live(state)), 8)
     return with_step(WORTH_A_LOOK + said + f"; the cluster runs {jobs}" * bool(jobs), SPREAD)
 
 

@@ -16,7 +16,7 @@ from bdops.cli.snapshots import Destination, Snapshots, snapshots_app
 from bdops.errors import UsageError
 
 if TYPE_CHECKING:
-    from bdops.components.flink.savepoints.vault import FlinkVault
+    from bdops.components.flink.snapshots.repository import FlinkVault
     from bdops.components.flink.state import FlinkState
     from bdops.core.plan import Target
     from bdops.snapshots.planning import RequestInfo
@@ -65,7 +65,7 @@ def stop(ctx: typer.Context, job: LiveJob, selector: SelectorArgument = None, ac
 
     Example: bdops flink job stop orders --reason 'new schema'
     """
-    from bdops.components.flink.savepoints.planning import stopping
+    from bdops.components.flink.snapshots.planning import stopping
 
     _change(ctx, "job stop", selector, lambda vault, state, asked: stopping(vault, state, job, asked), accept_risk)
 
@@ -92,7 +92,7 @@ def start(
 
     Example: bdops flink job start orders --dry-run
     """
-    from bdops.components.flink.savepoints.planning import Wishes, starting
+    from bdops.components.flink.snapshots.planning import Wishes, starting
 
     if source and fresh:
         raise UsageError("--from starts the job with state, and --fresh without", hint="give one of them")
@@ -119,7 +119,7 @@ def upgrade(
 
     Example: bdops flink job upgrade orders --jar orders-2.1.jar
     """
-    from bdops.components.flink.savepoints.planning import Wishes, upgrading
+    from bdops.components.flink.snapshots.planning import Wishes, upgrading
 
     wishes = Wishes(jar=jar, parallelism=parallelism, drop_state=drop_state)
     _change(ctx, "job upgrade", selector, lambda v, state, asked: upgrading(v, state, job, wishes, asked), accept_risk)
@@ -141,7 +141,7 @@ def create(
 
     Example: bdops flink savepoint create --job orders
     """
-    from bdops.components.flink.savepoints.planning import creations, failed_jobs
+    from bdops.components.flink.snapshots.planning import creations, failed_jobs
 
     def plan(vault: FlinkVault, state: FlinkState, asked: RequestInfo) -> Sequence[Target]:
         get_session(ctx).leave_out({} if job else failed_jobs(state))
@@ -169,7 +169,7 @@ def drill(
 
     Example: bdops flink savepoint drill --jar orders-2.1.jar
     """
-    from bdops.components.flink.savepoints.planning import Wishes, drilling
+    from bdops.components.flink.snapshots.planning import Wishes, drilling
 
     wishes = Wishes(jar=jar, parallelism=parallelism, drop_state=drop_state)
     _change(

@@ -34,7 +34,8 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
     Example: bdops flink status prod/flink
     """
-    from bdops.components.flink import gates, lists
+    from bdops.components.flink import gates
+    from bdops.components.flink.views import lists
 
     session = get_session(ctx)
     session.show(lists.status(session.state("flink", selector, state, gates.READINGS)))
@@ -51,7 +52,7 @@ def jobs(
 
     Example: bdops flink jobs prod/flink --ended
     """
-    from bdops.components.flink import lists
+    from bdops.components.flink.views import lists
 
     session = get_session(ctx)
     session.show(lists.jobs(session.state("flink", selector, state, frozenset({"jobs"})), ended=ended))

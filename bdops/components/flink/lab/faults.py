@@ -6,11 +6,11 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from bdops.components.flink import standing
+from bdops.checks.engine import Severity, run_checks
+from bdops.components.flink import facts
 from bdops.components.flink.lab import servers as flink
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
 from bdops.components.flink.state import FlinkState
-from bdops.core.checks import Severity, run_checks
 from bdops.lab.recipe import Faults
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ FILLER = "filler"
 
 
 def state_of(lab: Lab, *readings: str) -> FlinkState:
-    from bdops.components.flink.read import read_state
+    from bdops.components.flink.collect.collector import read_state
 
     return read_state(lab.deployment("flink"), timeout_s=10, readings=frozenset(readings))
 
@@ -90,8 +90,8 @@ def _cancel(lab: Lab, id: str) -> None:
 
 
 def _busy_host(lab: Lab, target: str | None) -> str:
-    busiest = min(standing.working(state_of(lab)), key=lambda one: one.free_slots or 0)
-    return lab.host_of(target, standing.short(busiest.instance or "node3").partition("/")[0])
+    busiest = min(facts.working(state_of(lab)), key=lambda one: one.free_slots or 0)
+    return lab.host_of(target, facts.short(busiest.instance or "node3").partition("/")[0])
 
 
 @FAULTS.add("flink-taskmanager-killed", shows=("FLINK_TASKMANAGERS",), heal=heal)

@@ -9,7 +9,7 @@ from pathlib import Path
 from pkgutil import get_data
 from typing import Any
 
-from bdops.components.flink.client import Rest
+from bdops.components.flink.client.rest import Rest
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER, Settings
 from bdops.errors import BdopsError
 from bdops.lab import class_data, java

@@ -2,26 +2,26 @@
 
 from __future__ import annotations
 
+from bdops.checks.engine import Check
 from bdops.components.hdfs.checks import (
+    authentication,
     blocks,
+    capacity,
     datanodes,
     disks,
+    inventory,
     journals,
-    logins,
     logs,
     missing,
     namenodes,
     quotas,
     racks,
-    room,
     routers,
     snapshots,
-    strangers,
     transfers,
     upgrades,
 )
 from bdops.components.hdfs.state import HdfsState
-from bdops.core.checks import Check
 
 CHECKS: tuple[Check[HdfsState], ...] = (
     *namenodes.CHECKS,
@@ -32,12 +32,12 @@ CHECKS: tuple[Check[HdfsState], ...] = (
     *blocks.CHECKS,
     *datanodes.CHECKS,
     *disks.CHECKS,
-    *strangers.CHECKS,
+    *inventory.CHECKS,
     *transfers.CHECKS,
     *racks.CHECKS,
-    *room.CHECKS,
+    *capacity.CHECKS,
     *quotas.CHECKS,
     *routers.CHECKS,
-    *logins.CHECKS,
+    *authentication.CHECKS,
     *snapshots.CHECKS,
 )

@@ -6,12 +6,13 @@ from dataclasses import replace
 from datetime import timedelta
 from math import ceil
 
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hdfs.checks.logs import by_logs, of_stopped
-from bdops.components.hdfs.decommission.agreement import conflicts
-from bdops.components.hdfs.decommission.proof import address
-from bdops.components.hdfs.decommission.stalls import held_up_by_writers, how_to_go_on
-from bdops.components.hdfs.places import finds_no_place
-from bdops.components.hdfs.standing import STALE_S, unresponsive_datanodes
+from bdops.components.hdfs.facts.placement import finds_no_place
+from bdops.components.hdfs.facts.status import STALE_S, unresponsive_datanodes
+from bdops.components.hdfs.operations.decommission.agreement import conflicts
+from bdops.components.hdfs.operations.decommission.feasibility import address
+from bdops.components.hdfs.operations.decommission.stalls import held_up_by_writers, how_to_go_on
 from bdops.components.hdfs.state import (
     RUNS,
     DataNodeState,
@@ -19,7 +20,6 @@ from bdops.components.hdfs.state import (
     instance_of,
     name_of,
 )
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.units import format_duration, format_list, plural
 
 LEAVING_WORDS = {

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from bdops.checks.engine import Check, Limits, Metric, Severity, Verdict
 from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
-from bdops.components.hdfs.places import not_mounted
-from bdops.components.hdfs.safe_mode import uncounted
+from bdops.components.hdfs.facts.placement import not_mounted
+from bdops.components.hdfs.facts.safe_mode import uncounted
+from bdops.components.hdfs.facts.volumes import on_one_disk
 from bdops.components.hdfs.state import HdfsState
-from bdops.components.hdfs.volumes import on_one_disk
-from bdops.core.checks import Check, Limits, Metric, Severity, Verdict
 from bdops.core.units import format_size, plural
 
 ONE_DISK = (

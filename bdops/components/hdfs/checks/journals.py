@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from bdops.components.hdfs.advice import fewer_edits
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hdfs.checks.logs import by_logs
-from bdops.components.hdfs.standing import HdfsView, severity_of
+from bdops.components.hdfs.checks.namenode_advice import fewer_edits
+from bdops.components.hdfs.facts.status import HdfsView, severity_of
 from bdops.components.hdfs.state import ExpectedInstance, HdfsState, JournalNodeState, JournalStream, instance_at
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.quorum import Quorum
 from bdops.core.units import format_duration, format_list, plural
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
+from bdops.checks.engine import Check, Severity
 from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.state import HdfsState
-from bdops.core.checks import Check, Severity
-from bdops.core.log_check import hint_from_logs, log_check
-from bdops.core.log_messages import split_runs
 from bdops.core.units import format_list
+from bdops.logs.check import hint_from_logs, log_check
+from bdops.logs.matcher import split_runs
 
 
 def by_logs(state: HdfsState, names: Iterable[str]) -> str | None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hdfs.checks.blocks import (
     absent,
     blamed_per_file,
@@ -10,9 +11,8 @@ from bdops.components.hdfs.checks.blocks import (
     of_failed_volumes,
     where_counted,
 )
-from bdops.components.hdfs.places import emptied, half_reported
+from bdops.components.hdfs.facts.placement import emptied, half_reported
 from bdops.components.hdfs.state import BlockState, HdfsState, datanode_at, name_of, unreported
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.units import format_duration, format_list, plural
 
 

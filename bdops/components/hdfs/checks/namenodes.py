@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from math import inf
 
-from bdops.components.hdfs.advice import (
+from bdops.checks.engine import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.components.hdfs.checks.logs import by_logs
+from bdops.components.hdfs.checks.namenode_advice import (
     CHECKPOINT_NOW,
     RESTORE,
     WHO_ASKS,
@@ -14,12 +16,10 @@ from bdops.components.hdfs.advice import (
     of_two_active,
     without_active,
 )
-from bdops.components.hdfs.checks.logs import by_logs
-from bdops.components.hdfs.safe_mode import one_line, safe_mode_of
+from bdops.components.hdfs.facts.safe_mode import one_line, safe_mode_of
+from bdops.components.hdfs.facts.status import HdfsView, severity_of
 from bdops.components.hdfs.settings import HdfsRules
-from bdops.components.hdfs.standing import HdfsView, severity_of
 from bdops.components.hdfs.state import HdfsState, NameNodeState
-from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.units import format_duration, format_size, plural
 
 UNTOLD = (

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hdfs.state import DirectorySnapshots, HdfsState, SnapshotsWanted
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.units import plural
 from bdops.snapshots.checks import AGE, RESTORE_TEST_AGE, age_limit, evaluate_restore_test_age, evaluate_snapshot_age
-from bdops.snapshots.standing import SnapshotStatus, age_verdict, failure_verdict, restore_test_verdict
+from bdops.snapshots.status import SnapshotStatus, age_verdict, failure_verdict, restore_test_verdict
 
 
 def _wanted(state: HdfsState) -> list[DirectorySnapshots]:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from math import ceil
 from statistics import median
 
-from bdops.components.hdfs.ageing import slows_with_age
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
+from bdops.components.hdfs.facts.versions import slows_with_age
+from bdops.components.hdfs.facts.volumes import KINDS, by_kind
 from bdops.components.hdfs.state import DataNodeState, HdfsState, name_of
-from bdops.components.hdfs.volumes import KINDS, by_kind
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.units import format_list, plural
 
 MANY = 500

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection
 
-from bdops.components.hdfs.advice import not_to_be_finalised
-from bdops.components.hdfs.ageing import line_of, newer
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
+from bdops.components.hdfs.checks.namenode_advice import not_to_be_finalised
+from bdops.components.hdfs.facts.versions import line_of, newer
 from bdops.components.hdfs.state import HdfsState
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.units import format_duration, format_list, plural
 
 

@@ -96,17 +96,17 @@ def _carry_out(
     streams: int | None = None,
     copies: int | None = None,
 ) -> None:
-    from bdops.components.hdfs.decommission import leaving
-    from bdops.components.hdfs.decommission.preview import outlook
-    from bdops.components.hdfs.decommission.stop import targets as targets_with_stop
+    from bdops.components.hdfs.operations.decommission import steps
+    from bdops.components.hdfs.operations.decommission.preview import outlook
+    from bdops.components.hdfs.operations.decommission.stop import targets as targets_with_stop
 
     def targets(driver: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
         fewer = driver.fewer(state, names, copies) if copies else None
         if stop:
             found = targets_with_stop(state, names, driver.why_no_service, streams, fewer)
         else:
-            found = leaving.targets(state, names, act, for_s, streams, fewer)
-        if act != leaving.RECOMMISSION and (told := outlook(state, found[0])).tables:
+            found = steps.targets(state, names, act, for_s, streams, fewer)
+        if act != steps.RECOMMISSION and (told := outlook(state, found[0])).tables:
             session.show_first(told)
         return found
 
@@ -128,8 +128,8 @@ def _show(
     """As `_carry_out`, as far as the plan, from a saved state."""
     from bdops.cli.saved_plan import show_plan
     from bdops.components.hdfs.commands.rebalance import in_saved_state
-    from bdops.components.hdfs.decommission import leaving, preview
-    from bdops.components.hdfs.decommission.stop import targets as targets_with_stop
+    from bdops.components.hdfs.operations.decommission import preview, steps
+    from bdops.components.hdfs.operations.decommission.stop import targets as targets_with_stop
 
     state = session.state("hdfs", None, file)
     names = in_saved_state(state, words)
@@ -137,6 +137,6 @@ def _show(
     if stop:
         found = targets_with_stop(state, names, lambda name: None, streams, fewer)
     else:
-        found = leaving.targets(state, names, act, for_s, streams, fewer)
+        found = steps.targets(state, names, act, for_s, streams, fewer)
     reasons = preview.obstacles(state, found[0])
     show_plan(session, found, reasons, accepted, preview.outlook(state, found[0]), unseen=preview.unseen(state, act))

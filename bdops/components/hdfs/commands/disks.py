@@ -17,13 +17,13 @@ from bdops.errors import UsageError
 if TYPE_CHECKING:
     from bdops.cli.application import App
     from bdops.cli.session import Session
-    from bdops.components.hdfs.actor import HdfsActor
+    from bdops.components.hdfs.operations.driver import HdfsActor
     from bdops.components.hdfs.state import HdfsState
     from bdops.core.plan import Target
 
 
 def _folders(texts: list[str] | None) -> list[str] | None:
-    from bdops.components.hdfs.disks.rules import folder_of
+    from bdops.components.hdfs.operations.disks.rules import folder_of
 
     for text in texts or ():
         if "," in text or not folder_of(text).startswith("/"):
@@ -66,7 +66,7 @@ def register(app: App) -> None:
 
         Example: bdops hdfs disks node3 --threshold 5% --dry-run
         """
-        from bdops.components.hdfs.disks.moves import whole_rate
+        from bdops.components.hdfs.operations.disks.moves import whole_rate
         from bdops.jobs.executor import Limits
 
         paths = [*(add or ()), *(remove or ())]
@@ -94,10 +94,10 @@ def _evening(
     session: Session, driver: HdfsActor, now: HdfsState, chosen: tuple[str, ...], threshold: float, rate: int
 ) -> tuple[Target, ...]:
     """The targets that even out these DataNodes. Their volumes are shown before the plan."""
-    from bdops.components.hdfs.disks import evening
-    from bdops.components.hdfs.disks.moves import serving, volumes_report
+    from bdops.components.hdfs.operations.disks import balance
+    from bdops.components.hdfs.operations.disks.moves import serving, volumes_report
 
-    found = evening.targets(now, chosen, threshold, rate)
+    found = balance.targets(now, chosen, threshold, rate)
     live = serving(now, chosen)
     session.show_first(volumes_report(live, driver.evener().paths(live), threshold, rate))
     return found
@@ -105,7 +105,7 @@ def _evening(
 
 def _require_fitting(paths: list[str], datanode: list[str] | None, bandwidth: int | None, state: Path | None) -> None:
     """Raise UsageError where the other options do not fit --add and --remove."""
-    from bdops.components.hdfs.disks.rules import folder_of
+    from bdops.components.hdfs.operations.disks.rules import folder_of
 
     if not datanode:
         raise UsageError("--add and --remove need a DataNode", hint="bdops hdfs disks node3 --add /data/4/hdfs")
@@ -123,8 +123,8 @@ def _show(
 ) -> None:
     """The volumes and the plan of a saved state."""
     from bdops.cli.saved_plan import show_plan
-    from bdops.components.hdfs.disks import evening, rules
-    from bdops.components.hdfs.disks.moves import planned, serving, volumes_report
+    from bdops.components.hdfs.operations.disks import balance, rules
+    from bdops.components.hdfs.operations.disks.moves import planned, serving, volumes_report
     from bdops.components.hdfs.state import name_of
 
     state = session.state("hdfs", None, file)
@@ -134,7 +134,7 @@ def _show(
     reasons = (*rules.kept_for_rollback(state), *rules.without_disk_balancer(busy)) if busy else ()
     show_plan(
         session,
-        evening.targets(state, chosen, threshold, rate),
+        balance.targets(state, chosen, threshold, rate),
         reasons,
         accepted,
         volumes_report(live, {}, threshold, rate),

@@ -24,8 +24,8 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
     Example: bdops hdfs status prod/hdfs
     """
-    from bdops.components.hdfs import lists
-    from bdops.components.hdfs.read import LISTED
+    from bdops.components.hdfs.collect.collector import LISTED
+    from bdops.components.hdfs.views import lists
 
     session = get_session(ctx)
     session.show(lists.status(session.state("hdfs", selector, state, LISTED)))
@@ -42,8 +42,8 @@ def datanodes(
 
     Example: bdops hdfs datanodes prod/hdfs --problems
     """
-    from bdops.components.hdfs import lists
-    from bdops.components.hdfs.read import LISTED
+    from bdops.components.hdfs.collect.collector import LISTED
+    from bdops.components.hdfs.views import lists
 
     session = get_session(ctx)
     session.show(lists.datanodes(session.state("hdfs", selector, state, LISTED), with_problems=problems))
@@ -68,8 +68,8 @@ def blocks(
 
     Example: bdops hdfs blocks prod/hdfs --path /data --under-replicated
     """
-    from bdops.components.hdfs import lists
-    from bdops.components.hdfs.source import live_blocks, live_degraded_blocks, saved_blocks
+    from bdops.components.hdfs.client.connect import live_blocks, live_degraded_blocks, saved_blocks
+    from bdops.components.hdfs.views import lists
 
     session = get_session(ctx)
     only = lists.BlockFilter(under_replicated=under_replicated, missing=missing, corrupt=corrupt)
@@ -94,7 +94,7 @@ def failover(
     Example: bdops hdfs failover prod/hdfs --to node2 --reason "new memory in node1"
     """
     from bdops.cli.rolling import plan_and_run
-    from bdops.components.hdfs.restart import failover_targets
+    from bdops.components.hdfs.operations.restart import failover_targets
 
     plan_and_run(
         get_session(ctx),

@@ -19,8 +19,8 @@ from bdops.errors import StateUnknown, UsageError
 if TYPE_CHECKING:
     from bdops.cli.application import App
     from bdops.cli.session import Session
-    from bdops.components.hdfs.balancing.bandwidth import Wanted
-    from bdops.components.hdfs.balancing.uneven import Aim
+    from bdops.components.hdfs.operations.rebalance.bandwidth import Wanted
+    from bdops.components.hdfs.operations.rebalance.imbalance import Aim
     from bdops.components.hdfs.state import HdfsState
     from bdops.core.plan import Target
 
@@ -90,9 +90,9 @@ def register(app: App) -> None:
 
         Example: bdops hdfs rebalance --threshold 5% --bandwidth auto --between 22:00-06:00
         """
-        from bdops.components.hdfs.balancing.balancer import READINGS
-        from bdops.components.hdfs.balancing.report import plan_report
-        from bdops.components.hdfs.balancing.uneven import Aim
+        from bdops.components.hdfs.operations.rebalance.balancer import READINGS
+        from bdops.components.hdfs.operations.rebalance.imbalance import Aim
+        from bdops.components.hdfs.operations.rebalance.report import plan_report
         from bdops.jobs.executor import Limits
 
         session = get_session(ctx)
@@ -115,8 +115,8 @@ def _balancing(
     session: Session, selector: str | None, aim: Aim, wanted: Wanted, *, brief: bool
 ) -> Callable[[Any, Any, Collection[str]], tuple[Target, ...]]:
     """What makes the balancer's targets of a live state, and shows its report before the plan."""
-    from bdops.components.hdfs.balancing.bandwidth import Bandwidth
-    from bdops.components.hdfs.balancing.report import plan_report
+    from bdops.components.hdfs.operations.rebalance.bandwidth import Bandwidth
+    from bdops.components.hdfs.operations.rebalance.report import plan_report
     from bdops.core.review import Review
     from bdops.render.figures import save_report
 

@@ -46,9 +46,9 @@ def register(app: App) -> None:
 
         Example: bdops hdfs snapshot dirs prod/hdfs
         """
+        from bdops.components.hdfs.client.connect import nameservice
         from bdops.components.hdfs.snapshots.calls import snapshot_roots
         from bdops.components.hdfs.snapshots.lists import directories
-        from bdops.components.hdfs.source import nameservice
 
         session = get_session(ctx)
         with nameservice(session.deployment("hdfs", selector), timeout_s=session.timeout_s) as service:
@@ -131,7 +131,7 @@ def register(app: App) -> None:
         Example: bdops hdfs snapshot image --to /mnt/backups/hdfs
         """
         from bdops.snapshots import planning
-        from bdops.snapshots.folder import validate_name
+        from bdops.snapshots.directory import validate_name
 
         where = f"file:{Path(folder).expanduser().absolute()}" if folder else "image"
         snapshots = Snapshots(get_session(ctx), "hdfs", selector, where)
@@ -160,7 +160,7 @@ def register(app: App) -> None:
 
         Example: bdops hdfs snapshot drill --destination /data --files 50
         """
-        from bdops.cli.throwaway import temp_server_factory
+        from bdops.cli.temp_server import temp_server_factory
         from bdops.components.hdfs.snapshots import planning
         from bdops.core.units import parse_size
 
@@ -299,9 +299,9 @@ def register(app: App) -> None:
         """
         import shlex
 
+        from bdops.components.hdfs.client.connect import nameservice
         from bdops.components.hdfs.snapshots.distcp import LOOKED_AT, deployment_of, plan, report, side
         from bdops.components.hdfs.snapshots.planning import of_directory
-        from bdops.components.hdfs.source import nameservice
 
         session = get_session(ctx)
         other, there = deployment_of(session.inventory().clusters, target), None

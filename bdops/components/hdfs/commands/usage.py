@@ -20,8 +20,8 @@ from bdops.errors import ConfigError, ExitCode, UsageError
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
+    from bdops.components.hdfs.operations.usage.throttle import Gentle
     from bdops.components.hdfs.state import QuotaUse
-    from bdops.components.hdfs.usage.gentle import Gentle
 
 FOR_S = 300.0
 TELL_EVERY_S = 10.0
@@ -64,7 +64,7 @@ def quotas(
 
     Example: bdops hdfs quotas '/user/*' '/data/*' --over 80
     """
-    from bdops.components.hdfs.usage.quotas import quota_list
+    from bdops.components.hdfs.operations.usage.quotas import quota_list
 
     session = get_session(ctx)
     watched = session.deployment("hdfs", None).settings.quota_dirs
@@ -93,7 +93,7 @@ def small_files(
 
     Example: bdops hdfs small-files /warehouse --depth 2
     """
-    from bdops.components.hdfs.usage import small_files as counting
+    from bdops.components.hdfs.operations.usage import small_files as counting
 
     session, small_bytes = get_session(ctx), parse_option("--smaller-than", smaller_than, parse_size)
     told_at = time.monotonic()
@@ -115,7 +115,7 @@ def list_trash(ctx: typer.Context, users: Users = None, zones: Zones = None, for
 
     Example: bdops hdfs trash list
     """
-    from bdops.components.hdfs.usage import trash
+    from bdops.components.hdfs.operations.usage import trash
 
     session = get_session(ctx)
     settings = trash.read_settings(session.deployment("hdfs", None), timeout_s=session.timeout_s)
@@ -146,9 +146,9 @@ def empty_trash(
 
     Example: bdops hdfs trash empty --older-than 7d --dry-run
     """
-    from bdops.cli.changes import confirm
+    from bdops.cli.job_runner import confirm
     from bdops.cli.site import open_site
-    from bdops.components.hdfs.usage import emptying, trash
+    from bdops.components.hdfs.operations.usage import empty_trash, trash
 
     session, older_than_s = get_session(ctx), parse_option("--older-than", older_than, parse_age)
     if checkpoint and current:
@@ -158,10 +158,10 @@ def empty_trash(
     with _gently(session, for_s) as gentle:
         found = trash.read_trash(gentle, settings, _users(users), [_directory(gentle, zone) for zone in zones or ()])
         earliest = min(trash.clock_readings(gentle))
-        due = (emptying.due(t, earliest, older_than_s=older_than_s, current=current) for t in found)
+        due = (empty_trash.due(t, earliest, older_than_s=older_than_s, current=current) for t in found)
         going = [trash.counted(gentle, t) for t in due]
-    targets = emptying.targets(found, going, now, checkpoint=checkpoint)
-    for line in emptying.notes(found, going, settings, leaves_current=not checkpoint and not current):
+    targets = empty_trash.targets(found, going, now, checkpoint=checkpoint)
+    for line in empty_trash.notes(found, going, settings, leaves_current=not checkpoint and not current):
         session.say(line)
     with open_site(session, deployment.cluster, ["hdfs"]) as site:
         site.drivers["hdfs"].limit_reads({act for target in targets for act in target.acts})
@@ -182,8 +182,8 @@ def empty_trash(
 
 @contextmanager
 def _gently(session: Session, for_s: float) -> Iterator[Gentle]:
-    from bdops.components.hdfs.source import nameservice
-    from bdops.components.hdfs.usage.gentle import CALL_S, Gentle
+    from bdops.components.hdfs.client.connect import nameservice
+    from bdops.components.hdfs.operations.usage.throttle import CALL_S, Gentle
 
     deployment = session.deployment("hdfs", None)
     # A NameNode that hangs is not waited for as long as a count is.

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from bdops.hadoop.server_files import log4j, xml
+from bdops.transport.hadoop.server_files import log4j, xml
 
 NAMESERVICE = "lab"
 USER = "hdfs"

@@ -7,9 +7,9 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
+from bdops.components.hdfs.client.namenode import NameNode
 from bdops.components.hdfs.lab import servers as hdfs
 from bdops.components.hdfs.lab import web as hdfs_web
-from bdops.components.hdfs.namenode import NameNode
 from bdops.errors import BdopsError, OperationFailed, UsageError
 from bdops.lab.recipe import Faults
 

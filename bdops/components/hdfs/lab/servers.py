@@ -10,18 +10,18 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from bdops.components.hdfs import beans
+from bdops.components.hdfs.client.namenode import NameNode, Nameservice
+from bdops.components.hdfs.client.servers import FailoverController, JournalServer
+from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.lab import config
 from bdops.components.hdfs.lab.releases import release_of
-from bdops.components.hdfs.namenode import NameNode, Nameservice
-from bdops.components.hdfs.servers import FailoverController, JournalServer
 from bdops.errors import BdopsError, NotAuthorised
-from bdops.hadoop import doors
-from bdops.hadoop.rpc import Connection
-from bdops.hadoop.server_files import WEBAPPS
 from bdops.lab import kdc, security
 from bdops.lab.recipe import Program, ProgressCallback
 from bdops.lab.security import OPERATOR
+from bdops.transport.hadoop import connections
+from bdops.transport.hadoop.rpc import Connection
+from bdops.transport.hadoop.server_files import WEBAPPS
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab
@@ -67,7 +67,7 @@ def data_dirs(lab: Lab, host: str) -> tuple[Path, Path]:
 def connection(lab: Lab, host: str, port: int, timeout_s: float = CALL_TIMEOUT_S) -> Connection:
     """A client of one of a host's RPC ports, as the lab's inventory has it."""
     instance = next(i for i in lab.deployment("hdfs").instances if i.host.name == host)
-    return doors.rpc(instance, port, timeout_s=timeout_s)
+    return connections.rpc(instance, port, timeout_s=timeout_s)
 
 
 def namenode(lab: Lab, nn: str) -> NameNode:
@@ -332,8 +332,8 @@ def failed_volumes(lab: Lab) -> dict[str, int]:
     finally:
         service.close()
     instance = next(i for i in lab.deployment("hdfs").instances if i.host.name == host and "namenode" in i.roles)
-    with doors.web(instance, timeout_s=CALL_TIMEOUT_S) as http:
-        facts = beans.live_nodes(http.bean(beans.NAMENODE_INFO)[0])
+    with connections.web(instance, timeout_s=CALL_TIMEOUT_S) as http:
+        facts = parse.live_nodes(http.bean(parse.NAMENODE_INFO)[0])
     return {r.address: facts[r.address].failed_volume_count for r in reports if r.address in facts}
 
 

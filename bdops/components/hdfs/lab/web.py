@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from urllib.parse import quote, urlencode
 
+from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.lab import config
-from bdops.components.hdfs.web_files import WebFiles
-from bdops.net.http import Http
+from bdops.transport.http import Http
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
-from bdops.components.hdfs.namenode import CLIENT, NameNode
+from bdops.components.hdfs.client.namenode import CLIENT, NameNode
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
-from bdops.hadoop.rpc import RemoteError
+from bdops.transport.hadoop.rpc import RemoteError
 
 CREATE, CREATE_OR_REPLACE = 1, 3
 """XAttrSetFlagProto: XATTR_CREATE, and together with XATTR_REPLACE."""

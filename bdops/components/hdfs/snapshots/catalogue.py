@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-from bdops.components.hdfs.namenode import NameNode
+from bdops.components.hdfs.client.namenode import NameNode
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
 from bdops.snapshots.record import SnapshotRecord, covers_failure, merge_test_marks, restore_test_limits

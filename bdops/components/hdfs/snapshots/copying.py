@@ -13,8 +13,8 @@ from dataclasses import dataclass, replace
 from functools import partial
 from posixpath import basename
 
-from bdops.arguments import as_json
-from bdops.components.hdfs.namenode import NameNode, Nameservice
+from bdops.components.hdfs.client.namenode import NameNode, Nameservice
+from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import PRIVATE
 from bdops.components.hdfs.snapshots.hadoop_command import CALL_S, copy_argv, for_quota, for_ticket
@@ -25,21 +25,22 @@ from bdops.components.hdfs.snapshots.parents import (
     missing_parents,
     remove_temporary_parents,
 )
-from bdops.components.hdfs.snapshots.restore import (
+from bdops.components.hdfs.snapshots.verify import (
     COMPARED,
     compare_paths,
     prepare_erasure_coding,
     require_closed,
     restore_metadata,
 )
-from bdops.components.hdfs.web_files import WebFiles
-from bdops.core.actor import DONE, Action, ActionContext, Progress, pending
 from bdops.core.model import Deployment, Host
 from bdops.core.plan import Target
+from bdops.core.step_arguments import as_json
 from bdops.core.units import format_list, format_size, plural
 from bdops.errors import BdopsError, OperationFailed, Unreachable
-from bdops.hadoop.rpc import RemoteError
-from bdops.hosts.acts import (
+from bdops.plugin.driver import DONE, Action, ActionContext, Progress, pending
+from bdops.snapshots.arguments import DatedArgs
+from bdops.snapshots.record import SnapshotRecord
+from bdops.transport.detached import (
     DetachedState,
     cancel_detached,
     forget_detached,
@@ -47,9 +48,8 @@ from bdops.hosts.acts import (
     start_detached,
     wait_detached,
 )
-from bdops.hosts.ssh import CommandTimeout, SshPool
-from bdops.snapshots.arguments import DatedArgs
-from bdops.snapshots.record import SnapshotRecord
+from bdops.transport.hadoop.rpc import RemoteError
+from bdops.transport.ssh.pool import CommandTimeout, SshPool
 
 COPY, COMPARE, PUBLISH = "restore-copy", "restore-compare", "restore-publish"
 ACTS = (COPY, COMPARE, PUBLISH)

@@ -11,11 +11,11 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Literal
 
-from bdops.components.hdfs.namenode import NameNode, Nameservice
+from bdops.components.hdfs.client.namenode import NameNode, Nameservice
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.calls import Entry, Summary
-from bdops.hadoop.rpc import RemoteError
+from bdops.transport.hadoop.rpc import RemoteError
 
 Kind = Literal["added", "removed", "renamed", "modified"]
 PAGES = 8

@@ -11,15 +11,15 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from urllib.parse import urlsplit
 
-from bdops.components.hdfs.namenode import NameNode, Nameservice
+from bdops.components.hdfs.client.namenode import NameNode, Nameservice
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.calls import Snapshot
 from bdops.components.hdfs.snapshots.metadata import supports_acls
 from bdops.core.model import Cluster, Deployment
-from bdops.core.result import Column, Report, Table
+from bdops.core.report import Column, Report, Table
 from bdops.core.shell import command
 from bdops.errors import UsageError
-from bdops.hadoop.globs import literal
+from bdops.transport.hadoop.globs import literal
 
 PRESERVED = "-pugpxb"
 """Owner, group, permissions, extended attributes, and block sizes: without these checksums of equal files differ."""

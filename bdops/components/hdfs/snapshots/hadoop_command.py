@@ -7,8 +7,8 @@ from collections.abc import Iterable, Sequence
 from bdops.core.model import Deployment, Host
 from bdops.core.shell import command
 from bdops.errors import BdopsError
-from bdops.hadoop.globs import literal
-from bdops.hosts.ssh import SshPool
+from bdops.transport.hadoop.globs import literal
+from bdops.transport.ssh.pool import SshPool
 
 LARGE_BYTES = 10 * 10**9
 """More than this is copied by many at once (distcp, on YARN), less by one."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import replace
 
-from bdops.components.hdfs.namenode import NameNode
+from bdops.components.hdfs.client.namenode import NameNode
 from bdops.components.hdfs.settings import Settings
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import Catalogue, records
@@ -14,7 +14,7 @@ from bdops.core.model import Deployment
 from bdops.errors import NotAuthorised
 from bdops.snapshots.record import SnapshotRecord, newest_tested, newest_trusted
 from bdops.snapshots.restore_tests import unresolved_failure
-from bdops.snapshots.standing import SnapshotStatus, read_directory_status
+from bdops.snapshots.status import SnapshotStatus, read_directory_status
 
 
 def policy_of(settings: Settings) -> SnapshotsWanted:

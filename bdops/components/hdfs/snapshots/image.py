@@ -14,22 +14,22 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
-from bdops.arguments import step_arguments
 from bdops.components.hdfs.settings import SETTINGS
-from bdops.components.hdfs.snapshots import image_drill
-from bdops.components.hdfs.snapshots.drill import Patience
-from bdops.core.actor import Action, ActionContext
+from bdops.components.hdfs.snapshots import image_restore_test
+from bdops.components.hdfs.snapshots.restore_test import Patience
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step
+from bdops.core.step_arguments import step_arguments
 from bdops.core.units import format_size
 from bdops.errors import BdopsError, OperationFailed, Unreachable
-from bdops.hadoop import doors
-from bdops.hadoop.http import at_minimum_rate
+from bdops.plugin.driver import Action, ActionContext
 from bdops.snapshots.arguments import CreateArgs, TempServerArgs
-from bdops.snapshots.file_vault import FileRepository
-from bdops.snapshots.folder import CHUNK_BYTES, FILE, SHA256
+from bdops.snapshots.directory import CHUNK_BYTES, FILE, SHA256
+from bdops.snapshots.file_repository import FileRepository
 from bdops.snapshots.record import COMPARE, CREATE, RESTORE_TEST, SnapshotRecord
-from bdops.snapshots.standing import MADE_AT
+from bdops.snapshots.status import MADE_AT
+from bdops.transport.hadoop import connections
+from bdops.transport.hadoop.http import at_minimum_rate
 
 SCHEME = "file:"
 """Before the destination of images: a folder of this machine, not of HDFS."""
@@ -97,12 +97,12 @@ class ImageVault(FileRepository):
         args = step_arguments(step, TempServerArgs)
         record = self.files.existing(args.id)
         self.verify(record, context)
-        image_drill.start(args, record, self.files.file_of(record), self.deployment.settings.user, context)
+        image_restore_test.start(args, record, self.files.file_of(record), self.deployment.settings.user, context)
 
     def _compare(self, step: Step, context: ActionContext) -> None:
         args = step_arguments(step, TempServerArgs)
         record = self.files.existing(args.id)
-        image_drill.compare(args, record, self.files.file_of(record), context)
+        image_restore_test.compare(args, record, self.files.file_of(record), context)
 
     def _fetched(self, asked: SnapshotRecord, context: ActionContext) -> SnapshotRecord:
         """From the NameNode with the newest image; from the other one when that fails."""
@@ -114,7 +114,7 @@ class ImageVault(FileRepository):
             name = f"{asked.id}{SETTINGS.snapshot_files[0]}"
             try:
                 target = f"/imagetransfer?getimage=1&txid={offer.txid}"
-                with doors.web(offer.instance, timeout_s=TIMEOUT_S) as server, server.stream(target) as answer:
+                with connections.web(offer.instance, timeout_s=TIMEOUT_S) as server, server.stream(target) as answer:
                     told = answer.expect().headers.get("X-MD5-Digest") or offer.md5
                     parts = at_minimum_rate(answer.pieces(), grace_s=2 * TIMEOUT_S, where=server.where)
                     watched = checked(parts, told, offer.size_bytes, context.waiting)
@@ -153,7 +153,7 @@ def offers(deployment: Deployment) -> tuple[list[Offer], list[str]]:
         if "namenode" not in instance.roles:
             continue
         try:
-            with doors.web(instance, timeout_s=TIMEOUT_S) as server:
+            with connections.web(instance, timeout_s=TIMEOUT_S) as server:
                 bean, _ = server.bean(FSNAMESYSTEM)
                 with server.stream(LATEST) as answer:
                     found.append(offer_of(instance, answer.expect().headers, bean))

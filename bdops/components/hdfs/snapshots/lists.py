@@ -8,7 +8,7 @@ from typing import Any
 from bdops.components.hdfs.snapshots.calls import SnapshotRoot
 from bdops.components.hdfs.snapshots.diff import Change, Totals
 from bdops.components.hdfs.snapshots.planning import RestorePlan
-from bdops.core.result import Column, Report, Table
+from bdops.core.report import Column, Report, Table
 from bdops.core.units import plural
 
 _DIRECTORIES = (

@@ -6,14 +6,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from posixpath import basename, join
 
-from bdops.components.hdfs.namenode import NameNode
+from bdops.components.hdfs.client.namenode import NameNode
 from bdops.components.hdfs.settings import Settings
 from bdops.components.hdfs.snapshots.copying import Batch, stage_of
 from bdops.components.hdfs.snapshots.hadoop_command import copy_argv
 from bdops.components.hdfs.snapshots.metadata import Metadata, read_metadata, supports_acls
 from bdops.components.hdfs.snapshots.parents import missing_parents
 from bdops.core.shell import command
-from bdops.hadoop.globs import literal
+from bdops.transport.hadoop.globs import literal
 
 
 @dataclass(frozen=True, slots=True)

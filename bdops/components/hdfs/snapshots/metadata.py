@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
-from bdops.components.hdfs.namenode import CLIENT, NameNode
+from bdops.components.hdfs.client.namenode import CLIENT, NameNode
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.snapshots.calls import CREATE_OR_REPLACE
 from bdops.components.hdfs.snapshots.policies import set_storage_policy, storage_policy_of
 from bdops.errors import OperationFailed
-from bdops.hadoop.rpc import RemoteError
+from bdops.transport.hadoop.rpc import RemoteError
 
 ACL_FLAG, ACL_PERMISSION_BIT = 1, 1 << 12
 """Hadoop 3 marks a path that has an ACL in the status's flags, Hadoop 2 above the mode (FsPermissionExtension)."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from posixpath import dirname, join
 
-from bdops.components.hdfs.namenode import NameNode
+from bdops.components.hdfs.client.namenode import NameNode
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import PRIVATE
 from bdops.components.hdfs.snapshots.metadata import copy_metadata

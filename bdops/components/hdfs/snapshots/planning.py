@@ -10,31 +10,31 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 
-from bdops.arguments import as_json
-from bdops.components.hdfs.namenode import NameNode, Nameservice
+from bdops.components.hdfs.client.namenode import NameNode, Nameservice
 from bdops.components.hdfs.snapshots import calls, trash_root
 from bdops.components.hdfs.snapshots.calls import Entry, snapshot_path
 from bdops.components.hdfs.snapshots.copying import Item, batches, copy_targets
 from bdops.components.hdfs.snapshots.diff import Change, snapshot_changes
-from bdops.components.hdfs.snapshots.drill import UNHURRIED, FileDrill
 from bdops.components.hdfs.snapshots.hadoop_command import find_host
 from bdops.components.hdfs.snapshots.image import ImageVault
 from bdops.components.hdfs.snapshots.manual_restore import ManualRestore
 from bdops.components.hdfs.snapshots.missing import is_same, missing
-from bdops.components.hdfs.snapshots.restore import compare_paths, require_closed
-from bdops.components.hdfs.snapshots.vault import HdfsVault
+from bdops.components.hdfs.snapshots.repository import HdfsVault
+from bdops.components.hdfs.snapshots.restore_test import UNHURRIED, FileDrill
+from bdops.components.hdfs.snapshots.verify import compare_paths, require_closed
 from bdops.core.model import Deployment
 from bdops.core.plan import Target
-from bdops.core.result import Report
+from bdops.core.report import Report
 from bdops.core.shell import command
+from bdops.core.step_arguments import as_json
 from bdops.core.units import plural
 from bdops.errors import OperationFailed, Refused, UsageError
-from bdops.hosts.ssh import SshPool
 from bdops.snapshots.arguments import CreateArgs, SnapshotArgs, TempServerArgs
 from bdops.snapshots.planning import Proposal, RequestInfo
+from bdops.snapshots.pre_restore import pre_restore_reason
 from bdops.snapshots.record import Repository, SnapshotRecord
-from bdops.snapshots.resuming import pre_restore_reason
 from bdops.snapshots.targets import create_target, find_good, find_record, mark_target, require_new, restore_test_target
+from bdops.transport.ssh.pool import SshPool
 
 ALLOW, DISALLOW, RENAME = "snapshot-allow", "snapshot-disallow", "snapshot-rename"
 

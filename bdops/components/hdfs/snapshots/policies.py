@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.components.hdfs.namenode import CLIENT, NameNode
+from bdops.components.hdfs.client.namenode import CLIENT, NameNode
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.proto import policies_pb2 as policies
-from bdops.hadoop.rpc import RemoteError
+from bdops.transport.hadoop.rpc import RemoteError
 
 REPLICATION = "replication"
 BUILT_IN = (REPLICATION, "RS-6-3-1024k", "RS-3-2-1024k", "RS-LEGACY-6-3-1024k", "XOR-2-1-1024k", "RS-10-4-1024k")

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from posixpath import join
 
-from bdops.components.hdfs.namenode import CLIENT, NameNode
+from bdops.components.hdfs.client.namenode import CLIENT, NameNode
 from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.snapshots.calls import make_directory
 from bdops.errors import Refused

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bdops.components.hive.checks import acid, agreement, compactor, database, load, locks, servers, start, statements
-from bdops.snapshots.standing import snapshot_checks
+from bdops.snapshots.status import snapshot_checks
 
 CHECKS = (
     *database.CHECKS,

@@ -7,18 +7,18 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import islice
 
-from bdops.components.hive import standing, waits
+from bdops.checks.engine import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
 from bdops.components.hive.checks.compactor import NO_WORKER
 from bdops.components.hive.checks.database import GROWING
 from bdops.components.hive.checks.verdicts import hint_for, remarked, verdict
+from bdops.components.hive.collect.parse import NOT_TRIED, UNCLEANED
+from bdops.components.hive.facts import servers, waits
 from bdops.components.hive.log_lines import LOG_RULES
-from bdops.components.hive.parse import NOT_TRIED, UNCLEANED
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import Compaction, HiveState
-from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
-from bdops.core.log_messages import LogRule, describe_error
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list, plural
+from bdops.logs.matcher import LogRule, describe_error
 
 HOUR_S, DAY_S = 3600, 24 * 3600
 TXN_AGE = Threshold("age", "s", 24 * HOUR_S, 72 * HOUR_S)
@@ -184,25 +184,25 @@ def judge_queue(state: HiveState, limits: Limits) -> Verdict:
         return replace(found, hint=HELD_WORKERS)
     if found.findings and found.findings[0].object in {one.name for one in working}:
         return replace(found, hint=STILL_WORKING)
-    if standing.compaction_workers(state) == 0:
+    if servers.compaction_workers(state) == 0:
         return replace(found, hint=NO_WORKER)
     return found if working else replace(found, hint=WORKERS_IDLE)
 
 
 def _has_no_cleaner(state: HiveState) -> bool:
-    return {m.conf.get(standing.CLEANER, "").lower() for m in standing.servers(state, METASTORE)} == {"false"}
+    return {m.conf.get(servers.CLEANER, "").lower() for m in servers.servers(state, METASTORE)} == {"false"}
 
 
 def what_holds_the_cleaner(state: HiveState, one: Compaction) -> str | None:
     if one.error and (known := describe_error(one.error, LOG_RULES)):
         return known.hint
     if _has_no_cleaner(state):
-        return f"No metastore runs the cleaner: set `{standing.CLEANER}` on one (HIVE_COMPACTOR)"
-    if standing.compacts_without_transactions(state):
+        return f"No metastore runs the cleaner: set `{servers.CLEANER}` on one (HIVE_COMPACTOR)"
+    if servers.compacts_without_transactions(state):
         held = [waits.lock_named(lock) for lock in state.locks or () if lock.table == one.table]
         step = f"Let their work end: {format_list(held, 2)}" if held else f"Has `SHOW LOCKS` none? {ITS_CLEANER}"
         return f"In this Hive the cleaner waits for older locks on the table. {step}"
-    if any(m.conf.get(standing.BY_WRITE_IDS, "").lower() == "true" for m in standing.servers(state, METASTORE)):
+    if any(m.conf.get(servers.BY_WRITE_IDS, "").lower() == "true" for m in servers.servers(state, METASTORE)):
         held = [waits.lock_named(lock) for lock in state.locks or () if lock.table == one.table and lock.transaction]
         step = f"Let the older of these end: {format_list(held, 2)}" if held else f"Has it none? {ITS_CLEANER}"
         return f"This cleaner waits only for transactions that MIN_HISTORY_WRITE_ID lists for the table. {step}"
@@ -288,7 +288,7 @@ def _lasting_refusal(one: Compaction) -> LogRule | None:
 
 def judge_failed(state: HiveState, limits: Limits) -> Verdict:
     every, limit = state.compactions or (), limits[FAILED.name]
-    told = (standing.number(m, standing.GIVES_UP) for m in standing.servers(state, METASTORE))
+    told = (servers.number(m, servers.GIVES_UP) for m in servers.servers(state, METASTORE))
     gives_up_at = next(filter(None, told), GIVES_UP_AT)
     # Before Hive 4 an error of the initiator is `attempted`, without a text.
     failed = [

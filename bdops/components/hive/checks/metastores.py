@@ -9,12 +9,12 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
-from bdops.components.hive import standing
+from bdops.checks.engine import Finding, Metric, Threshold
 from bdops.components.hive.checks.verdicts import about
+from bdops.components.hive.facts import servers
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import Heap, HiveState, Process, Server
 from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession
-from bdops.core.checks import Finding, Metric, Threshold
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list, format_size, plural
 
@@ -80,10 +80,10 @@ class Part:
 def _running(state: HiveState) -> list[tuple[Server, Process]]:
     if state.processes is None:
         why = state.unread.get("processes", "the state does not have it")
-        told = {m.name: Process(name=m.name, error=why) for m in standing.servers(state, METASTORE)}
+        told = {m.name: Process(name=m.name, error=why) for m in servers.servers(state, METASTORE)}
     else:
         told = {process.name: process for process in state.processes}
-    return [(m, told[m.name]) for m in standing.servers(state, METASTORE) if m.failure != "refused" and m.name in told]
+    return [(m, told[m.name]) for m in servers.servers(state, METASTORE) if m.failure != "refused" and m.name in told]
 
 
 def _not_read(what: str, untold: list[tuple[Server, Process]]) -> Iterator[str]:
@@ -100,10 +100,10 @@ def _client(state: HiveState, address: str) -> str:
 
 def _most_threads(state: HiveState, metastore: Server) -> tuple[int, bool]:
     """Its limit, and whether it has told it. One that is full tells nothing: the others are likely set alike."""
-    if own := standing.number(metastore, standing.METASTORE_THREADS):
+    if own := servers.number(metastore, servers.METASTORE_THREADS):
         return own, True
-    others = (standing.number(m, standing.METASTORE_THREADS) for m in standing.servers(state, METASTORE))
-    return max(filter(None, others), default=standing.USUAL_METASTORE_THREADS), False
+    others = (servers.number(m, servers.METASTORE_THREADS) for m in servers.servers(state, METASTORE))
+    return max(filter(None, others), default=servers.USUAL_METASTORE_THREADS), False
 
 
 def connections(state: HiveState, limit: Threshold) -> Part:

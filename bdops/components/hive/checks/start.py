@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.components.hive import next_start
+from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
 from bdops.components.hive.checks.verdicts import about, verdict
+from bdops.components.hive.gates import next_start
 from bdops.components.hive.state import HiveState
-from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
 from bdops.core.units import format_list
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
+from bdops.checks.engine import NOT_TOLD, WORTH_A_LOOK, Finding, Metric, Severity, Verdict
 from bdops.components.hive.log_lines import LOG_RULES, NO_SESSION
 from bdops.components.hive.state import Server
-from bdops.core.checks import NOT_TOLD, WORTH_A_LOOK, Finding, Metric, Severity, Verdict
-from bdops.core.log_messages import NOT_THE_CAUSE, READ, describe_error, match_error
+from bdops.logs.matcher import NOT_THE_CAUSE, READ, describe_error, match_error
 
 NO_METRICS = ": is `hive.server2.metrics.enabled` on?"
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.components.hive import standing
+from bdops.checks.engine import Finding, Severity
+from bdops.components.hive.facts import servers
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import HiveState
 from bdops.components.hive.state_database import SAMPLE, IdCounter
-from bdops.core.checks import Finding, Severity
 from bdops.core.units import format_list, plural
 
 POOL = 5
@@ -81,7 +81,7 @@ def _refused_sessions(state: HiveState) -> int:
     load = state.database_load
     if not load or not load.read_only or not load.in_use:
         return 0
-    hosts = {host for one in standing.servers(state, METASTORE) for host in standing.hosts_of(one)}
+    hosts = {host for one in servers.servers(state, METASTORE) for host in servers.hosts_of(one)}
     near = (count for client, count in load.clients.items() if client.partition(" from ")[2] in hosts)
     return max((count for count in (load.own_sessions, *near) if count >= POOL), default=0)
 

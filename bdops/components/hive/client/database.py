@@ -15,7 +15,7 @@ from typing import Any
 from bdops.components.hive.client.programs import completed, kept
 from bdops.components.hive.settings import Database
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, OperationFailed, Unreachable
-from bdops.hosts.secrets import reveal
+from bdops.transport.secrets import reveal
 
 PLACES = ("usr/lib/postgresql/*/bin", "usr/pgsql-*/bin")
 """Where Debian and Red Hat keep the programs of each version."""

@@ -12,7 +12,7 @@ from bdops.components.hive.settings import Settings
 from bdops.components.hive.state import Discovery, ZooKeeperLock
 from bdops.core.units import format_duration
 from bdops.errors import ConfigError, NotAuthorised, StateUnknown, Unreachable
-from bdops.net.zookeeper import zookeeper_client
+from bdops.transport.zookeeper import zookeeper_client
 
 MOST_ZNODES = 20_000
 """Old releases leave a znode for each partition that was ever locked."""

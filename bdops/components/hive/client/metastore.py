@@ -9,7 +9,7 @@ from functools import cache, cached_property
 from pathlib import Path
 from typing import Any, Self
 
-from bdops.components.hive.client import mismatch
+from bdops.components.hive.client import protocol_probe
 from bdops.components.hive.client.wire import first_that_answers, require_extra, wire_to
 from bdops.core.model import Instance
 from bdops.errors import OperationFailed, Unreachable
@@ -78,7 +78,7 @@ class Metastore:
             if not type(e).__module__.endswith(("cybin", "protocol.exc")):
                 raise
             raise Unreachable(
-                f"the answer to {name} is not Thrift", where=where, hint=mismatch.HINT, code=mismatch.CODE
+                f"the answer to {name} is not Thrift", where=where, hint=protocol_probe.HINT, code=protocol_probe.CODE
             ) from None
 
     @cached_property

@@ -16,8 +16,8 @@ from bdops.components.hive.client.programs import completed, kept
 from bdops.components.hive.settings import Database
 from bdops.core.model import Tls
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, OperationFailed, Unreachable
-from bdops.hosts.secrets import reveal
-from bdops.net.tls import tls_context
+from bdops.transport.secrets import reveal
+from bdops.transport.tls import tls_context
 
 NAMES = {
     "mysql": "mariadb",
@@ -132,7 +132,7 @@ def _selected(database: Database, password: str, select: str, timeout_s: float) 
     """The names of the columns and then the rows, as the program prints them."""
     import pymysql
 
-    from bdops.net.mysql import BoundedConnection
+    from bdops.transport.mysql import BoundedConnection
 
     try:
         with (

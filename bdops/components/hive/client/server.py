@@ -9,12 +9,12 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Self
 
-from bdops.components.hive.client import mismatch
+from bdops.components.hive.client import protocol_probe
 from bdops.components.hive.client.wire import LARGEST_BYTES, AnswerTooLarge, first_that_answers, wire_to
 from bdops.core.model import Instance
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
-from bdops.net.failures import TimedOut
+from bdops.transport.http_errors import TimedOut
 
 ROWS_AT_ONCE = 1000
 FINISHED, CANCELED, CLOSED, ERROR, TIMED_OUT = 2, 3, 4, 5, 8
@@ -162,7 +162,7 @@ class Server:
                 e.hint = "HiveServer2 may itself wait for a metastore or for HDFS. Run `bdops hive check`"
             raise
         except TException as e:
-            raise Unreachable(f"{name} failed: {e}", where=self._wire.where, hint=mismatch.HINT) from None
+            raise Unreachable(f"{name} failed: {e}", where=self._wire.where, hint=protocol_probe.HINT) from None
         if answer.status.statusCode >= FAILED_CALL:
             if name == "OpenSession" and (refusal := _NOT_FOR_US.search(answer.status.errorMessage or "")):
                 hint = "with doAs, `hadoop.proxyuser.*` in core-site.xml must let Hive's user act for that of bdops"

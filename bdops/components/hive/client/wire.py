@@ -14,19 +14,27 @@ from importlib.util import find_spec
 from io import BytesIO
 from typing import TypeVar
 
-from bdops.components.hive.client import mismatch
+from bdops.components.hive.client import protocol_probe
 from bdops.components.hive.settings import METASTORE, Settings
 from bdops.core.extras import install_hint
 from bdops.core.model import Instance, Kerberos
 from bdops.core.units import format_size
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
-from bdops.hosts.kerberos import SERVER_REJECTED_HINT, KerberosLogin, host_name, host_names
-from bdops.hosts.secrets import reveal
-from bdops.net.failover import Failover
-from bdops.net.failures import HttpFailed, NoConnection, TimedOut, TlsFailed, body_excerpt, no_answer, no_connection
-from bdops.net.http import CHALLENGE, Http, Negotiate
-from bdops.net.sasl import AUTHENTICATION, INTEGRITY, PRIVACY, Gssapi, Mechanism
-from bdops.net.tls import tls_context
+from bdops.transport.failover import Failover
+from bdops.transport.http import CHALLENGE, Http, Negotiate
+from bdops.transport.http_errors import (
+    HttpFailed,
+    NoConnection,
+    TimedOut,
+    TlsFailed,
+    body_excerpt,
+    no_answer,
+    no_connection,
+)
+from bdops.transport.kerberos.login import SERVER_REJECTED_HINT, KerberosLogin, host_name, host_names
+from bdops.transport.sasl import AUTHENTICATION, INTEGRITY, PRIVACY, Gssapi, Mechanism
+from bdops.transport.secrets import reveal
+from bdops.transport.tls import tls_context
 
 T = TypeVar("T")
 
@@ -91,7 +99,9 @@ class AnswerTooLarge(Unreachable):
     """A server's answer exceeds the size limit, or announces that it will."""
 
     def __init__(self, where: str) -> None:
-        super().__init__(f"the answer is larger than {format_size(LARGEST_BYTES)}", where=where, hint=mismatch.HINT)
+        super().__init__(
+            f"the answer is larger than {format_size(LARGEST_BYTES)}", where=where, hint=protocol_probe.HINT
+        )
 
 
 class Wire:
@@ -157,10 +167,10 @@ class Wire:
         """A failure of the first exchange may only mean that the port speaks something else."""
         if self._understood or isinstance(error, NoConnection | TimedOut | TlsFailed | NotAuthorised):
             return error
-        return mismatch.mismatch(self._instance, self.timeout_s * LOOK_SHARE, dropped=True) or error
+        return protocol_probe.mismatch(self._instance, self.timeout_s * LOOK_SHARE, dropped=True) or error
 
     def _mismatch(self) -> Unreachable | None:
-        return mismatch.mismatch(self._instance, self.timeout_s * LOOK_SHARE)
+        return protocol_probe.mismatch(self._instance, self.timeout_s * LOOK_SHARE)
 
     def close(self) -> None:
         raise NotImplementedError
@@ -224,11 +234,13 @@ class _Socket(Wire):
         return self._some(1)
 
     def _strange(self, what: str) -> Unreachable:
-        return self._mismatch() or Unreachable(what, where=self.where, hint=mismatch.HINT, code=mismatch.CODE)
+        return self._mismatch() or Unreachable(
+            what, where=self.where, hint=protocol_probe.HINT, code=protocol_probe.CODE
+        )
 
     def _refusal(self, said: str) -> BdopsError:
         if "Unsupported mechanism" in said:
-            return mismatch.other_than_expected(self._instance, "plain" if self._seal else "kerberos")
+            return protocol_probe.other_than_expected(self._instance, "plain" if self._seal else "kerberos")
         if self._seal:
             hint = f"are `kerberos_service` and `server_name` those of its principal? Else {SERVER_REJECTED_HINT}"
             return NotAuthorised(f"it does not take our Kerberos ticket: {said}", where=self.where, hint=hint)
@@ -244,7 +256,7 @@ class _Socket(Wire):
     def _more(self) -> bytes:
         if not self._framed:
             data = self._some(CHUNK_BYTES)
-            if not self._understood and data[0] != mismatch.THRIFT[0]:
+            if not self._understood and data[0] != protocol_probe.THRIFT[0]:
                 raise self._strange("the answer is not Thrift")
             self._understood = True
             return data
@@ -301,10 +313,10 @@ class _Posts(Wire):
         if answer.status == 401:
             raise self._refusal(answer.headers.get(CHALLENGE, ""), body_excerpt(answer.body))
         if not self._understood and (
-            answer.status in (404, 405) or (answer.status < 400 and answer.body[:2] != mismatch.THRIFT)
+            answer.status in (404, 405) or (answer.status < 400 and answer.body[:2] != protocol_probe.THRIFT)
         ):
             said = f"it speaks HTTP, and has no Thrift at {self._path}: see `http_path`, or is this its web port?"
-            raise Unreachable(said, where=self.where, hint=mismatch.HINT, code=mismatch.CODE)
+            raise Unreachable(said, where=self.where, hint=protocol_probe.HINT, code=protocol_probe.CODE)
         self._in, self._understood = BytesIO(answer.expect().body), True
         # Without its cookie the server would ask its LDAP at each call.
         if cookies := [one.partition(";")[0] for one in answer.headers.getlist("Set-Cookie")]:

@@ -16,8 +16,8 @@ from bdops.errors import ConfigError, ExitCode, UsageError
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
-    from bdops.components.hive.advice.asked import Asked, Script
-    from bdops.components.hive.advice.batch import Advised
+    from bdops.components.hive.advisor.asked import Asked, Script
+    from bdops.components.hive.advisor.batch import Advised
 
 Sql = Annotated[str | None, typer.Argument(metavar="[SQL]", help="One statement, or several with `;`.")]
 File = Annotated[
@@ -73,7 +73,7 @@ def advise(
 
     Example: bdops hive advise "SELECT * FROM shop.orders WHERE id + 1 = 7" --prove
     """
-    from bdops.components.hive.advice.asked import Asked, Script
+    from bdops.components.hive.advisor.asked import Asked, Script
 
     session = get_session(ctx)
     if (sql is not None) + (file is not None) + running != 1:
@@ -93,7 +93,7 @@ def _variables(pairs: list[str] | None) -> dict[str, str]:
 
 
 def _script(path: Path | None) -> Script | None:
-    from bdops.components.hive.advice.asked import Script
+    from bdops.components.hive.advisor.asked import Script
     from bdops.user_files.reading import read_utf_8
 
     if path is None:
@@ -110,7 +110,7 @@ def _advised(session: Session, asked: Asked) -> Advised:
 
     deployment = session.deployment("hive", None)
     require_extra()  # before sqlglot is imported
-    from bdops.components.hive.advice.batch import advised
+    from bdops.components.hive.advisor.batch import advised
 
     return advised(deployment, asked, session.doing, timeout_s=session.timeout_s)
 
@@ -119,10 +119,10 @@ def _show(session: Session, found: Advised, *, detailed_exitcode: bool) -> None:
     """For people the findings are lines before the report, and for programs tables in it."""
     from dataclasses import replace
 
-    from bdops.components.hive.advice import reports
+    from bdops.components.hive.advisor import reports
     from bdops.core.redaction import Verbatim
-    from bdops.core.shown import escaped, sanitize
-    from bdops.render.page import TextWriter
+    from bdops.core.sanitize import escaped, sanitize
+    from bdops.render.text import TextWriter
 
     report = reports.report(found)
     if session.output == "table":

@@ -28,7 +28,7 @@ snapshots.register(app)
 
 
 def _named_servers(session: Session, selector: str | None, file: Path | None, *more: str) -> HiveState:
-    from bdops.components.hive import lists
+    from bdops.components.hive.views import lists
 
     if file:
         return session.state("hive", None, file)
@@ -42,7 +42,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
     Example: bdops hive status prod/hive
     """
-    from bdops.components.hive import lists
+    from bdops.components.hive.views import lists
 
     session = get_session(ctx)
     readings = SERVERS | {"discovery", "transactions", "compactions"}
@@ -55,7 +55,7 @@ def sessions(ctx: typer.Context, selector: SelectorArgument = None, state: State
 
     Example: bdops hive sessions prod/hive
     """
-    from bdops.components.hive import lists
+    from bdops.components.hive.views import lists
 
     session = get_session(ctx)
     session.show(lists.sessions(_named_servers(session, selector, state)))
@@ -72,7 +72,7 @@ def queries(
 
     Example: bdops hive queries prod/hive
     """
-    from bdops.components.hive import lists
+    from bdops.components.hive.views import lists
 
     session = get_session(ctx)
     locks = () if ended else ("locks", "zookeeper_locks")
@@ -90,7 +90,7 @@ def kill(
 
     Example: bdops hive kill hive_20260301120000_4b912f20-bb13-4142-bbe2-e79269599e0b --reason 'cross join'
     """
-    from bdops.components.hive.kills import kill_targets
+    from bdops.components.hive.operations.kill import kill_targets
 
     plan_and_run(
         get_session(ctx),
@@ -118,7 +118,7 @@ def compact(
 
     Example: bdops hive compact shop.orders --partition ds=2026-03-01
     """
-    from bdops.components.hive.chores import compacting
+    from bdops.components.hive.operations.maintenance import compacting
 
     session = get_session(ctx)
     options = {"accepted": accepted_risks(["hive"], accept_risk)}

@@ -26,7 +26,7 @@ def register(app: App) -> None:
         Example: bdops hive snapshot create --destination /backup/hive
         """
         from bdops.components.hive.snapshots import planning
-        from bdops.snapshots.folder import validate_name
+        from bdops.snapshots.directory import validate_name
 
         snapshots = Snapshots(get_session(ctx), "hive", selector, destination)
         asked = snapshots.occasion()
@@ -44,7 +44,7 @@ def register(app: App) -> None:
 
         Example: bdops hive snapshot drill
         """
-        from bdops.cli.throwaway import temp_server_factory
+        from bdops.cli.temp_server import temp_server_factory
         from bdops.components.hive.snapshots import planning
         from bdops.lab.lab import Lab
 

@@ -108,8 +108,8 @@ def tables(
 
 def _tell_notes(session: Session, lines: Sequence[str], *, are_the_answer: bool) -> None:
     """A report that is sent to a file must have them. JSON and YAML have them as `notes`."""
-    from bdops.core.shown import sanitize
-    from bdops.render.page import TextWriter
+    from bdops.core.sanitize import sanitize
+    from bdops.render.text import TextWriter
 
     session.doing(None)
     page = TextWriter(sys.stdout)
@@ -137,9 +137,9 @@ def _fix(
     *,
     detailed_exitcode: bool,
 ) -> None:
-    from bdops.components.hive.tables import mend, overview
+    from bdops.components.hive.tables import fix, overview
 
-    plan = mend.planned(session.deployment("hive", None), found.problems, top, exclude)
+    plan = fix.planned(session.deployment("hive", None), found.problems, top, exclude)
     session.show_first(overview.problems_report(found, top))
     for note in plan.notes:
         session.say(note)

@@ -12,11 +12,11 @@ from typing import TYPE_CHECKING
 from bdops.components.hive.client import database
 from bdops.components.hive.client.discovery import delete_znode, read_discovery
 from bdops.components.hive.client.metastore import Metastore, shapes
+from bdops.components.hive.collect.collector import read_database
+from bdops.components.hive.collect.web import read_web
 from bdops.components.hive.lab import servers as hive
 from bdops.components.hive.lab.releases import release_of
 from bdops.components.hive.lab.servers import HOSTS, POSTGRES, POSTGRES_HOST, sql
-from bdops.components.hive.read import read_database
-from bdops.components.hive.read_web import read_web
 from bdops.components.hive.settings import METASTORE, SERVER
 from bdops.errors import UsageError
 from bdops.lab.recipe import Faults

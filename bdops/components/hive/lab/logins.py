@@ -9,9 +9,9 @@ import shutil
 from pathlib import Path
 from typing import Any
 
-from bdops.components.hive import java
 from bdops.components.hive.lab.releases import release_of
 from bdops.components.hive.settings import METASTORE
+from bdops.components.hive.snapshots import metastore_process
 from bdops.lab import kdc, security
 from bdops.lab.hosts import user
 from bdops.lab.java import LEGACY, require
@@ -97,12 +97,12 @@ def prepare(lab: Lab, role: str, host: str, own: Path) -> None:
             f"hadoop.proxyuser.{user()}.hosts": "*",
             f"hadoop.proxyuser.{user()}.users": OPERATOR,
         }
-        (own / "core-site.xml").write_text(java.site_xml(core))
+        (own / "core-site.xml").write_text(metastore_process.site_xml(core))
     if lab.secure:
         _write_stores(lab, host, own)
     if (lab.secure or lab.kerberos) and role != METASTORE and not (own / f"{PROVIDER.stem}.class").exists():
         source = shutil.copy(PROVIDER, own)
-        jars = java.class_path([lab.jar_directory("hive")])
+        jars = metastore_process.class_path([lab.jar_directory("hive")])
         options = ["-J-XX:TieredStopAtLevel=1", "-proc:none", "--release", str(LEGACY)]
         lab.run_java([require("javac"), *options, "-cp", jars, str(source)])
 

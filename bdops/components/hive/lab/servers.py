@@ -16,7 +16,6 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from bdops.components.hive import java
 from bdops.components.hive.client import database
 from bdops.components.hive.client.metastore import Metastore
 from bdops.components.hive.client.server import Server
@@ -24,6 +23,7 @@ from bdops.components.hive.client.wire import require_extra
 from bdops.components.hive.lab import logins
 from bdops.components.hive.lab.releases import RELEASES, release_of
 from bdops.components.hive.settings import METASTORE, SERVER, Database
+from bdops.components.hive.snapshots import metastore_process
 from bdops.core.model import Instance
 from bdops.errors import BdopsError
 from bdops.lab import security
@@ -150,7 +150,9 @@ def site(lab: Lab, role: str, host: str) -> dict[str, object]:
 def write_site(lab: Lab, role: str, host: str, changed: Mapping[str, object] | None = None) -> bool:
     """Write a server's configuration; whether it was another one before."""
     file = conf_dir(lab, role, host) / "hive-site.xml"
-    text = java.site_xml(site(lab, role, host) | logins.site(lab, role, host, file.parent) | dict(changed or {}))
+    text = metastore_process.site_xml(
+        site(lab, role, host) | logins.site(lab, role, host, file.parent) | dict(changed or {})
+    )
     if file.exists() and file.read_text() == text:
         return False
     security.write_secret(file, text)
@@ -177,10 +179,12 @@ def prepare(lab: Lab, say: ProgressCallback) -> None:
                 link.symlink_to(warehouse(lab))
             (own / "hosts").write_text(_hosts_file(lab, host))
             logins.prepare(lab, role, host, own)
-            (own / "hive-log4j2.properties").write_text(java.LOG4J)
+            (own / "hive-log4j2.properties").write_text(metastore_process.LOG4J)
             write_site(lab, role, host)
-            if release_of(lab).java == LEGACY and not (own / f"{java.LAUNCHER.stem}.class").exists():
-                lab.run_java([require("javac"), "--release", str(LEGACY), "-d", str(own), str(java.LAUNCHER)])
+            if release_of(lab).java == LEGACY and not (own / f"{metastore_process.LAUNCHER.stem}.class").exists():
+                lab.run_java(
+                    [require("javac"), "--release", str(LEGACY), "-d", str(own), str(metastore_process.LAUNCHER)]
+                )
     data = lab.folder_of("hive", POSTGRES_HOST) / POSTGRES
     if not data.exists():
         new = data.with_suffix(".new")
@@ -193,20 +197,20 @@ def prepare(lab: Lab, say: ProgressCallback) -> None:
 
 
 def programs(lab: Lab) -> Sequence[Program]:
-    jars = java.class_path([lab.jar_directory("hive")])
+    jars = metastore_process.class_path([lab.jar_directory("hive")])
 
     def server(role: str, host: str) -> Program:
         own = conf_dir(lab, role, host)
-        main = java.METASTORE_MAIN if role == METASTORE else "org.apache.hive.service.server.HiveServer2"
+        main = metastore_process.METASTORE_MAIN if role == METASTORE else "org.apache.hive.service.server.HiveServer2"
         old = release_of(lab).java == LEGACY
         argv = lab.java(
             heap_mb=1024 if role == SERVER else 512 if old else 256,
             class_path=f"{own}:{jars}",
-            main=java.LAUNCHER.stem if old else main,
+            main=metastore_process.LAUNCHER.stem if old else main,
             args=(lab.host(host).address, main) if old else (),
             version=release_of(lab).java,
             options=[
-                *(() if old else java.OPENS),
+                *(() if old else metastore_process.OPENS),
                 *logins.java_options(lab),
                 "-Xss1m",
                 "-XX:ReservedCodeCacheSize=128m",

@@ -30,8 +30,8 @@ from bdops.core.model import SecretRef
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_list
 from bdops.errors import ConfigError, NotAuthorised, OperationFailed
-from bdops.snapshots import throwaway
-from bdops.snapshots.throwaway import LOCALHOST
+from bdops.snapshots import temp_server
+from bdops.snapshots.temp_server import LOCALHOST
 
 TITLE, SUFFIX = "MySQL", SETTINGS.snapshot_files[1]
 SYSTEM_JARS = Path("/usr/share/java")
@@ -186,7 +186,7 @@ def setup(folder: Path, port: int, password: Path, bin_dir: str | None) -> Setup
         *(f"--bind-address={LOCALHOST}", f"--port={port}", "--skip-name-resolve", "--loose-mysqlx=OFF"),
         *("--socket=socket", "--pid-file=pid"),  # in the data folder, whose path may be too long for a socket
         *("--skip-log-bin", "--loose-skip-symbolic-links", "--innodb-flush-log-at-trx-commit=0"),
-        *("--general-log-file", throwaway.marker(folder)),  # that log is off
+        *("--general-log-file", temp_server.marker(folder)),  # that log is off
     ]
     return Setup(database=database, first=[*_first_start(bin_dir), *both], server=server)
 

@@ -8,10 +8,10 @@ from datetime import datetime
 from pathlib import Path
 
 from bdops.components.hive.settings import Settings
-from bdops.components.hive.snapshots.drill import HiveDrill, javac_for
 from bdops.components.hive.snapshots.kinds import KINDS, kind_of
-from bdops.components.hive.snapshots.vault import SHOWN, HiveVault
-from bdops.core.result import Report
+from bdops.components.hive.snapshots.repository import SHOWN, HiveVault
+from bdops.components.hive.snapshots.restore_test import HiveDrill, javac_for
+from bdops.core.report import Report
 from bdops.snapshots.arguments import TempServerArgs
 from bdops.snapshots.planning import Proposal, RequestInfo, create
 from bdops.snapshots.record import COMPARE, SnapshotRecord

@@ -29,8 +29,8 @@ from bdops.components.hive.snapshots.dump import (
 )
 from bdops.core.model import SecretRef
 from bdops.errors import BdopsError, OperationFailed
-from bdops.snapshots import throwaway
-from bdops.snapshots.throwaway import LOCALHOST
+from bdops.snapshots import temp_server
+from bdops.snapshots.temp_server import LOCALHOST
 
 TITLE, SUFFIX = "PostgreSQL", SETTINGS.snapshot_files[0]
 CONNECT_S = 30.0
@@ -174,7 +174,7 @@ def setup(folder: Path, port: int, password: Path, bin_dir: str | None) -> Setup
     )
     login = ["--username", database.user, "--pwfile", str(password), "--auth=scram-sha-256"]
     # PostgreSQL reads the marker as a data folder, and the later -D counts.
-    where = [throwaway.marker(folder), "-D", data, "-h", LOCALHOST, "-p", str(port), "-k", "", "-F"]
+    where = [temp_server.marker(folder), "-D", data, "-h", LOCALHOST, "-p", str(port), "-k", "", "-F"]
     return Setup(
         database=database,
         first=[postgres.program("initdb", bin_dir), "--no-sync", "--no-locale", "-E", "UTF8", *login, data],

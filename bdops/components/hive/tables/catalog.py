@@ -13,9 +13,9 @@ from threading import Thread
 from typing import Any
 
 from bdops.components.hive.client.metastore import CallFailed, Metastore, shapes
+from bdops.components.hive.tables.duplicate_partitions import twins
 from bdops.components.hive.tables.facts import COPY, Part, Table, free_suffix, part_of, storage_of, table_of, values_of
 from bdops.components.hive.tables.paths import is_same, sharing
-from bdops.components.hive.tables.spellings import twins
 
 TABLES_AT_ONCE, PARTITIONS_AT_ONCE = 100, 1000
 """One call for 100,000 partitions can take a metastore's heap."""

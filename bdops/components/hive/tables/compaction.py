@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from itertools import chain, repeat
 
-from bdops.components.hive.keywords import RESERVED
+from bdops.components.hive.advisor.keywords import RESERVED
 from bdops.components.hive.tables.facts import BITS, NULL_PARTITION, Part, Table
 from bdops.components.hive.tables.listing import Folder
 from bdops.components.hive.tables.paths import if_one_hdfs, on_any_hdfs

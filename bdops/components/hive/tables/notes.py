@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from statistics import mean
 
-from bdops.components.hive.tables import compaction, definition, deltas, iceberg, problems, room, statements
+from bdops.components.hive.tables import compaction, definition, deltas, iceberg, problems, statements, storage_overhead
 from bdops.components.hive.tables.facts import Part, Table
 from bdops.components.hive.tables.paths import is_hdfs
 from bdops.core.shell import command
@@ -74,7 +74,7 @@ def notes(table: Table) -> Iterator[str]:
     yield from islice(_replaced_files(table), 1)
     yield from _crowded_folders(table)
     yield from _layout(table)
-    yield from room.notes(table)
+    yield from storage_overhead.notes(table)
 
 
 def of_uncounted_columns(found: Sequence[problems.Problem]) -> Iterator[str]:

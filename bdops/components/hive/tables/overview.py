@@ -11,12 +11,11 @@ from typing import Any
 
 from bdops.components.hive.client.metastore import CallFailed, Metastore, any_metastore
 from bdops.components.hive.client.server import Server
-from bdops.components.hive.sessions import free_server
+from bdops.components.hive.client.sessions import free_server
 from bdops.components.hive.settings import METASTORE, SERVER, with_role
-from bdops.components.hive.tables import catalog, read
+from bdops.components.hive.tables import catalog, collect
 from bdops.components.hive.tables.definition import rows_lost_in_blocks
 from bdops.components.hive.tables.facts import Table
-from bdops.components.hive.tables.homes import Home, homes_of, shared_folders
 from bdops.components.hive.tables.notes import called_empty, notes, of_lost_comments, of_uncounted_columns
 from bdops.components.hive.tables.paths import address_of
 from bdops.components.hive.tables.problems import (
@@ -30,9 +29,10 @@ from bdops.components.hive.tables.problems import (
     ranked,
 )
 from bdops.components.hive.tables.sample import Sampled
-from bdops.core import result
+from bdops.components.hive.tables.shared_locations import Home, homes_of, shared_folders
+from bdops.core import report as result
 from bdops.core.model import Deployment
-from bdops.core.result import Column, Report
+from bdops.core.report import Column, Report
 from bdops.core.units import format_list, format_size, plural
 from bdops.errors import UsageError
 
@@ -79,7 +79,7 @@ def read_overview(
     With `columns`, missing statistics of columns are problems; else they share one note.
     Raises UsageError where nothing has this name, and Unreachable.
     """
-    timeout_s = max(timeout_s, read.ANSWER_S)
+    timeout_s = max(timeout_s, collect.ANSWER_S)
     with ExitStack() as stack:
         metastore = stack.enter_context(any_metastore(with_role(deployment, METASTORE), timeout_s=timeout_s))
         server = stack.enter_context(free_server(with_role(deployment, SERVER), timeout_s=timeout_s)) if files else None
@@ -94,8 +94,8 @@ def read_overview(
         tables = (one for database, some in names.items() for one in catalog.tables(metastore, database, some))
         compared = max(2, catalog.MOST_COMPARED // max(total, 1))
         answers = catalog.each_with_parts(more, tables, compared)
-        with_folders = partial(read.with_folders, server, metastore) if server else None
-        is_cut_off = cache(lambda address: server is not None and read.is_cut_off(server, address))
+        with_folders = partial(collect.with_folders, server, metastore) if server else None
+        is_cut_off = cache(lambda address: server is not None and collect.is_cut_off(server, address))
         return _overview(
             answers,
             with_folders,
@@ -108,7 +108,7 @@ def read_overview(
 
 def _overview(
     answers: Iterable[tuple[Table, Future[Table]]],
-    with_folders: Callable[[Table], read.Listed] | None,
+    with_folders: Callable[[Table], collect.Listed] | None,
     at: Callable[[int], None],
     sampler: Server | None = None,
     is_cut_off: Callable[[str], bool] = lambda address: False,
@@ -140,7 +140,7 @@ def _overview(
             found.partly_searched += () if seen.has_all_writes else (table.full_name,)
         else:
             found.notes += called_empty(table)
-        sampled = read.sampled(sampler, table) if sampler and not cut_off else Sampled()
+        sampled = collect.sampled(sampler, table) if sampler and not cut_off else Sampled()
         found.notes += sampled.notes
         found.not_sampled |= {table.full_name: sampled.not_read} if sampled.not_read else {}
         found.partly_compared += (table.full_name,) if table.partly_compared else ()
@@ -193,7 +193,9 @@ def _row(table: Table) -> dict[str, Any]:
 def _report(found: Overview, table: result.Table, first: str = "") -> Report:
     partitions = sum(row["partitions"] or 0 for row in found.rows)
     said = [f"{first}{plural(len(found.rows), 'table')} with {plural(partitions, 'partition')}"]
-    said += (f"files of {format_list(some)} were not checked: {read.cut_off(at)}" for at, some in found.cut_off.items())
+    said += (
+        f"files of {format_list(some)} were not checked: {collect.cut_off(at)}" for at, some in found.cut_off.items()
+    )
     if found.foreign:
         said.append(
             f"not looked at, as bdops does not know their format or storage handler: {format_list(found.foreign)}"
@@ -214,7 +216,8 @@ def _report(found: Overview, table: result.Table, first: str = "") -> Report:
         said.append(
             f"not all partitions of {format_list(found.partly_searched)} were searched for copied deltas "
             f"(the limits are "
-            f"{read.MOST_MEASURED:,} partitions, {read.MOST_LISTED:,} files, {read.MOST_ABSENT} LOCATIONs of their own)"
+            f"{collect.MOST_MEASURED:,} partitions, {collect.MOST_LISTED:,} files, {collect.MOST_ABSENT} "
+            f"LOCATIONs of their own)"
         )
     if found.unlisted:
         said.append(

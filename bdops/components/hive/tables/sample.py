@@ -14,8 +14,8 @@ from bdops.components.hive.checks.verdicts import hint_for
 from bdops.components.hive.tables import statements
 from bdops.components.hive.tables.definition import PLAIN_SERDE, declare_anew
 from bdops.components.hive.tables.facts import COMPRESSION, NULL_PARTITION, Part, Storage, Table
-from bdops.core.log_text import shorten_line
 from bdops.core.units import format_list, plural
+from bdops.logs.text import shorten_line
 
 ROWS = 100
 MOST_FILES = 5000

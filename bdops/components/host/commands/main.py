@@ -14,10 +14,10 @@ from bdops.cli.session import Session, get_session
 
 if TYPE_CHECKING:
     from bdops.core.model import Cluster, Deployment, Host, Instance
-    from bdops.core.result import Report
-    from bdops.hosts.evidence import Diagnostics
-    from bdops.hosts.fanout import HostResult
-    from bdops.hosts.ssh import SshPool
+    from bdops.core.report import Report
+    from bdops.transport.diagnostics import Diagnostics
+    from bdops.transport.fanout import HostResult
+    from bdops.transport.ssh.pool import SshPool
 
 app = App(help="Restart or maintain everything on one host.")
 
@@ -90,10 +90,10 @@ def look(
     """
     from concurrent.futures import ThreadPoolExecutor
 
-    from bdops.cli import on_hosts
-    from bdops.hosts.evidence import collect_diagnostics
-    from bdops.hosts.fanout import FanOutTarget
+    from bdops.cli import host_batches
     from bdops.inventory.selectors import select
+    from bdops.transport.diagnostics import collect_diagnostics
+    from bdops.transport.fanout import FanOutTarget
 
     session = get_session(ctx)
     by_host: dict[str, list[Instance]] = {}
@@ -109,15 +109,15 @@ def look(
                 )
             )
 
-    results = on_hosts.run_on_hosts(session, [targets], work, parallel=16)
-    on_hosts.tell_errors(results)
+    results = host_batches.run_on_hosts(session, [targets], work, parallel=16)
+    host_batches.tell_errors(results)
     session.show(_evidence_report(results))
 
 
 def _evidence_report(results: Sequence[HostResult[list[Diagnostics]]]) -> Report:
     """A row for each instance, secrets hidden."""
     from bdops.core.redaction import redact_config
-    from bdops.core.result import Column, Report, Table
+    from bdops.core.report import Column, Report, Table
 
     rows = [
         {
@@ -140,11 +140,11 @@ def _maintain(
 ) -> None:
     from dataclasses import replace
 
-    from bdops.cli.changes import build_plan, run_planned
-    from bdops.cli.paused import resume_if_paused
+    from bdops.cli.job_runner import build_plan, run_planned
+    from bdops.cli.resume import resume_if_paused
     from bdops.cli.site import open_site
-    from bdops.components.host.bystanders import bystanders
-    from bdops.components.host.risks import require_no_secret
+    from bdops.components.host.operations.other_services import bystanders
+    from bdops.components.host.operations.risks import require_no_secret
     from bdops.jobs.executor import Limits
     from bdops.jobs.maintenance import maintenance
     from bdops.registry import READ_ONLY
@@ -172,7 +172,7 @@ def _maintain(
 
 
 def _engines(ctx: typer.Context, name: str, risks: Collection[str] | None, *, away: bool) -> None:
-    from bdops.cli.changes import build_plan, run_planned
+    from bdops.cli.job_runner import build_plan, run_planned
     from bdops.cli.site import open_site
     from bdops.jobs.executor import Limits
     from bdops.jobs.maintenance import starts, stops

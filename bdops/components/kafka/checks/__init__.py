@@ -8,11 +8,11 @@ from bdops.components.kafka.checks.configuration import CHECKS as CONFIGURATION
 from bdops.components.kafka.checks.disks import CHECKS as DISKS
 from bdops.components.kafka.checks.groups import CHECKS as GROUPS
 from bdops.components.kafka.checks.logs import CHECKS as LOGS
-from bdops.components.kafka.checks.moves import CHECKS as MOVES
 from bdops.components.kafka.checks.partial import unknown_if_partial
 from bdops.components.kafka.checks.partitions import CHECKS as PARTITIONS
 from bdops.components.kafka.checks.quorum import CHECKS as QUORUM
 from bdops.components.kafka.checks.racks import CHECKS as RACKS
+from bdops.components.kafka.checks.reassignments import CHECKS as MOVES
 from bdops.components.kafka.checks.servers import CHECKS as SERVERS
 from bdops.components.kafka.checks.snapshots import CHECKS as SNAPSHOTS
 from bdops.components.kafka.checks.versions import CHECKS as VERSIONS

@@ -9,6 +9,7 @@ from math import ceil
 from math import floor as floor_of
 from typing import TypeVar
 
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.common import (
     by_name,
     down_brokers,
@@ -21,7 +22,6 @@ from bdops.components.kafka.checks.common import (
     shorts,
 )
 from bdops.components.kafka.state import KafkaState
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.indexes import per_state
 from bdops.core.units import plural
 

@@ -6,7 +6,8 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from itertools import chain, pairwise, takewhile
 
-from bdops.components.kafka.min_isr import effective_min_isr, is_capped
+from bdops.checks.engine import Finding, Severity
+from bdops.components.kafka.facts.min_isr import effective_min_isr, is_capped
 from bdops.components.kafka.state import (
     OFFSETS_TOPIC,
     SHARE_STATE_TOPIC,
@@ -16,7 +17,6 @@ from bdops.components.kafka.state import (
     Topic,
     partition_name,
 )
-from bdops.core.checks import Finding, Severity
 from bdops.core.indexes import per_state
 from bdops.core.units import format_duration
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping, Sequence
 
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.common import (
     adding_replicas,
     brokers_meant,
@@ -18,10 +19,9 @@ from bdops.components.kafka.checks.common import (
     required_in_sync,
     short,
 )
-from bdops.components.kafka.min_isr import effective_min_isr
+from bdops.components.kafka.facts.min_isr import effective_min_isr
+from bdops.components.kafka.facts.tool_commands import alter_topic, set_replication
 from bdops.components.kafka.state import KAFKAS_OWN, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, KafkaState
-from bdops.components.kafka.tool_commands import alter_topic, set_replication
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.units import format_duration, format_list, plural
 
 SAFE_REPLICAS = 3

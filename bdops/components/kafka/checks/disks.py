@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TypeVar
 
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.balance import deviation_percent, shares_by_rack
 from bdops.components.kafka.checks.common import (
     instance_names,
@@ -17,12 +18,11 @@ from bdops.components.kafka.checks.common import (
     short,
     unread_parts,
 )
-from bdops.components.kafka.checks.late import catching_up
+from bdops.components.kafka.checks.lagging_replicas import catching_up
 from bdops.components.kafka.checks.logs import SEGMENT_BYTES, kept_by, overgrown
 from bdops.components.kafka.checks.partitions import hint_of_failed_disks
+from bdops.components.kafka.facts.tool_commands import alter_topic
 from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, LogDir, split_partition
-from bdops.components.kafka.tool_commands import alter_topic
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.shell import command
 from bdops.core.units import format_list, format_size, plural
 

@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.common import name_of, not_answering, unread_parts
 from bdops.components.kafka.checks.configuration import offsets_kept_s
 from bdops.components.kafka.checks.coordinators import hint_of_commits, hint_of_shared, refused
-from bdops.components.kafka.checks.outside import hint_of_outside
-from bdops.components.kafka.lag import Condition, GroupLag, Rules, judged_groups, window_s
+from bdops.components.kafka.checks.offsets_out_of_range import hint_of_outside
+from bdops.components.kafka.facts.lag import Condition, GroupLag, Rules, judged_groups, window_s
+from bdops.components.kafka.facts.tool_commands import reset_offsets
 from bdops.components.kafka.state import (
     OFFSETS_TOPIC,
     TRANSACTIONS_TOPIC,
@@ -18,8 +20,6 @@ from bdops.components.kafka.state import (
     OpenTransaction,
     split_partition,
 )
-from bdops.components.kafka.tool_commands import reset_offsets
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.indexes import per_state
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list, plural

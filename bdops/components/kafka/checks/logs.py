@@ -6,6 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
 from statistics import median_high
 
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.common import (
     by_name,
     down_brokers,
@@ -17,9 +18,8 @@ from bdops.components.kafka.checks.common import (
     replicas_of,
     short,
 )
+from bdops.components.kafka.facts.tool_commands import alter_topic
 from bdops.components.kafka.state import KAFKAS_OWN, OFFSETS_TOPIC, KafkaState, LargeLog, LogDir, split_partition
-from bdops.components.kafka.tool_commands import alter_topic
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.units import format_duration, format_list, format_size, plural
 
 _METADATA_LOG = "__cluster_metadata-0"

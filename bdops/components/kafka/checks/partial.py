@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bdops.components.kafka.described import WHOLE_OUTPUT
+from bdops.checks.engine import Check, Limits, Severity, Verdict, worst
+from bdops.components.kafka.collect.describe_output import WHOLE_OUTPUT
 from bdops.components.kafka.state import PARTIAL_TOPICS, KafkaState
-from bdops.core.checks import Check, Limits, Severity, Verdict, worst
 
 
 def unknown_if_partial(check: Check[KafkaState]) -> Check[KafkaState]:

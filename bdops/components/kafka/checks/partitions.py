@@ -6,6 +6,8 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace
 
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict, worst
+from bdops.components.kafka.checks.broker_ids import hint_of_new, hint_of_renumbered
 from bdops.components.kafka.checks.common import (
     adding_replicas,
     brokers_meant,
@@ -22,12 +24,10 @@ from bdops.components.kafka.checks.common import (
     short,
     shorts,
 )
-from bdops.components.kafka.checks.last_copies import hint_of_last_copies, last_resort
-from bdops.components.kafka.checks.late import hint_of_late
-from bdops.components.kafka.checks.numbers import hint_of_new, hint_of_renumbered
+from bdops.components.kafka.checks.lagging_replicas import hint_of_late
+from bdops.components.kafka.checks.last_replica import hint_of_last_copies, last_resort
+from bdops.components.kafka.facts.tool_commands import alter_topic
 from bdops.components.kafka.state import KafkaState, Partition, Topic, split_partition
-from bdops.components.kafka.tool_commands import alter_topic
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.core.indexes import per_state
 from bdops.core.shell import command
 from bdops.core.units import format_list, plural

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.common import (
     RESTLESS,
     VOTELESS,
@@ -16,7 +17,6 @@ from bdops.components.kafka.checks.common import (
     shorts,
 )
 from bdops.components.kafka.state import KafkaState, Voter
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.quorum import Quorum
 from bdops.core.units import format_duration, plural
 

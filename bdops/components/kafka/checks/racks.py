@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.common import instance_names, named
 from bdops.components.kafka.state import KafkaState
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.units import plural
 
 

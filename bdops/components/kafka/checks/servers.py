@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
+from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Verdict
+from bdops.components.kafka.checks.broker_ids import at_addresses, hint_of_numbers
 from bdops.components.kafka.checks.common import (
     has_process,
     instance_names,
     named,
 )
-from bdops.components.kafka.checks.last_copies import hint_of_last_copies
-from bdops.components.kafka.checks.numbers import at_addresses, hint_of_numbers
+from bdops.components.kafka.checks.last_replica import hint_of_last_copies
 from bdops.components.kafka.checks.partitions import hint_of_needed
 from bdops.components.kafka.checks.versions import split_by_kraft
 from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.state import ExpectedServer, KafkaState
-from bdops.core.checks import Check, Finding, Limits, Metric, Severity, Verdict
-from bdops.core.log_check import hint_from_logs, log_check
 from bdops.core.shell import command
 from bdops.core.units import format_list, plural
 from bdops.errors import Unreachable
+from bdops.logs.check import hint_from_logs, log_check
 
 
 def _judge_unreachable(state: KafkaState, limits: Limits) -> Verdict:

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.common import instance_names, named, outside
-from bdops.components.kafka.checks.late import hint_of_protocol, not_understood
-from bdops.components.kafka.standing import KafkaView, Standing, short
+from bdops.components.kafka.checks.lagging_replicas import hint_of_protocol, not_understood
+from bdops.components.kafka.facts.servers import KafkaView, Standing, short
+from bdops.components.kafka.facts.versions import PROTOCOL, order, protocol_of, release_of_level
 from bdops.components.kafka.state import KafkaState, Server
-from bdops.components.kafka.versions import PROTOCOL, order, protocol_of, release_of_level
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.shell import command, quote
 from bdops.core.units import format_duration, format_list, plural
 

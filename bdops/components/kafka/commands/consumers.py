@@ -29,7 +29,7 @@ def register(app: App) -> None:
 
         Example: bdops kafka members billing
         """
-        from bdops.components.kafka.consumers.members import members as found
+        from bdops.components.kafka.views.members import members as found
 
         session = get_session(ctx)
         session.show(found(session.deployment("kafka", None), group, session.timeout_s))
@@ -51,8 +51,8 @@ def register(app: App) -> None:
 
         Example: bdops kafka lag --group billing --over 1m
         """
-        from bdops.components.kafka import lists
-        from bdops.components.kafka.consumers import watch
+        from bdops.components.kafka.collect import consumers
+        from bdops.components.kafka.views import lists
 
         session = get_session(ctx)
         session.selections("kafka", None)  # an inventory without Kafka, or a wrong -c, has its own error
@@ -63,7 +63,7 @@ def register(app: App) -> None:
                 f". Or: {e.hint}" if e.hint else ""
             )
             raise
-        report = watch.lag(
+        report = consumers.lag(
             session.deployment("kafka", selector),
             session.state("kafka", selector, None, lists.GROUP_READINGS),
             group,

@@ -14,8 +14,8 @@ from bdops.components.kafka.commands.rebalance import plan
 
 if TYPE_CHECKING:
     from bdops.cli.application import App
-    from bdops.components.kafka.planner.request import Asked
-    from bdops.components.kafka.standing import KafkaView
+    from bdops.components.kafka.facts.servers import KafkaView
+    from bdops.components.kafka.operations.planner.request import Asked
     from bdops.core.plan import Target
     from bdops.jobs.launch import Site
 
@@ -36,8 +36,8 @@ def register(app: App) -> None:
         """
 
         def last(cluster: KafkaView, first: Sequence[Target], site: Site) -> tuple[Target, ...]:
-            from bdops.components.kafka.reassign.targets import decommission_target
-            from bdops.hosts.service_acts import why_not_readable
+            from bdops.components.kafka.operations.reassign.targets import decommission_target
+            from bdops.transport.services.actions import why_not_readable
 
             def why(name: str) -> str | None:
                 return why_not_readable(site.pool, site.instances[name])

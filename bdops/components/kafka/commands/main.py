@@ -14,7 +14,7 @@ from bdops.cli.session import get_session
 from bdops.components.kafka.commands import (
     consumers,
     decommission,
-    lost,
+    elections,
     offsets,
     rebalance,
     snapshots,
@@ -24,9 +24,9 @@ from bdops.components.kafka.commands import (
 from bdops.components.kafka.commands.topics import TopicOption, UnderReplicated
 
 if TYPE_CHECKING:
-    from bdops.components.kafka.standing import KafkaView
-    from bdops.core.actor import Driver
+    from bdops.components.kafka.facts.servers import KafkaView
     from bdops.core.plan import Target
+    from bdops.plugin.driver import Driver
 
 app = component_app("kafka")
 
@@ -55,7 +55,7 @@ rebalance.register(app, leaders_app)
 decommission.register(app)
 offsets.register(app)
 consumers.register(app)
-lost.register(leaders_app)
+elections.register(leaders_app)
 snapshots.register(app)
 app.add_typer(topics.app, name="topics")
 app.add_typer(transactions.app, name="transactions")
@@ -67,7 +67,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
     Example: bdops kafka status prod/kafka
     """
-    from bdops.components.kafka import lists
+    from bdops.components.kafka.views import lists
 
     session = get_session(ctx)
     session.show(lists.status(session.state("kafka", selector, state, lists.STATUS_READINGS)))
@@ -94,7 +94,7 @@ def partitions(
 
     Example: bdops kafka partitions --under-replicated --offline
     """
-    from bdops.components.kafka import lists
+    from bdops.components.kafka.views import lists
 
     asked = {
         "under_replicated": under_replicated,
@@ -122,7 +122,7 @@ def groups(
 
     Example: bdops kafka groups --lagging --partitions
     """
-    from bdops.components.kafka import lists
+    from bdops.components.kafka.views import lists
 
     session = get_session(ctx)
     found = session.state("kafka", selector, state, lists.GROUP_READINGS)
@@ -142,7 +142,7 @@ def log_dirs(
 
     Example: bdops kafka log-dirs prod/kafka
     """
-    from bdops.components.kafka import lists
+    from bdops.components.kafka.views import lists
 
     session = get_session(ctx)
     session.show(lists.log_dirs(session.state("kafka", selector, state, lists.LOG_DIR_READINGS), offline=offline))
@@ -154,8 +154,8 @@ def elect(ctx: typer.Context, selector: SelectorArgument = None, topic: TopicOpt
 
     Example: bdops kafka leaders elect prod/kafka --topic 'orders*' --dry-run
     """
-    from bdops.components.kafka.leaders import partitions_of
-    from bdops.components.kafka.restart import elect_targets
+    from bdops.components.kafka.facts.leaders import partitions_of
+    from bdops.components.kafka.operations.restart import elect_targets
 
     _change(ctx, "kafka leaders elect", selector, lambda c, names: elect_targets(c, names, partitions_of(c, topic)))
 
@@ -170,7 +170,7 @@ def move_away(
     A restart does so by itself, and takes it back. The order of replicas until now goes to the job's journal
     (`bdops jobs show`). Example: bdops kafka leaders move-away node3 --reason 'its disk is slow'
     """
-    from bdops.components.kafka.restart import move_away_targets
+    from bdops.components.kafka.operations.restart import move_away_targets
 
     _change(ctx, "kafka leaders move-away", broker, move_away_targets)
 
@@ -185,7 +185,7 @@ def _change(
     from bdops.cli.rolling import plan_and_run
 
     def of_state(driver: Driver[Any], state: Any, names: Collection[str]) -> tuple[Target, ...]:
-        from bdops.components.kafka.actor import KafkaActor
+        from bdops.components.kafka.operations.driver import KafkaActor
 
         assert isinstance(driver, KafkaActor)
         return targets(driver.cluster(state), names)

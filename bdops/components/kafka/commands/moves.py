@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
-    from bdops.components.kafka.planner.disks import DisksPlan
-    from bdops.components.kafka.planner.request import Asked
+    from bdops.components.kafka.operations.planner.disks import DisksPlan
+    from bdops.components.kafka.operations.planner.request import Asked
     from bdops.core.plan import Target
     from bdops.placement.figures import PlanFigures
 
@@ -23,8 +23,8 @@ def carry_out_moves(
     """Ask, then move what was planned, as a job. Raises what a job raises."""
     from bdops.cli.rolling import plan_and_run
     from bdops.cli.site import open_site
-    from bdops.components.kafka.reassign.planned import drained_by, moves_of
-    from bdops.components.kafka.reassign.targets import MoveLimits, move_targets
+    from bdops.components.kafka.operations.reassign.planned import drained_by, moves_of
+    from bdops.components.kafka.operations.reassign.targets import MoveLimits, move_targets
 
     moves, drained = moves_of(found), drained_by(found)
     limits = MoveLimits(
@@ -45,8 +45,8 @@ def carry_out_moves(
 def carry_out_disks(session: Session, found: DisksPlan, asked: Asked) -> None:
     """Ask, then move replicas between the log directories of their brokers, as a job. Raises what a job raises."""
     from bdops.cli.rolling import plan_and_run
-    from bdops.components.kafka.reassign.dirs import dir_targets
-    from bdops.components.kafka.reassign.planned import dir_moves_of
+    from bdops.components.kafka.operations.reassign.dirs import dir_targets
+    from bdops.components.kafka.operations.reassign.planned import dir_moves_of
 
     moves = dir_moves_of(found)
 

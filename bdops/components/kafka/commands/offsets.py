@@ -47,8 +47,8 @@ def register(app: App) -> None:
 
         Example: bdops kafka reset-offsets billing --to 2026-12-24T08:00 --topic orders --dry-run
         """
-        from bdops.components.kafka.offsets.ask import plan_reset
-        from bdops.components.kafka.offsets.plan import Place
+        from bdops.components.kafka.operations.offsets.plan import Place
+        from bdops.components.kafka.operations.offsets.reset import plan_reset
 
         session, place = get_session(ctx), Place.parse(to, datetime.now(UTC))
         deployment = session.deployment("kafka", None)
@@ -86,7 +86,7 @@ def register(app: App) -> None:
 
         Example: bdops kafka delete-offsets billing --topic old-orders --dry-run
         """
-        from bdops.components.kafka.offsets.delete import plan_deletion
+        from bdops.components.kafka.operations.offsets.delete import plan_deletion
 
         session = get_session(ctx)
         deployment = session.deployment("kafka", None)

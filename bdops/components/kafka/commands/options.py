@@ -198,7 +198,7 @@ def takes(names: frozenset[str]) -> Callable[[Callable[..., None]], Callable[...
     def decorate(function: Callable[..., None]) -> Callable[..., None]:
         @wraps(function)
         def command(**given: Any) -> None:
-            from bdops.components.kafka.planner.request import Asked
+            from bdops.components.kafka.operations.planner.request import Asked
 
             asked = {name: given.pop(name) for name in names}
             if asked.get("rate") is None and asked.get("throttle") not in (None, "auto", "none"):

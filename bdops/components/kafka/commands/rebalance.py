@@ -19,8 +19,8 @@ from bdops.components.kafka.commands.moves import Last, carry_out_disks, carry_o
 from bdops.components.kafka.commands.options import DISKS, EVEN, LEADERS, MOVES, takes
 
 if TYPE_CHECKING:
-    from bdops.components.kafka.planner.files import Loaded
-    from bdops.components.kafka.planner.request import Asked
+    from bdops.components.kafka.operations.planner.files import Loaded
+    from bdops.components.kafka.operations.planner.request import Asked
 
 BrokersArgument = Annotated[
     list[str], typer.Argument(metavar="BROKER...", help="Numbers, ranges or names: 7, 3-5, node2, 1,4.")
@@ -97,9 +97,9 @@ def register(app: App, leaders_app: App) -> None:
         Example: bdops kafka disks --tolerance 5% --state now.json
         """
         from bdops.cli.review import present_plan
-        from bdops.components.kafka.planner.disks import propose_disks
-        from bdops.components.kafka.planner.report import disks_report
-        from bdops.components.kafka.planner.request import request_of
+        from bdops.components.kafka.operations.planner.disks import propose_disks
+        from bdops.components.kafka.operations.planner.report import disks_report
+        from bdops.components.kafka.operations.planner.request import request_of
 
         session = get_session(ctx)
         asked = replace(asked, balance=("bytes",))
@@ -123,16 +123,16 @@ def register(app: App, leaders_app: App) -> None:
 
         Example: bdops kafka explain plan.json orders-3
         """
-        from bdops.components.kafka.planner.explain import explain as explained
-        from bdops.components.kafka.planner.plan_file import read_plan
+        from bdops.components.kafka.operations.planner.explain import explain as explained
+        from bdops.components.kafka.operations.planner.plan_file import read_plan
 
         get_session(ctx).show(explained(read_plan(file), partition))
 
 
 def layout(session: Session, asked: Asked) -> Loaded:
     """What is planned from: a file, or the cluster as it is now."""
-    from bdops.components.kafka.planner.from_state import PLANNER_READINGS
-    from bdops.components.kafka.planner.request import layout_asked_for
+    from bdops.components.kafka.operations.planner.from_state import PLANNER_READINGS
+    from bdops.components.kafka.operations.planner.request import layout_asked_for
 
     return layout_asked_for(asked, lambda: session.state("kafka", None, None, PLANNER_READINGS))
 
@@ -143,10 +143,10 @@ def plan(session: Session, asked: Asked, last: Last | None = None) -> None:
     `last` makes targets that come after the moves, and are carried out where nothing has to move as well.
     """
     from bdops.cli.review import present_plan
-    from bdops.components.kafka.planner.plan_file import write_files
-    from bdops.components.kafka.planner.report import even_enough_report, plan_report
-    from bdops.components.kafka.planner.request import imbalance_of, planned
-    from bdops.components.kafka.reassign.planned import consequences_of
+    from bdops.components.kafka.operations.planner.plan_file import write_files
+    from bdops.components.kafka.operations.planner.report import even_enough_report, plan_report
+    from bdops.components.kafka.operations.planner.request import imbalance_of, planned
+    from bdops.components.kafka.operations.reassign.planned import consequences_of
 
     accepted = accepted_risks(["kafka"], asked.accept_risk)
     loaded = layout(session, asked)
@@ -158,7 +158,7 @@ def plan(session: Session, asked: Asked, last: Last | None = None) -> None:
     for told in write_files(found, asked, command=session.command, cordoned_dirs=loaded.cordoned_dirs):
         session.say(told)
     if session.dry_run and not asked.state:
-        from bdops.cli.changes import paused_jobs
+        from bdops.cli.job_runner import paused_jobs
 
         if asked.plan_out:
             # One file serves `explain` and `jobs start`.

@@ -51,7 +51,7 @@ def register(app: App) -> None:
         No secret is in it. Example: bdops kafka snapshot create --destination /backup/kafka
         """
         from bdops.components.kafka.snapshots import planning
-        from bdops.snapshots.folder import validate_name
+        from bdops.snapshots.directory import validate_name
 
         session = get_session(ctx)
         snapshots = Snapshots(session, "kafka", selector, destination)
@@ -154,7 +154,7 @@ def register(app: App) -> None:
 
         Example: bdops kafka snapshot drill
         """
-        from bdops.cli.throwaway import temp_server_factory
+        from bdops.cli.temp_server import temp_server_factory
         from bdops.components.kafka.snapshots import planning
 
         snapshots = Snapshots(get_session(ctx), "kafka", selector, destination)

@@ -12,12 +12,12 @@ from bdops.cli.application import App, OwnCommandGroup
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.rolling import AcceptRisk, DetailedExitcode
 from bdops.cli.session import get_session
-from bdops.components.kafka.commands.losing import carry_out_at_a_loss
+from bdops.components.kafka.commands.data_loss import carry_out_at_a_loss
 from bdops.core.units import format_list
 from bdops.errors import ConfigError, ConfigErrors, ExitCode, UsageError
 
 if TYPE_CHECKING:
-    from bdops.components.kafka.topics.file import Wanted
+    from bdops.components.kafka.operations.topics.file import Wanted
 
 app = App(cls=OwnCommandGroup, help="Topics: list them, or keep them in a file (export, diff, apply).")
 
@@ -46,7 +46,7 @@ def topics(
 
     Example: bdops kafka topics --by-size
     """
-    from bdops.components.kafka import lists
+    from bdops.components.kafka.views import lists
 
     session = get_session(ctx)
     found = session.state("kafka", selector, state, lists.PARTITION_READINGS)
@@ -59,9 +59,9 @@ def export(ctx: typer.Context, topic: TopicOption = None) -> None:
 
     Example: bdops kafka topics export --topic 'orders*'
     """
-    from bdops.components.kafka.topics.file import as_data, as_text
-    from bdops.components.kafka.topics.read import exported
-    from bdops.core.result import Column, Report, Table
+    from bdops.components.kafka.operations.topics.collect import exported
+    from bdops.components.kafka.operations.topics.file import as_data, as_text
+    from bdops.core.report import Column, Report, Table
 
     session = get_session(ctx)
     found = exported(session.deployment("kafka", None), topic, session.timeout_s)
@@ -86,10 +86,10 @@ def diff(
 
     Example: bdops kafka topics diff topics.yaml --detailed-exitcode
     """
-    from bdops.components.kafka.topics import read
+    from bdops.components.kafka.operations.topics import collect
 
     session, wanted = get_session(ctx), _loaded(file, file_option)
-    report = read.diff(session.deployment("kafka", None), wanted, session.timeout_s, whole=whole)
+    report = collect.diff(session.deployment("kafka", None), wanted, session.timeout_s, whole=whole)
     session.show(report)
     if detailed_exitcode and report.status == "warning":
         session.exit_code = ExitCode.CHANGES_PENDING
@@ -111,7 +111,7 @@ def apply(
 
     `bdops jobs undo` puts the settings back. Example: bdops kafka topics apply topics.yaml --dry-run
     """
-    from bdops.components.kafka.topics.apply import plan_apply
+    from bdops.components.kafka.operations.topics.apply import plan_apply
 
     session, wanted, doomed = get_session(ctx), _loaded(file, file_option), sorted(set(delete or ()))
     carry_out_at_a_loss(
@@ -126,7 +126,7 @@ def apply(
 
 def _loaded(argument: Path | None, option: Path | None) -> dict[str, Wanted]:
     """Raises UsageError unless just one is given, ConfigError (TOPICS_INVALID) with file and line."""
-    from bdops.components.kafka.topics.file import invalid, wanted_topics
+    from bdops.components.kafka.operations.topics.file import invalid, wanted_topics
     from bdops.user_files.yaml_data import origin_of
     from bdops.user_files.yaml_source import parse_yaml, read_text
 

@@ -10,7 +10,7 @@ from bdops.cli.application import App, OwnCommandGroup
 from bdops.cli.options import SelectorArgument
 from bdops.cli.rolling import AcceptRisk
 from bdops.cli.session import get_session
-from bdops.components.kafka.commands.losing import Partitions, carry_out_at_a_loss, topics_of
+from bdops.components.kafka.commands.data_loss import Partitions, carry_out_at_a_loss, topics_of
 from bdops.components.kafka.commands.topics import TopicOption
 from bdops.core.units import format_list
 
@@ -25,7 +25,7 @@ def transactions(ctx: typer.Context, selector: SelectorArgument = None, topic: T
 
     Example: bdops kafka transactions --topic 'orders*'
     """
-    from bdops.components.kafka.transactions.abort import transactions as found
+    from bdops.components.kafka.operations.transactions.abort import transactions as found
 
     session = get_session(ctx)
     session.show(found(session.deployment("kafka", selector), topic, session.timeout_s))
@@ -44,7 +44,7 @@ def abort(
 
     Example: bdops kafka transactions abort orders-3 --dry-run
     """
-    from bdops.components.kafka.transactions.abort import plan_abort
+    from bdops.components.kafka.operations.transactions.abort import plan_abort
 
     carry_out_at_a_loss(
         get_session(ctx),

@@ -13,11 +13,11 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+from bdops.checks.engine import Severity, run_checks
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import users as kafka_users
 from bdops.components.kafka.lab.releases import Quorum, release_of
-from bdops.core.checks import Severity, run_checks
 from bdops.core.units import format_list
 from bdops.lab import kdc
 from bdops.lab.lab import Lab

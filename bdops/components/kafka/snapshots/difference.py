@@ -8,7 +8,7 @@ from fnmatch import fnmatchcase
 from typing import Any, Literal
 
 from bdops.components.kafka.snapshots.content import Metadata
-from bdops.core.result import Report
+from bdops.core.report import Report
 from bdops.snapshots.reports import difference_report
 
 Fields = dict[str, Any]

@@ -7,21 +7,26 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from bdops.arguments import step_arguments
-from bdops.components.kafka.min_isr import is_capped
-from bdops.components.kafka.offsets.losses import committed_offsets, replaced_offsets
+from bdops.components.kafka.facts.min_isr import is_capped
+from bdops.components.kafka.facts.topic_ids import Ids
+from bdops.components.kafka.operations.offsets.losses import committed_offsets, replaced_offsets
+from bdops.components.kafka.operations.topics.collect import live_topics
+from bdops.components.kafka.operations.topics.difference import Live
+from bdops.components.kafka.operations.topics.losses import (
+    MEASURE_S,
+    deleted_topics,
+    expired_records,
+    unclean_elections,
+)
+from bdops.components.kafka.operations.topics.plan import CHANGE, Change, against
+from bdops.components.kafka.operations.topics.readers import readers_by_topic
+from bdops.components.kafka.snapshots.collect import opened_brokers
 from bdops.components.kafka.snapshots.content import acl_text, quota_text
-from bdops.components.kafka.snapshots.read import opened_brokers
+from bdops.components.kafka.snapshots.repository import Restoring
 from bdops.components.kafka.snapshots.restore import DELETES_RECORDS_AT, MIN_ISR, TOPIC, resource_label
-from bdops.components.kafka.snapshots.vault import Restoring
-from bdops.components.kafka.topic_ids import Ids
-from bdops.components.kafka.topics.difference import Live
-from bdops.components.kafka.topics.losses import MEASURE_S, deleted_topics, expired_records, unclean_elections
-from bdops.components.kafka.topics.plan import CHANGE, Change, against
-from bdops.components.kafka.topics.read import live_topics
-from bdops.components.kafka.topics.readers import readers_by_topic
 from bdops.core.loss import Loss, LossQuery
 from bdops.core.model import Deployment
+from bdops.core.step_arguments import step_arguments
 from bdops.core.timeouts import request_timeout
 from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.record import CREATE

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from bdops.components.kafka.snapshots.content import Metadata
-from bdops.components.kafka.snapshots.wish import Wish
+from bdops.components.kafka.snapshots.selection import Wish
 from bdops.components.kafka.state import split_partition
 
 

@@ -8,21 +8,21 @@ from datetime import datetime
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from bdops.arguments import as_json
 from bdops.components.kafka.snapshots.content import Metadata
-from bdops.components.kafka.snapshots.drill import BrokerDrill, chosen, lone, told_of
+from bdops.components.kafka.snapshots.repository import KafkaVault, NewMetadata, Restoring, load_file
 from bdops.components.kafka.snapshots.restore import OVERWRITING, Restore, plan_restore
-from bdops.components.kafka.snapshots.vault import KafkaVault, NewMetadata, Restoring, load_file
-from bdops.components.kafka.snapshots.wish import OF_TOPICS, OFFSETS, RESTORED, Deletions, Wish
+from bdops.components.kafka.snapshots.restore_test import BrokerDrill, chosen, lone, told_of
+from bdops.components.kafka.snapshots.selection import OF_TOPICS, OFFSETS, RESTORED, Deletions, Wish
 from bdops.core.plan import Target
-from bdops.core.result import Report
+from bdops.core.report import Report
 from bdops.core.shell import command
+from bdops.core.step_arguments import as_json
 from bdops.errors import UsageError
 from bdops.snapshots.arguments import TempServerArgs
 from bdops.snapshots.planning import Proposal, RequestInfo, plan_creation, select_parts
+from bdops.snapshots.pre_restore import pre_restore_reason
 from bdops.snapshots.record import RESTORE, SnapshotRecord
 from bdops.snapshots.reports import verification_report
-from bdops.snapshots.resuming import pre_restore_reason
 from bdops.snapshots.targets import create_target, find_good, restore_test_target
 
 LIVE = "the live cluster"

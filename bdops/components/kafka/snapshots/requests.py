@@ -23,7 +23,7 @@ from kafka.protocol.admin import (
 from kafka.protocol.consumer import OffsetCommitRequest
 from kafka.protocol.metadata import FindCoordinatorRequest
 
-from bdops.components.kafka.connection import Connection, raise_for
+from bdops.components.kafka.client.connection import Connection, raise_for
 from bdops.components.kafka.snapshots.content import (
     OPERATIONS,
     PATTERN_TYPES,

@@ -10,16 +10,16 @@ from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from typing import Any, TypeVar
 
-from bdops.components.kafka.checks.moves import BROKER_THROTTLES, TOPIC_THROTTLES
-from bdops.components.kafka.min_isr import effective_min_isr, is_capped
-from bdops.components.kafka.retention import OF_BROKERS, may_delete
+from bdops.components.kafka.checks.reassignments import BROKER_THROTTLES, TOPIC_THROTTLES
+from bdops.components.kafka.facts.min_isr import effective_min_isr, is_capped
+from bdops.components.kafka.facts.retention import OF_BROKERS, may_delete
+from bdops.components.kafka.facts.tool_commands import set_replication
+from bdops.components.kafka.facts.topic_ids import Ids
+from bdops.components.kafka.facts.versions import FIRST_LEVEL_OF_4_0, METADATA_VERSION, release_of_level
 from bdops.components.kafka.snapshots.content import CONFIG_RESOURCES, DEFAULT, Metadata, acl_text, code_of, quota_text
 from bdops.components.kafka.snapshots.offsets import Logs, offsets_of, valid_offsets
-from bdops.components.kafka.snapshots.wish import Wish
+from bdops.components.kafka.snapshots.selection import Wish
 from bdops.components.kafka.state import split_partition
-from bdops.components.kafka.tool_commands import set_replication
-from bdops.components.kafka.topic_ids import Ids
-from bdops.components.kafka.versions import FIRST_LEVEL_OF_4_0, METADATA_VERSION, release_of_level
 from bdops.core.units import format_list
 from bdops.errors import StateUnknown, UsageError
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
+from bdops.checks.engine import Check, Severity
 from bdops.components.trino.checks import catalogs, queries, servers
 from bdops.components.trino.log_lines import LOG_RULES
-from bdops.core.checks import Check, Severity
-from bdops.core.log_check import log_check
+from bdops.logs.check import log_check
 
 CHECKS: tuple[Check[Any], ...] = (
     *servers.CHECKS,

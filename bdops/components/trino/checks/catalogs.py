@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bdops.components.trino.failures import known_error
+from bdops.checks.engine import WORTH_A_LOOK, Check, Finding, Limits, Severity, Threshold, Verdict, with_step
+from bdops.components.trino.checks.failures import known_error
 from bdops.components.trino.state import Catalog, TrinoState
-from bdops.core.checks import WORTH_A_LOOK, Check, Finding, Limits, Severity, Threshold, Verdict, with_step
 from bdops.core.units import format_duration, format_list, plural
 
 SLOW = Threshold("probe", "s", 5, None)

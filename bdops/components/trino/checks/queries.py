@@ -7,23 +7,7 @@ from collections import Counter
 from dataclasses import replace
 from urllib.parse import urlsplit
 
-from bdops.components.trino.failures import INSIDE, NOT_ONLY_USERS, OF_USERS, known_failure, next_step
-from bdops.components.trino.groups import holders, limit_reached, overdrawn, running_below
-from bdops.components.trino.load import BUSY_PERCENT, CALM_PERCENT
-from bdops.components.trino.queries import (
-    COMMITS,
-    IDLES,
-    NOT_ADMITTED,
-    PLANS,
-    SETTLED_S,
-    catalogs_of,
-    described,
-    held_up,
-    running_s,
-)
-from bdops.components.trino.standing import Member, Standing, coordinator, members, workers
-from bdops.components.trino.state import READS, WAITING, Failure, Query, TrinoState
-from bdops.core.checks import (
+from bdops.checks.engine import (
     WORTH_A_LOOK,
     Check,
     Finding,
@@ -35,6 +19,22 @@ from bdops.core.checks import (
     with_step,
     worst,
 )
+from bdops.components.trino.checks.failures import INSIDE, NOT_ONLY_USERS, OF_USERS, known_failure, next_step
+from bdops.components.trino.checks.notices import BUSY_PERCENT, CALM_PERCENT
+from bdops.components.trino.checks.resource_groups import holders, limit_reached, overdrawn, running_below
+from bdops.components.trino.facts.queries import (
+    COMMITS,
+    IDLES,
+    NOT_ADMITTED,
+    PLANS,
+    SETTLED_S,
+    catalogs_of,
+    described,
+    held_up,
+    running_s,
+)
+from bdops.components.trino.facts.servers import Member, Standing, coordinator, members, workers
+from bdops.components.trino.state import READS, WAITING, Failure, Query, TrinoState
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list, plural
 

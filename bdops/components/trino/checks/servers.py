@@ -5,23 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from bdops.components.trino.gates import waits_for
-from bdops.components.trino.load import LATELY_S, WHY_IT_ENDED, looks_at_coordinator, looks_at_workers
-from bdops.components.trino.log_lines import LOG_RULES
-from bdops.components.trino.memory import is_skewed, leaked, left_over_bytes, of_ended
-from bdops.components.trino.queries import SPILLS, running_s
-from bdops.components.trino.standing import (
-    CLOCK,
-    SAME_ID,
-    Member,
-    Standing,
-    coordinator,
-    members,
-    wanted_workers,
-    workers,
-)
-from bdops.components.trino.state import NO_WORKERS, Memory, Server, TrinoState
-from bdops.core.checks import (
+from bdops.checks.engine import (
     NOT_TOLD,
     WORTH_A_LOOK,
     Check,
@@ -33,8 +17,24 @@ from bdops.core.checks import (
     Verdict,
     with_step,
 )
-from bdops.core.log_check import hint_from_logs
+from bdops.components.trino.checks.memory import is_skewed, leaked, left_over_bytes, of_ended
+from bdops.components.trino.checks.notices import LATELY_S, WHY_IT_ENDED, looks_at_coordinator, looks_at_workers
+from bdops.components.trino.facts.queries import SPILLS, running_s
+from bdops.components.trino.facts.servers import (
+    CLOCK,
+    SAME_ID,
+    Member,
+    Standing,
+    coordinator,
+    members,
+    wanted_workers,
+    workers,
+)
+from bdops.components.trino.gates import waits_for
+from bdops.components.trino.log_lines import LOG_RULES
+from bdops.components.trino.state import NO_WORKERS, Memory, Server, TrinoState
 from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.logs.check import hint_from_logs
 
 HINTS = {
     Standing.OUTSIDE: (

@@ -20,7 +20,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
     Example: bdops trino status prod/trino
     """
-    from bdops.components.trino import lists
+    from bdops.components.trino.views import lists
 
     session = get_session(ctx)
     session.show(lists.status(session.state("trino", selector, state, frozenset({"servers", "nodes", "queries"}))))
@@ -40,7 +40,7 @@ def queries(
 
     Example: bdops trino queries --heavy
     """
-    from bdops.components.trino import lists
+    from bdops.components.trino.views import lists
 
     session = get_session(ctx)
     session.show(lists.queries(session.state("trino", selector, state, frozenset({"queries"})), heavy=heavy, user=user))
@@ -52,8 +52,8 @@ def failures(ctx: typer.Context, selector: SelectorArgument = None, state: State
 
     Example: bdops trino failures
     """
-    from bdops.components.trino import lists
-    from bdops.components.trino.read import HISTORY
+    from bdops.components.trino.collect.collector import HISTORY
+    from bdops.components.trino.views import lists
 
     session = get_session(ctx)
     session.show(lists.failures(session.state("trino", selector, state, frozenset({"ended", HISTORY}))))
@@ -70,8 +70,8 @@ def catalogs(
 
     Example: bdops trino catalogs --probe
     """
-    from bdops.components.trino import lists
-    from bdops.components.trino.read import NAMES_ONLY
+    from bdops.components.trino.collect.collector import NAMES_ONLY
+    from bdops.components.trino.views import lists
 
     session = get_session(ctx)
     readings = frozenset({"catalogs" if probe else NAMES_ONLY})
@@ -88,7 +88,7 @@ def kill(
 
     Example: bdops trino kill 20260301_120000_00042_abcde --reason 'cross join'
     """
-    from bdops.components.trino.kill import kill_targets
+    from bdops.components.trino.operations.kill import kill_targets
 
     session = get_session(ctx)
     message = "killed by an operator with bdops" + (f": {session.reason}" if session.reason else "")

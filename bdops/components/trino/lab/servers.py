@@ -14,8 +14,8 @@ from pathlib import Path
 from typing import Any
 
 from bdops.components.trino.client import Trino
-from bdops.components.trino.read import read_state
-from bdops.components.trino.standing import Standing, members
+from bdops.components.trino.collect.collector import read_state
+from bdops.components.trino.facts.servers import Standing, members
 from bdops.lab import kdc, security
 from bdops.lab.lab import Lab
 from bdops.lab.recipe import Program, ProgressCallback, Release

@@ -7,14 +7,10 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 
-from bdops.components.yarn.checks.crowds import of_killed, of_running
-from bdops.components.yarn.checks.looks import look, one_line, worth_a_look
-from bdops.components.yarn.failures import advice_for, failure_of
-from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.components.yarn.running import COLLECT_LOGS
-from bdops.components.yarn.standing import LONG_RUN_S, workers
-from bdops.components.yarn.state import App, Queue, YarnState
-from bdops.components.yarn.waiting import (
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict, worst
+from bdops.components.yarn.checks.app_failures import advice_for, failure_of
+from bdops.components.yarn.checks.app_notices import of_killed, of_running
+from bdops.components.yarn.checks.app_pending import (
     LASTING,
     LAUNCHING,
     RECOVERED,
@@ -28,10 +24,14 @@ from bdops.components.yarn.waiting import (
     waited_s,
     waiting,
 )
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, worst
-from bdops.core.log_messages import match_entry
+from bdops.components.yarn.checks.app_running import COLLECT_LOGS
+from bdops.components.yarn.checks.notices import look, one_line, worth_a_look
+from bdops.components.yarn.facts import LONG_RUN_S, workers
+from bdops.components.yarn.log_lines import LOG_RULES
+from bdops.components.yarn.state import App, Queue, YarnState
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list, plural
+from bdops.logs.matcher import match_entry
 
 HELD_S = 30.0
 """An application counts as pending after so long: a burst that is served at once does not."""

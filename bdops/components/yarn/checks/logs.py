@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from bdops.checks.engine import Severity
+from bdops.components.yarn.facts import left_out
 from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.components.yarn.standing import left_out
 from bdops.components.yarn.state import YarnState
-from bdops.core.checks import Severity
-from bdops.core.log_check import log_check
-from bdops.core.log_messages import LogRule, find_rule, lines_since, split_runs
+from bdops.logs.check import log_check
+from bdops.logs.matcher import LogRule, find_rule, lines_since, split_runs
 
 WAS_ACTIVE = "Transitioned to active state"
 

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from bdops.checks.engine import NOT_TOLD, Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.components.yarn.checks.logs import why_left_out
-from bdops.components.yarn.checks.looks import look, worth_a_look
+from bdops.components.yarn.checks.notices import look, worth_a_look
+from bdops.components.yarn.facts import BY_HAND, MANY_EVENTS, YOUNG_S, actives, lacks, servers, short, why_no_heir
 from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.components.yarn.standing import BY_HAND, MANY_EVENTS, YOUNG_S, actives, lacks, servers, short, why_no_heir
 from bdops.components.yarn.state import Manager, YarnState
-from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Severity, Threshold, Verdict, worst
-from bdops.core.log_check import advice_from_logs, hint_from_logs
 from bdops.core.units import format_duration, format_list, plural
+from bdops.logs.check import advice_from_logs, hint_from_logs
 
 HANGS = (
     "is its host up, and its port open? If its process runs, it hangs: save `jstack PID`, look for long garbage "

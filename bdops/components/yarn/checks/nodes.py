@@ -7,12 +7,12 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from statistics import median
 
+from bdops.checks.engine import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.components.yarn.checks.app_failures import failure_of
 from bdops.components.yarn.checks.logs import why_left_out
-from bdops.components.yarn.checks.looks import look, worth_a_look
-from bdops.components.yarn.checks.use import odd_labels, odd_use
-from bdops.components.yarn.failures import failure_of
-from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.components.yarn.standing import (
+from bdops.components.yarn.checks.node_notices import odd_labels, odd_use
+from bdops.components.yarn.checks.notices import look, worth_a_look
+from bdops.components.yarn.facts import (
     DRAINED,
     DRAINING,
     REGISTERED,
@@ -23,14 +23,14 @@ from bdops.components.yarn.standing import (
     not_included,
     workers,
 )
+from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.state import App, NodeManager, YarnState
-from bdops.core.checks import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.indexes import group_by, per_state
-from bdops.core.log_check import advice_from_logs, hint_from_logs
-from bdops.core.log_messages import with_advice
 from bdops.core.model import is_ip
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list, plural
+from bdops.logs.check import advice_from_logs, hint_from_logs
+from bdops.logs.matcher import with_advice
 
 SHARE = Threshold("share", "%", 0, 30)
 FEWEST_ENDED = 10

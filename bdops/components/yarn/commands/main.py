@@ -25,11 +25,11 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
     Example: bdops yarn status prod/yarn
     """
-    from bdops.components.yarn import lists
+    from bdops.components.yarn.views import reports
 
     session = get_session(ctx)
     readings = frozenset({"totals", "nodes", "nodemanagers", "figures"})
-    session.show(lists.status(session.state("yarn", selector, state, readings)))
+    session.show(reports.status(session.state("yarn", selector, state, readings)))
 
 
 @app.command(reads=True)
@@ -38,10 +38,10 @@ def nodes(ctx: typer.Context, selector: SelectorArgument = None, state: StateOpt
 
     Example: bdops yarn nodes prod/yarn
     """
-    from bdops.components.yarn import lists
+    from bdops.components.yarn.views import reports
 
     session = get_session(ctx)
-    session.show(lists.nodes(session.state("yarn", selector, state, frozenset({"nodes", "nodemanagers"}))))
+    session.show(reports.nodes(session.state("yarn", selector, state, frozenset({"nodes", "nodemanagers"}))))
 
 
 @app.command(reads=True)
@@ -50,10 +50,10 @@ def queues(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
     Example: bdops yarn queues prod/yarn
     """
-    from bdops.components.yarn import lists
+    from bdops.components.yarn.views import reports
 
     session = get_session(ctx)
-    session.show(lists.queues(session.state("yarn", selector, state, WORK)))
+    session.show(reports.queues(session.state("yarn", selector, state, WORK)))
 
 
 @app.command(reads=True)
@@ -70,12 +70,12 @@ def apps(
 
     Example: bdops yarn apps --waiting
     """
-    from bdops.components.yarn import lists
+    from bdops.components.yarn.views import reports
 
     session = get_session(ctx)
     if waiting and failed:
         raise UsageError("--waiting and --failed are two lists", hint="give one of them")
-    report = lists.failed_apps if failed else lists.waiting_apps if waiting else lists.apps
+    report = reports.failed_apps if failed else reports.waiting_apps if waiting else reports.apps
     session.show(report(session.state("yarn", selector, state, WORK | {"ended"} if failed else WORK), queue, user))
 
 
@@ -85,7 +85,7 @@ def drain(ctx: typer.Context, node: NodesArgument, accept_risk: AcceptRisk = Non
 
     Example: bdops yarn drain node3 --reason 'new disk'
     """
-    from bdops.components.yarn.restart import draining
+    from bdops.components.yarn.operations.restart import draining
 
     session = get_session(ctx)
     plan_and_run(
@@ -104,7 +104,7 @@ def undrain(ctx: typer.Context, node: NodesArgument) -> None:
 
     Example: bdops yarn undrain node3
     """
-    from bdops.components.yarn.restart import nodemanagers
+    from bdops.components.yarn.operations.restart import nodemanagers
 
     def targets(driver: Any, state: Any, names: Collection[str]) -> Any:
         return driver.undrain(state, nodemanagers(state, names))
@@ -123,14 +123,14 @@ def kill(
 
     Example: bdops yarn kill application_1767225600000_0042 --reason 'fills the queue'
     """
-    from bdops.components.yarn import killing
+    from bdops.components.yarn.operations import kill
 
     session = get_session(ctx)
     plan_and_run(
         session,
         "yarn",
         selector,
-        lambda driver, state, names: tuple(killing.targets(state, application.split(","), session.reason or "")),
+        lambda driver, state, names: tuple(kill.targets(state, application.split(","), session.reason or "")),
         command=session.command,
         options={"beside": True},
     )

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from pathlib import Path
 
-from bdops.hadoop.server_files import log4j, xml
 from bdops.lab import kdc
 from bdops.lab.processes import MARKER
 from bdops.lab.security import OPERATOR
+from bdops.transport.hadoop.server_files import log4j, xml
 
 USER = "yarn"
 MANAGERS = {"rm1": "node1", "rm2": "node2"}

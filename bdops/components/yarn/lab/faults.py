@@ -6,15 +6,15 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bdops.components.yarn import client, standing
+from bdops.components.yarn import client, facts
+from bdops.components.yarn.checks.app_pending import waited_s, waiting
 from bdops.components.yarn.checks.apps import FEWEST_FAILED, HELD_S
 from bdops.components.yarn.checks.nodes import FEWEST_ENDED
+from bdops.components.yarn.collect.collector import read_state
 from bdops.components.yarn.lab import applications, config, servers
 from bdops.components.yarn.lab.servers import CALL_S, HOSTS, START_S
-from bdops.components.yarn.read import read_state
 from bdops.components.yarn.settings import MANAGER, NODE
 from bdops.components.yarn.state import YarnState
-from bdops.components.yarn.waiting import waited_s, waiting
 from bdops.core.model import Instance
 from bdops.lab import kdc
 from bdops.lab.recipe import Faults
@@ -38,8 +38,8 @@ def _await(lab: Lab, what: str, shows: Callable[[YarnState], object]) -> None:
     lab.wait(what, lambda: bool(shows(read_state(deployment, timeout_s=CALL_S, readings=_READINGS))), SHOWS_S)
 
 
-def _worker(state: YarnState, host: str) -> standing.Worker:
-    return next(w for w in standing.workers(state) if w.name == host)
+def _worker(state: YarnState, host: str) -> facts.Worker:
+    return next(w for w in facts.workers(state) if w.name == host)
 
 
 def _active(lab: Lab) -> Instance:
@@ -80,7 +80,7 @@ def pause_zookeeper(lab: Lab, target: str | None) -> None:
     """Two ZooKeeper servers hang, so both ResourceManagers become standbys."""
     for program in lab.named("zk")[1:]:
         lab.pause(program.name, program.host)
-    _await(lab, "the active ResourceManager to give up", lambda state: not standing.actives(state))
+    _await(lab, "the active ResourceManager to give up", lambda state: not facts.actives(state))
 
 
 @FAULTS.add("yarn-node-lost", shows=("YARN_NODES_LOST",), heal=start_all)
@@ -145,7 +145,7 @@ def exclude_node(lab: Lab, target: str | None) -> None:
     """A node is in the exclude files, and nobody has let it back (default: node4)."""
     host = lab.host_of(target, VICTIM)
     _exclude(lab, f"{kdc.host_name(host)}\n")
-    _await(lab, f"{host} to leave", lambda state: _worker(state, host).state == standing.DRAINED)
+    _await(lab, f"{host} to leave", lambda state: _worker(state, host).state == facts.DRAINED)
 
 
 def recover_again(lab: Lab, target: str | None) -> None:

@@ -12,9 +12,9 @@ from bdops.components.yarn.lab import config
 from bdops.components.yarn.settings import MANAGER, NODE
 from bdops.core.model import Instance
 from bdops.errors import BdopsError, StateUnknown
-from bdops.hadoop import doors
 from bdops.lab import kdc
 from bdops.lab.recipe import Program, ProgressCallback
+from bdops.transport.hadoop import connections
 
 if TYPE_CHECKING:
     from bdops.lab.lab import Lab
@@ -65,7 +65,7 @@ def managers_of(lab: Lab) -> list[Instance]:
 
 def asked(server: Instance, path: str, **how: Any) -> Any:
     """One page of a server. Raises what `client.answer` does."""
-    with doors.web(server, timeout_s=CALL_S) as web:
+    with connections.web(server, timeout_s=CALL_S) as web:
         return client.answer(web, path, **how)
 
 

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from bdops.checks.engine import Check
 from bdops.components.zk.checks import (
     config_files,
+    consistency,
     data_loss,
     elections,
     files,
@@ -12,14 +14,12 @@ from bdops.components.zk.checks import (
     quorum,
     servers,
     snapshots,
-    trees,
 )
 from bdops.components.zk.state import ZkState
-from bdops.core.checks import Check
 
 CHECKS: tuple[Check[ZkState], ...] = (
     *quorum.CHECKS,
-    *trees.CHECKS,
+    *consistency.CHECKS,
     *data_loss.CHECKS,
     *servers.CHECKS,
     *elections.CHECKS,

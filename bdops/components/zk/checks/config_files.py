@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.components.zk.ensemble import short
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.components.zk.collect.zoo_cfg import instead
+from bdops.components.zk.facts.ensemble import short
 from bdops.components.zk.state import ServerFiles, ZkState
-from bdops.components.zk.zoo_cfg import instead
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.units import format_duration, format_list, format_size, plural
 
 _OVERFLOWS = 1 << 30

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import timedelta
 
-from bdops.components.zk import ensemble
-from bdops.components.zk.standing import NEW_TREE
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.components.zk.facts import ensemble
+from bdops.components.zk.facts.servers import NEW_TREE
 from bdops.components.zk.state import Server, SnapshotMark, ZkState, Zxid
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.shell import command
 
 SMALLEST_TREE = 20

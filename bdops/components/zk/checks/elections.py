@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from bdops.components.zk import ensemble
+from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
 from bdops.components.zk.checks.logs import hint_by_logs
-from bdops.components.zk.ensemble import short
-from bdops.components.zk.standing import HEARS_ITSELF, in_step, not_called
+from bdops.components.zk.facts import ensemble
+from bdops.components.zk.facts.ensemble import short
+from bdops.components.zk.facts.servers import HEARS_ITSELF, in_step, not_called
 from bdops.components.zk.state import ZkState
-from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
 from bdops.core.units import plural
 
 OWN_HOST = (

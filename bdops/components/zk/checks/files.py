@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.components.zk.ensemble import short
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.components.zk.facts.ensemble import short
 from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.core.units import format_size, plural
 
 DAY_H = 24

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
-from bdops.components.zk import ensemble
-from bdops.components.zk.advice import SERVERS_FIRST, nobody_serves
-from bdops.components.zk.ensemble import short
-from bdops.components.zk.parse import WRITE_LIMIT_BYTES
-from bdops.components.zk.standing import ENOUGH_REQUESTS
+from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict, worst
+from bdops.components.zk.checks.diagnosis import SERVERS_FIRST, nobody_serves
+from bdops.components.zk.collect.parse import WRITE_LIMIT_BYTES
+from bdops.components.zk.facts import ensemble
+from bdops.components.zk.facts.ensemble import short
+from bdops.components.zk.facts.servers import ENOUGH_REQUESTS
 from bdops.components.zk.state import Server, ZkState
-from bdops.core.checks import Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.core.units import format_size, plural
 
 OUTSTANDING_LIMIT = 1000

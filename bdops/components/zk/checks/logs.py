@@ -6,15 +6,15 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from bdops.components.zk import ensemble
-from bdops.components.zk.advice import same_id
+from bdops.checks.engine import Check, Limits, Severity, Verdict
+from bdops.components.zk.checks.diagnosis import same_id
+from bdops.components.zk.facts import ensemble
+from bdops.components.zk.facts.servers import NEW_TREE, Standing, standings
 from bdops.components.zk.log_lines import LOG_RULES
-from bdops.components.zk.standing import NEW_TREE, Standing, standings
 from bdops.components.zk.state import Server, ZkState, Zxid
-from bdops.core.checks import Check, Limits, Severity, Verdict
-from bdops.core.log_check import LogCause, advice_for_each, advice_from_logs, log_finding
-from bdops.core.log_messages import LogRule, find_rule
 from bdops.core.units import plural
+from bdops.logs.check import LogCause, advice_for_each, advice_from_logs, log_finding
+from bdops.logs.matcher import LogRule, find_rule
 
 
 def told_by_logs(state: ZkState, *, causes_only: bool = False) -> LogCause:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bdops.components.zk import ensemble
-from bdops.components.zk.advice import (
+from bdops.checks.engine import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict
+from bdops.components.zk.checks.diagnosis import (
     KEEP_TREES,
     OBSERVES,
     PODS,
@@ -16,8 +16,9 @@ from bdops.components.zk.advice import (
     searching,
 )
 from bdops.components.zk.checks.logs import hint_by_logs
-from bdops.components.zk.ensemble import short
-from bdops.components.zk.standing import (
+from bdops.components.zk.facts import ensemble
+from bdops.components.zk.facts.ensemble import short
+from bdops.components.zk.facts.servers import (
     Standing,
     commits_nothing,
     gone_for_others,
@@ -26,9 +27,8 @@ from bdops.components.zk.standing import (
     standings,
     why_not_in_step,
 )
+from bdops.components.zk.facts.votes import Votes
 from bdops.components.zk.state import Server, ZkState, Zxid
-from bdops.components.zk.votes import Votes
-from bdops.core.checks import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict
 from bdops.core.quorum import majority
 from bdops.core.shell import command
 from bdops.core.units import plural

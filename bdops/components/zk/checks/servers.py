@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable
 
-from bdops.components.zk import ensemble
-from bdops.components.zk.advice import (
+from bdops.checks.engine import WORTH_A_LOOK, Check, Finding, Limits, Metric, Severity, Verdict
+from bdops.components.zk.checks.diagnosis import (
     KEEP_TREES,
     NOT_WHITELISTED,
     OBSERVES,
@@ -20,10 +20,10 @@ from bdops.components.zk.advice import (
     searching,
 )
 from bdops.components.zk.checks.logs import hint_by_logs
-from bdops.components.zk.ensemble import short
-from bdops.components.zk.standing import Standing, gone_for_others, shut_out, standings
+from bdops.components.zk.facts import ensemble
+from bdops.components.zk.facts.ensemble import short
+from bdops.components.zk.facts.servers import Standing, gone_for_others, shut_out, standings
 from bdops.components.zk.state import Member, Server, ZkState
-from bdops.core.checks import WORTH_A_LOOK, Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.core.shell import command
 from bdops.core.units import format_list, plural
 

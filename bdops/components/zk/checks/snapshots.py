@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from bdops.checks.engine import Check
 from bdops.components.zk.state import ZkState
-from bdops.core.checks import Check
-from bdops.snapshots.standing import snapshot_checks
+from bdops.snapshots.status import snapshot_checks
 
 CHECKS: tuple[Check[ZkState], ...] = snapshot_checks("zk")

@@ -12,8 +12,8 @@ from typing import Any
 from bdops.components.zk.client.four_letter import NOT_SERVING
 from bdops.components.zk.client.wire import describe_http_error
 from bdops.errors import BdopsError, Unreachable
-from bdops.net.failures import HttpFailed, LoginRefused
-from bdops.net.http import Http
+from bdops.transport.http import Http
+from bdops.transport.http_errors import HttpFailed, LoginRefused
 
 
 class AdminServer:

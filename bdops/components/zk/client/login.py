@@ -16,9 +16,9 @@ from kazoo.protocol.serialization import SASL
 from bdops.components.zk.settings import Sasl, Settings
 from bdops.core.model import Instance, Kerberos
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
-from bdops.hosts.kerberos import SERVER_REJECTED_HINT, KerberosLogin, host_names
-from bdops.net.sasl import DigestMd5, Gssapi, Mechanism
-from bdops.net.zookeeper_connection import LimitedConnection
+from bdops.transport.kerberos.login import SERVER_REJECTED_HINT, KerberosLogin, host_names
+from bdops.transport.sasl import DigestMd5, Gssapi, Mechanism
+from bdops.transport.zookeeper_connection import LimitedConnection
 
 if TYPE_CHECKING:
     from kazoo.client import KazooClient
@@ -100,7 +100,7 @@ def _mechanism(instance: Instance, timeout_s: float) -> Mechanism:
         return Gssapi(login, sasl.kerberos_service, names)
     if sasl.password is None:
         raise ConfigError(f"no sasl.password for user {sasl.user!r}", where=instance.name, code="ZK_NO_PASSWORD")
-    from bdops.hosts.secrets import reveal
+    from bdops.transport.secrets import reveal
 
     return DigestMd5(sasl.user, reveal(sasl.password), DIGEST_SERVICE, DIGEST_HOST)
 

@@ -12,7 +12,7 @@ from bdops.core.model import Instance
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, NotAuthorised, Unreachable
-from bdops.net.zookeeper import zookeeper_client
+from bdops.transport.zookeeper import zookeeper_client
 
 if TYPE_CHECKING:
     from kazoo.client import KazooClient
@@ -154,7 +154,7 @@ def _identity_wanted() -> BdopsError:
 def _identity(settings: Settings) -> list[tuple[str, str]] | None:
     if settings.user is None or settings.password is None:
         return None
-    from bdops.hosts.secrets import reveal
+    from bdops.transport.secrets import reveal
 
     return [("digest", f"{settings.user}:{reveal(settings.password)}")]
 

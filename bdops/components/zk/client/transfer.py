@@ -15,12 +15,12 @@ from typing import Any, BinaryIO, TypeVar
 
 from bdops.components.zk.client.wire import describe_http_error, tls_context
 from bdops.components.zk.settings import Settings
-from bdops.core.actor import ActionContext
 from bdops.core.model import Instance, Tls
 from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, OperationFailed, Unreachable
-from bdops.net.failures import HttpFailed, LoginRefused
-from bdops.net.http import Http, Response
+from bdops.plugin.driver import ActionContext
+from bdops.transport.http import Http, Response
+from bdops.transport.http_errors import HttpFailed, LoginRefused
 
 T = TypeVar("T")
 
@@ -66,7 +66,7 @@ def endpoint_of(instance: Instance) -> Endpoint:
         )
     identity = None
     if settings.user is not None and settings.password is not None:
-        from bdops.hosts.secrets import reveal
+        from bdops.transport.secrets import reveal
 
         identity = f"{settings.user}:{reveal(settings.password)}"
     tls = None

@@ -9,8 +9,8 @@ import time
 from bdops.core.model import Tls
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, NotAuthorised, Unreachable
-from bdops.net import tls as net
-from bdops.net.failures import (
+from bdops.transport import tls as net
+from bdops.transport.http_errors import (
     NO_POD,
     HttpFailed,
     LoginRefused,

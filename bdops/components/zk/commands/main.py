@@ -9,13 +9,13 @@ import typer
 from bdops.cli.component import component_app
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
-from bdops.components.zk.commands import snapshots, upkeep
+from bdops.components.zk.commands import maintenance, snapshots
 
 SERVERS = frozenset({"servers"})
 
 app = component_app("zk")
 snapshots.register(app)
-upkeep.register(app)
+maintenance.register(app)
 
 
 @app.command(reads=True)
@@ -24,10 +24,10 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
     Example: bdops zk status prod/zk
     """
-    from bdops.components.zk import lists
+    from bdops.components.zk.views import reports
 
     session = get_session(ctx)
-    session.show(lists.status(session.state("zk", selector, state, SERVERS)))
+    session.show(reports.status(session.state("zk", selector, state, SERVERS)))
 
 
 @app.command(reads=True)
@@ -36,10 +36,10 @@ def config(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
     Example: bdops zk config prod/zk
     """
-    from bdops.components.zk import lists
+    from bdops.components.zk.views import reports
 
     session = get_session(ctx)
-    session.show(lists.config(session.state("zk", selector, state, SERVERS)))
+    session.show(reports.config(session.state("zk", selector, state, SERVERS)))
 
 
 @app.command(reads=True)
@@ -56,12 +56,12 @@ def tree(
 
     Example: bdops zk tree prod/zk --root /brokers --depth 2
     """
-    from bdops.components.zk import lists
     from bdops.components.zk.client.session import session as zk_session
     from bdops.components.zk.client.tree import walk
+    from bdops.components.zk.views import reports
 
     session = get_session(ctx)
     instances = session.deployment("zk", selector).instances
     with zk_session(instances, timeout_s=session.timeout_s) as client:
         znodes = walk(client, root, depth=depth, timeout_s=session.timeout_s)
-        session.show(lists.tree(znodes, ephemerals=ephemerals))
+        session.show(reports.tree(znodes, ephemerals=ephemerals))

@@ -45,7 +45,7 @@ def register(app: App) -> None:
         Example: bdops zk snapshot create --destination /backup/zk
         """
         from bdops.components.zk.snapshots.planning import creating
-        from bdops.snapshots.folder import validate_name
+        from bdops.snapshots.directory import validate_name
 
         snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
         asked = snapshots.occasion()
@@ -68,7 +68,7 @@ def register(app: App) -> None:
 
         Example: bdops zk snapshot drill
         """
-        from bdops.cli.throwaway import temp_server_factory
+        from bdops.cli.temp_server import temp_server_factory
         from bdops.components.zk.snapshots import planning
 
         snapshots = Snapshots(get_session(ctx), "zk", selector, destination)

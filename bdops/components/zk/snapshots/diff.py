@@ -8,9 +8,9 @@ from collections.abc import Iterable, Iterator
 from contextlib import closing, contextmanager
 from dataclasses import asdict, dataclass, field
 
-from bdops.components.zk.board import PREFIX
+from bdops.components.zk.operations.job_marker import PREFIX
 from bdops.components.zk.snapshots.format import SYSTEM, Acl, Node
-from bdops.core.result import Column, Report, Table
+from bdops.core.report import Column, Report, Table
 from bdops.errors import OperationFailed
 
 CACHE_KB = 8192

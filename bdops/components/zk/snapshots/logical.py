@@ -20,12 +20,12 @@ from typing import TYPE_CHECKING, Any, TextIO
 from bdops.components.zk.client.session import session
 from bdops.components.zk.snapshots.diff import below
 from bdops.components.zk.snapshots.format import Acl, Node
-from bdops.core.actor import ActionContext
 from bdops.core.model import Deployment
-from bdops.core.result import Report
+from bdops.core.report import Report
 from bdops.core.timeouts import request_timeout
 from bdops.errors import ConfigError, NotAuthorised, OperationFailed, Unreachable, UsageError
-from bdops.files import atomic_create
+from bdops.plugin.driver import ActionContext
+from bdops.storage.atomic import atomic_create
 from bdops.user_files.reading import reject_newer_version
 
 if TYPE_CHECKING:

@@ -12,23 +12,23 @@ from typing import Any
 from bdops.components.zk.snapshots.diff import Compared, compared
 from bdops.components.zk.snapshots.logical import Exported, check_export, export_lines, write_new
 from bdops.components.zk.snapshots.rebuild import rebuild_targets
+from bdops.components.zk.snapshots.repository import Import, ZkVault, in_order
 from bdops.components.zk.snapshots.restore import Before, Restored
 from bdops.components.zk.snapshots.risks import REPLAYS_LOG
 from bdops.components.zk.snapshots.server_files import replays_log, sends_snapshots
-from bdops.components.zk.snapshots.vault import Import, ZkVault, in_order
 from bdops.components.zk.state import ZkState
 from bdops.core.model import Instance
 from bdops.core.plan import GATE, Target
-from bdops.core.result import Report
+from bdops.core.report import Report
 from bdops.errors import ConfigError
-from bdops.hosts.files import local_file
-from bdops.hosts.ssh import SshPool
 from bdops.snapshots.arguments import CreateArgs, TempServerArgs
 from bdops.snapshots.planning import Proposal, RequestInfo, create
+from bdops.snapshots.pre_restore import pre_restore_reason
 from bdops.snapshots.record import COMPARE, SnapshotRecord
 from bdops.snapshots.reports import verification_report
-from bdops.snapshots.resuming import pre_restore_reason
 from bdops.snapshots.targets import create_target, find_good, restore_target, restore_test_target
+from bdops.transport.file_transfer import local_file
+from bdops.transport.ssh.pool import SshPool
 
 
 def creating(vault: ZkVault, state: ZkState, id: str, asked: RequestInfo, accepted: Collection[str] = ()) -> Proposal:

@@ -15,40 +15,40 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from bdops.arguments import as_json
-from bdops.components.zk import ensemble
+from bdops.collect.parallel import read_all
 from bdops.components.zk.client.session import session
 from bdops.components.zk.client.transfer import endpoint_of, patiently, snapshot_stream
-from bdops.components.zk.read import read_state
-from bdops.components.zk.restart import REBUILD_ACTS
-from bdops.components.zk.snapshots import data_folders
-from bdops.components.zk.snapshots.data_folders import DataFolders, Found
+from bdops.components.zk.collect.collector import read_state
+from bdops.components.zk.facts import ensemble
+from bdops.components.zk.operations.restart import REBUILD_ACTS
+from bdops.components.zk.snapshots import data_directories
+from bdops.components.zk.snapshots.data_directories import DataFolders, Found
 from bdops.components.zk.snapshots.diff import Difference, compared
 from bdops.components.zk.snapshots.format import SYSTEM, Damaged, Node, SnapshotReader, Summary
 from bdops.components.zk.snapshots.restore import STALE_CLIENTS
 from bdops.components.zk.state import Server, ZkState
-from bdops.core.actor import Action, ActionContext, RestartRules
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import GATE, Target
 from bdops.core.shell import command
+from bdops.core.step_arguments import as_json
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration, format_list, format_size, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Refused, StateUnknown
-from bdops.hosts.acts import read_detached
-from bdops.hosts.processes import ServiceProcess
-from bdops.hosts.service_acts import (
+from bdops.plugin.driver import Action, ActionContext, RestartRules
+from bdops.snapshots.arguments import SnapshotArgs
+from bdops.snapshots.directory import SHA256
+from bdops.snapshots.record import SnapshotRecord
+from bdops.transport.detached import read_detached
+from bdops.transport.processes import ServiceProcess
+from bdops.transport.services.actions import (
     log_tail,
     read_all_processes,
     read_process,
     run_service_action,
     settle_service_action,
 )
-from bdops.hosts.ssh import SshPool
-from bdops.readings.reading import read_all
-from bdops.snapshots.arguments import SnapshotArgs
-from bdops.snapshots.folder import SHA256
-from bdops.snapshots.record import SnapshotRecord
+from bdops.transport.ssh.pool import SshPool
 
 READ_S = 20.0
 ANSWER_S = 300.0
@@ -120,8 +120,8 @@ def rebuild_targets(
     """
     folders, notes = {}, []
     for instance in deployment.instances:
-        where = data_folders.data_folders(pool, instance)
-        there = data_folders.require_usable(pool, instance, where, alone=len(deployment.instances) == 1)
+        where = data_directories.data_folders(pool, instance)
+        there = data_directories.require_usable(pool, instance, where, alone=len(deployment.instances) == 1)
         folders[instance.name] = where
         kept = sum(f.files for f in there)
         size = format_size(sum(f.size_bytes for f in there))
@@ -223,7 +223,7 @@ def look(deployment: Deployment, pool: SshPool, args: Rebuilding, state: ZkState
             return Look(error=process.message)
         server = servers.get(instance.name, Server(name=instance.name))
         try:
-            found = data_folders.look(pool, instance, args.folders[instance.name], args.stamp)
+            found = data_directories.look(pool, instance, args.folders[instance.name], args.stamp)
             names = _names(instance) if server.serving else None
         except BdopsError as e:
             return Look(process=process, serving=server.serving, error=e.message)
@@ -262,7 +262,7 @@ class Rebuild:
         return acts[name]
 
     def _stop(self, context: ActionContext) -> None:
-        self._on_all(lambda i: data_folders.prepare(self.pool, i, self.args.folders[i.name], self.args.stamp))
+        self._on_all(lambda i: data_directories.prepare(self.pool, i, self.args.folders[i.name], self.args.stamp))
         self._stop_all(context)
 
     def _place(self, file: Path, context: ActionContext) -> None:
@@ -272,7 +272,7 @@ class Rebuild:
         self._place_all(file, context)
 
     def _tidy(self) -> None:
-        self._on_all(lambda i: data_folders.tidy(self.pool, i, self.args.folders[i.name], self.args.stamp))
+        self._on_all(lambda i: data_directories.tidy(self.pool, i, self.args.folders[i.name], self.args.stamp))
 
     def _on_all(self, do: Callable[[Instance], None]) -> None:
         """On all hosts at once. Raises the first error, after all have ended."""
@@ -340,12 +340,12 @@ class Rebuild:
     def _place_all(self, file: Path, context: ActionContext) -> None:
         args = self.args
         # Read once, however many servers there are: each host compares what arrives.
-        snapshot = data_folders.unchanged(file, args.sha256)
+        snapshot = data_directories.unchanged(file, args.sha256)
         for instance in self.deployment.instances:
             context.waiting(f"the snapshot to be written on {instance.host.name}")
             context.wait(0)
             folders = self.args.folders[instance.name]
-            data_folders.place(self.pool, instance, folders, self.args.stamp, snapshot, int(args.zxid, 16))
+            data_directories.place(self.pool, instance, folders, self.args.stamp, snapshot, int(args.zxid, 16))
             context.say(
                 f"{ensemble.short(instance.name)}: {folders.data}/version-2 has {args.id} and nothing else; "
                 f"what was there is kept in {' and '.join(f'{f}/bdops-aside-{self.args.stamp}' for f in folders.each)}"
@@ -429,7 +429,7 @@ class Rebuild:
                 f"was put back: what they had is in bdops-aside-{self.args.stamp} of their data folders; "
                 "`bdops zk status` shows how they are"
             )
-        self._on_all(lambda i: data_folders.put_back(self.pool, i, self.args.folders[i.name], self.args.stamp))
+        self._on_all(lambda i: data_directories.put_back(self.pool, i, self.args.folders[i.name], self.args.stamp))
         down = [ensemble.short(n) for n, one in looks.items() if not _runs(one)]
         return f"every data folder is as it was; stopped: {', '.join(down) or 'none'} (bdops zk start)"
 

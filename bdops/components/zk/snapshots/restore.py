@@ -18,21 +18,21 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from bdops.components.zk import ensemble
+from bdops.collect.parallel import read_all
 from bdops.components.zk.client.admin import AdminServer
 from bdops.components.zk.client.session import session
 from bdops.components.zk.client.transfer import endpoint_of, patiently, post_restore, snapshot_stream
-from bdops.components.zk.read import read_state
+from bdops.components.zk.collect.collector import read_state
+from bdops.components.zk.facts import ensemble
 from bdops.components.zk.snapshots.format import Damaged, Summary, summarise
 from bdops.components.zk.state import ZkState
-from bdops.core.actor import ActionContext
 from bdops.core.gate import Permission, Reason
 from bdops.core.model import Deployment, Instance
 from bdops.core.shell import command
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable
-from bdops.readings.reading import read_all
+from bdops.plugin.driver import ActionContext
 from bdops.snapshots.arguments import CreateArgs, DatedArgs
 
 READ_S = 20.0

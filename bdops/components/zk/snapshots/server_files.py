@@ -15,13 +15,13 @@ from pathlib import Path
 from typing import BinaryIO
 
 from bdops.components.zk.settings import Settings
-from bdops.components.zk.snapshots import data_folders
-from bdops.components.zk.snapshots.data_folders import VERSION
+from bdops.components.zk.snapshots import data_directories
+from bdops.components.zk.snapshots.data_directories import VERSION
 from bdops.components.zk.snapshots.merging import Opened, merged, new_tree
 from bdops.core.model import Instance
 from bdops.core.units import format_size
 from bdops.errors import OperationFailed
-from bdops.hosts.ssh import SshPool
+from bdops.transport.ssh.pool import SshPool
 
 SENDS_SINCE = (3, 9)
 """The first version whose AdminServer sends snapshots."""
@@ -121,10 +121,10 @@ def tree_of_files(
 
     Raises what the host raises, ConfigError where its folders are not known, and OperationFailed for what is not there.
     """
-    where = data_folders.data_folders(hosts, instance)
+    where = data_directories.data_folders(hosts, instance)
 
     def found(*, snapshots: bool) -> list[DataFile]:
-        answer = data_folders.run_script(hosts, instance, _LIST, [f"{each}/{VERSION}" for each in where.each])
+        answer = data_directories.run_script(hosts, instance, _LIST, [f"{each}/{VERSION}" for each in where.each])
         return [f for f in listed(answer) if f.is_snapshot == snapshots]
 
     # A snapshot has some of what clients wrote while it was written, which the logs make whole. So it is there first,
@@ -158,7 +158,7 @@ def _copy(hosts: SshPool, instance: Instance, file: DataFile, folder: Path) -> N
     with (folder / file.name).open("wb") as copy:
         done = hosts.run(
             instance.host,
-            data_folders.script_argv(instance, _READ, [file.path]),
+            data_directories.script_argv(instance, _READ, [file.path]),
             timeout_s=READ_S + file.size_bytes / READ_BYTES_PER_S,
             max_output_bytes=MAX_ERROR_BYTES,
             on_output=lambda stream, part: _write(copy, part) if stream == "stdout" else None,

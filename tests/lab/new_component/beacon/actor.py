@@ -7,10 +7,10 @@ from typing import Any
 
 from bdops.components.beacon.read import read_state
 from bdops.components.beacon.state import BeaconState
-from bdops.core.actor import DONE, BaseDriver, Progress, pending
 from bdops.core.gate import Budget, GateFacts
 from bdops.core.model import Deployment
 from bdops.core.plan import Step
+from bdops.plugin.driver import DONE, BaseDriver, Progress, pending
 
 RULES = {"BEACON_COAST": "One beacon may be dark at a time."}
 

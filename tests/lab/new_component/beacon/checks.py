@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
 from bdops.components.beacon.state import BeaconState
-from bdops.core.checks import Check, Finding, Limits, Severity, Verdict
 
 
 def _dark(state: BeaconState, limits: Limits) -> Verdict:

@@ -6,10 +6,10 @@ import json
 from datetime import UTC, datetime
 from functools import partial
 
+from bdops.collect.parallel import read_all
 from bdops.components.beacon.state import BeaconState
 from bdops.core.model import Deployment, Instance
-from bdops.net.http import Http
-from bdops.readings.reading import read_all
+from bdops.transport.http import Http
 
 
 def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> BeaconState:

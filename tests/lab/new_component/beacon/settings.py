@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import ClassVar
 
-from bdops.core.actor import RestartRules
-from bdops.core.component import ComponentSettings, Role
+from bdops.plugin.component import ComponentSettings, Role
+from bdops.plugin.driver import RestartRules
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

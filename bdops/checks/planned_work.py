@@ -1,0 +1,50 @@
+"""What a running job has in hand on purpose: what that explains is no alarm, until its time is over."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import datetime
+
+from bdops.checks.engine import CheckResult, Finding, MutedFinding, mute_findings
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PlannedWork:
+    """Instances that a job has taken down or is bringing back, and settings that it has borrowed.
+
+    `settings` are their names. `until`: when the job should have finished with all of it at the latest.
+    `removed` is an instance that the job has drained and stopped. It explains its own absence, but no consequences.
+    """
+
+    job: str
+    by: str
+    until: datetime
+    instances: frozenset[str] = frozenset()
+    settings: frozenset[str] = frozenset()
+    removed: str | None = None
+
+    @property
+    def words(self) -> str:
+        return f"planned: job {self.job} by {self.by}"
+
+    def explains(self, finding: Finding) -> bool:
+        """Whether a finding is only about what is in hand. One that blames anything else too is not."""
+        if self.removed:
+            return finding.blames == (self.removed,) and finding.object in (self.removed, self.removed.split("/")[-1])
+        if finding.blames and self.instances.issuperset(finding.blames):
+            return True
+        return finding.object.rpartition(" ")[2] in self.settings
+
+
+def mute_planned_work(
+    results: Iterable[CheckResult], jobs: Iterable[PlannedWork], now: datetime
+) -> tuple[CheckResult, ...]:
+    """Set aside what running jobs explain, as a mute of the inventory would."""
+    current = [job for job in jobs if now < job.until]
+
+    def planned(finding: Finding) -> MutedFinding | None:
+        job = next((j for j in current if j.explains(finding)), None)
+        return MutedFinding(finding=finding, reason=job.words, until=job.until) if job else None
+
+    return tuple(mute_findings(result, planned) for result in results) if current else tuple(results)

@@ -1,0 +1,129 @@
+"""`--html FILE`: what each kind of page is made of, and its file. Imported only when one is asked for."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import UTC, datetime
+from itertools import chain, islice
+from typing import TYPE_CHECKING, Any
+
+from bdops.core.redaction import redact_data
+from bdops.errors import BdopsError
+from bdops.render.figures import KEPT_ROWS, save_report
+from bdops.render.html.page import page
+from bdops.storage.atomic import write_output_file
+
+if TYPE_CHECKING:
+    from bdops.checks.survey import Survey
+    from bdops.cli.session import Session
+    from bdops.core.plan import Plan
+    from bdops.core.report import Report
+    from bdops.diagnosis.causes import Explanation
+    from bdops.jobs.store import Job
+    from bdops.logs.evidence import LogEvidence
+
+
+def write_check_page(
+    session: Session,
+    survey: Survey,
+    whole: Collection[str],
+    *,
+    since: datetime | None = None,
+    explained: Sequence[Explanation] | None = None,
+    target: str | None = None,
+    logged: Sequence[LogEvidence] = (),
+) -> None:
+    """The page of a check, or with `explained` of `why`. Raises OperationFailed.
+
+    The subjects in `whole` are held against the last recorded run, or that before `since`.
+    """
+    from bdops.cli.check_history import past_of
+    from bdops.diagnosis.causes import CauseGraph
+    from bdops.registry import causation
+    from bdops.render.html.checks import check_view
+
+    title = "Check" if explained is None else "First look"
+    if explained is None:
+        causes = CauseGraph.in_survey(survey, causation({r.subject for r in survey.results}))
+        explained = causes.explain(causes.symptoms())
+    past, no_past = None, "Only whole components have a history, and some instances were selected."
+    try:
+        past = past_of(survey, whole, since or survey.taken_at) if whole else None
+    except BdopsError as e:
+        no_past = f"Not known: {e.message}."
+    _write(
+        session, "check", kind=title, past=past, no_past=no_past, logged=logged, **check_view(survey, explained, target)
+    )
+
+
+def write_plan_page(session: Session, plan: Plan) -> None:
+    """The page of a plan that is not begun. Raises OperationFailed."""
+    from bdops.jobs.saved import LEAST_DIGITS
+
+    start = session.start_command(plan.digest[:LEAST_DIGITS]) if "plan" in session.written else None
+    _write(session, "plan", kind="Plan", job=None, start=start, **_of_plan(plan))
+
+
+def write_job_page(session: Session, job: Job, status: str) -> None:
+    """The page of a job, as far as it has come. Raises OperationFailed, and ConfigError for a damaged job."""
+    from bdops.jobs.journal import read_journal
+    from bdops.render.html.plans import job_view
+
+    plan, state = job.plan(), job.state()
+    view = job_view(plan, read_journal(job.journal_path))
+    counted = state.counted(plan.steps)
+    done = sum(state.step(step.id).done for step in counted)
+    told = {"id": job.id, "status": status, "state": state, "done": done, "of": len(counted), **view}
+    _write(session, "plan", kind="Job", job=told, start=None, **_of_plan(plan))
+
+
+def _of_plan(plan: Plan) -> dict[str, Any]:
+    from bdops.core.loss import LOSS_RULES
+    from bdops.jobs.saved import review_of
+    from bdops.registry import COMPONENTS, component
+    from bdops.render.html.plans import plan_view
+
+    rules = LOSS_RULES | {
+        r: text for c in plan.components if c in COMPONENTS for r, text in component(c).gate_rules.items()
+    }
+    return plan_view(plan, review_of(plan), rules)
+
+
+def kept(session: Session, report: Report) -> Report:
+    """Keep a report for the page of a command that has none of its own. Returns it, to be shown: no row is used up."""
+    shown, held, cut = [], [], []
+    for table in report.tables:
+        rows = iter(table.rows)
+        first = list(islice(rows, KEPT_ROWS + 1))
+        shown.append(replace(table, rows=chain(first, rows)))
+        held.append(replace(table, rows=redact_data(first[:KEPT_ROWS])))
+        cut += [table.name] if len(first) > KEPT_ROWS else []
+    facts = {**redact_data(report.facts), **{f"{name} on this page": f"only the first {KEPT_ROWS}" for name in cut}}
+    session.shown.append((report.status, save_report(replace(report, facts=facts, tables=tuple(held)))))
+    return replace(report, tables=tuple(shown))
+
+
+def write_last_page(session: Session, error: BdopsError | None) -> None:
+    """At the end of a command that wrote no page: what it showed, or its error. An older page must not stand for it.
+
+    Raises OperationFailed, unless there is an error already.
+    """
+    if error:
+        with suppress(BdopsError):
+            _write(session, "report", kind="Report", error=error, reports=())
+    elif session.shown:
+        _write(session, "report", kind="Report", error=None, reports=session.shown)
+    else:
+        session.say(f"no report was written: `bdops {session.command}` has none")
+
+
+def _write(session: Session, template: str, **values: Any) -> None:
+    assert session.html is not None
+    text = page(template, command=session.command, written_at=datetime.now(UTC), **values)
+    with write_output_file(session.html, "the report") as file:
+        file.write(text.encode())
+    if "html" not in session.written:
+        session.say(f"report: {session.html}")
+    session.written.add("html")

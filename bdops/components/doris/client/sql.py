@@ -1,0 +1,169 @@
+"""Questions to an FE over MySQL's protocol. Answers are rows of text, by the names of their columns.
+
+Doris gives nearly all errors one number (1064 before 1.0, 1105 since), so they are told apart by their words.
+"""
+
+from __future__ import annotations
+
+import re
+import ssl
+import time
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
+from itertools import zip_longest
+from typing import TYPE_CHECKING, Any
+
+from bdops.components.doris.client.quoting import literal
+from bdops.components.doris.settings import Settings
+from bdops.core.model import Instance
+from bdops.core.units import format_duration
+from bdops.errors import BdopsError, NotAuthorised, Unreachable
+from bdops.transport.http_errors import SHOWN_CHARS, TLS_NOT_AGREED, no_answer
+from bdops.transport.port_probe import connected
+from bdops.transport.secrets import reveal
+from bdops.transport.tls import tls_context
+
+if TYPE_CHECKING:
+    import pymysql
+
+Row = Mapping[str, str]
+"""A column that is empty, NULL or Doris's own `\\N` has "" in it."""
+
+_NULLS = (None, "\\N", "N/A", "NULL")
+_CLIENT_ERRORS = range(2000, 3000)
+"""The numbers of errors that the client makes itself (MySQL's errmsg.h)."""
+_NO_TLS = 2026
+
+
+class Rejected(Unreachable):
+    """The FE answers, with an error."""
+
+
+class Full(Rejected):
+    """The FE takes no more connections: of anybody, or of this user."""
+
+
+class Late(Unreachable):
+    """The FE did not answer in time."""
+
+
+class Sql:
+    """A session at one FE. Nothing is asked after `until`, a moment of time.monotonic()."""
+
+    def __init__(self, connection: pymysql.Connection[Any], instance: Instance, until: float) -> None:
+        self._connection, self._instance, self._until = connection, instance, until
+        self._timeout_s = until - time.monotonic()
+
+    @property
+    def is_late(self) -> bool:
+        """Whether half of its time is gone."""
+        return self._until - time.monotonic() < self._timeout_s / 2
+
+    def rows(self, statement: str, *others: str) -> list[Row]:
+        """The answer to a statement, or to the first of the `others` that this release knows.
+
+        Raises NotAuthorised for a missing right, Rejected with the first error, Unreachable.
+        """
+        errors: list[Rejected] = []
+        for one in (statement, *others):
+            try:
+                return self._rows(one)
+            except Rejected as e:
+                errors.append(e)
+        raise errors[0]
+
+    def _rows(self, statement: str) -> list[Row]:
+        with _in_words(self._instance, statement, self._timeout_s):
+            if time.monotonic() >= self._until:
+                raise TimeoutError
+            with self._connection.cursor() as cursor:
+                cursor.execute(statement)
+                names = [column[0] for column in cursor.description or ()]
+                # Since 2.1, the row of a missing replica lacks its last cell (MetadataViewer.getTabletStatus).
+                return [dict(zip_longest(names, map(_text, row), fillvalue="")) for row in cursor.fetchall()]
+
+
+@contextmanager
+def session(instance: Instance, *, until: float, of_master: bool) -> Iterator[Sql]:
+    """A session at an FE. `of_master`: the FE passes questions on to the master; else it tells what it knows itself.
+
+    Raises ConfigError for a secret or TLS file, NotAuthorised for the login, Full, Unreachable.
+    """
+    import pymysql
+
+    from bdops.transport.mysql import BoundedConnection
+
+    s: Settings = instance.settings
+    password = reveal(s.password).encode() if s.password else b""
+    tls = tls_context(s.tls, where=_where(instance)) if s.tls else None
+    timeout_s = max(0.05, until - time.monotonic())
+    connection = BoundedConnection(
+        until=until,
+        host=instance.host.address,
+        port=s.query_port,
+        user=s.user,
+        password=password,
+        ssl=tls,
+        ssl_disabled=tls is None,
+        conv={},
+        autocommit=None,
+        defer_connect=True,
+    )
+    channel = connected(instance.host.address, s.query_port, timeout_s=timeout_s)
+    try:
+        with _in_words(instance, "the login", timeout_s):
+            connection.connect(channel)
+        sql = Sql(connection, instance, until)
+        # Of this session alone. Its default was false before 0.15, and may be changed for all.
+        sql.rows(f"SET forward_to_master = {str(of_master).lower()}")
+        yield sql
+    finally:
+        with suppress(pymysql.Error):
+            connection.close()
+
+
+def _text(value: Any) -> str:
+    text = value.decode(errors="replace") if isinstance(value, bytes) else value
+    return "" if text in _NULLS else str(text)
+
+
+def _where(instance: Instance) -> str:
+    return f"{instance.host.address}:{instance.settings.query_port}"
+
+
+@contextmanager
+def _in_words(instance: Instance, asked: str, timeout_s: float) -> Iterator[None]:
+    try:
+        yield
+    except Exception as e:  # The library raises whatever its parser does for what is not MySQL's protocol.
+        raise _error(e, instance, asked, timeout_s) from None
+
+
+def _error(error: Exception, instance: Instance, asked: str, timeout_s: float) -> BdopsError:
+    import pymysql
+
+    from bdops.transport.mysql import AnswerTooLarge
+
+    where, user = _where(instance), instance.settings.user
+    cause = getattr(error, "original_exception", None) or error.__context__ or error
+    if isinstance(cause, ssl.SSLError):
+        return no_answer(cause, asked, where=where, timeout_s=timeout_s)
+    if isinstance(cause, AnswerTooLarge):
+        return Unreachable(f"{asked}: {cause}", where=where)
+    if isinstance(cause, TimeoutError):
+        return Late(f"no answer to {asked} within {format_duration(timeout_s)}", where=where)
+    number = error.args[0] if isinstance(error, pymysql.Error) and len(error.args) == 2 else None
+    if number == _NO_TLS:
+        hint = "the inventory says that this port speaks TLS: see `tls` there, and `enable_ssl` in fe.conf"
+        return Rejected("no TLS: the FE does not offer it", where=where, hint=hint, code=TLS_NOT_AGREED)
+    if not number or number in _CLIENT_ERRORS:
+        return Unreachable(f"the answer to {asked} broke off, or is not MySQL's protocol", where=where)
+    said = " ".join(re.sub(r"errCode = \d+, detailMessage = ", "", str(error.args[1])).split())[:SHOWN_CHARS]
+    if "Reach limit of connections" in said:
+        return Full(said, where=where)
+    if asked == "the login" and re.search("denied|password|locked", said, re.IGNORECASE):
+        return NotAuthorised(said, where=where, hint="see `user` and `password` in the inventory")
+    if re.search(r"Access denied|command denied to user", said):
+        hint = f"as an administrator: GRANT ADMIN_PRIV ON *.*.* TO {literal(user)} (`ON *.*` before 1.2)"
+        return NotAuthorised(f"the user {user} needs ADMIN_PRIV for it", where=where, hint=hint)
+    return Rejected(f"{asked}: {said}", where=where)

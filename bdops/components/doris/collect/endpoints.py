@@ -1,0 +1,82 @@
+"""The ports of Doris's servers through which bdops goes in."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Sequence
+from functools import partial
+
+from bdops.components.doris.client.sql import session
+from bdops.components.doris.collect import parse
+from bdops.components.doris.collect.servers import CONFIG, ask_health, page
+from bdops.components.doris.settings import Settings
+from bdops.core.model import Instance
+from bdops.errors import Unreachable
+from bdops.plugin.endpoints import Endpoint, Endpoints, Signature
+
+QUERY_PORT, FE_HTTP, BE_HTTP = (
+    "a port of MySQL's protocol",
+    "the HTTP port of a Doris FE",
+    "the HTTP port of a Doris BE",
+)
+_HEALTH = b"GET /api/health HTTP/1.0\r\nHost: bdops\r\n\r\n"
+SIGNS = (
+    # The server speaks first: a packet with the number 0, protocol 10, and its version.
+    Signature(system=QUERY_PORT, ask=b"", answer=rb"^.\x00\x00\x00\x0a\d+\.\d+"),
+    Signature(system=FE_HTTP, ask=_HEALTH, answer=rb"online_backend_num"),
+    Signature(system=BE_HTTP, ask=_HEALTH, answer=rb'\{"status": ?"OK", ?"msg"'),
+)
+
+
+def ports(instance: Instance) -> Sequence[Endpoint]:
+    """The query port and the HTTP port of an FE; the HTTP port of a BE."""
+    s: Settings = instance.settings
+    is_frontend = "fe" in instance.roles
+    web = Endpoint(
+        name="HTTP",
+        probe=partial(_metrics if is_frontend else _health, instance),
+        address=instance.host.address,
+        port=s.http_port,
+        port_key="http_port",
+        usual_ports=(8030, 8050) if is_frontend else (8040,),
+        system=FE_HTTP if is_frontend else BE_HTTP,
+        is_http=True,
+        tls=s.http_tls,
+        with_tls="http_tls: {}",
+        without_tls="http_tls: null",
+    )
+    # No `tls`: this protocol turns to TLS after its greeting, so a look at the port finds plain text in any case.
+    queries = Endpoint(
+        name="queries",
+        probe=partial(_queries, instance),
+        address=instance.host.address,
+        port=s.query_port,
+        port_key="query_port",
+        usual_ports=(9030,),
+        system=QUERY_PORT,
+        login=s.user,
+    )
+    return (queries, web) if is_frontend else (web,)
+
+
+def _queries(instance: Instance, timeout_s: float) -> str:
+    with session(instance, until=time.monotonic() + timeout_s, of_master=False) as sql:
+        sql.rows(*CONFIG)
+    return "answers, and the user has ADMIN_PRIV"
+
+
+def _metrics(instance: Instance, timeout_s: float) -> str:
+    text = page(instance, "/metrics", time.monotonic() + timeout_s).decode(errors="replace")
+    try:
+        parse.figures(instance.name, text, lambda host, port: None)
+    except KeyError:
+        raise Unreachable("/metrics is not that of an FE") from None
+    return "tells its metrics"
+
+
+def _health(instance: Instance, timeout_s: float) -> str:
+    ask_health(instance, time.monotonic() + timeout_s)
+    return "says that it is well"
+
+
+DOORS = Endpoints(of=ports, signatures=SIGNS)

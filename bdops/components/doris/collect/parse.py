@@ -1,0 +1,329 @@
+"""Doris's answers as data. Pure. Columns are read by name: releases add and drop some, and move others.
+
+| what | 0.15, 1.x | 2.x, 3.x |
+| --- | --- | --- |
+| a server's host | `IP` | `Host` |
+| a database | `default_cluster:shop` | `shop` (2.1) |
+| what is used of quotas | not told (to 1.1) | `Size`, `ReplicaCount` |
+| the health of tablets | `/statistic` (to 1.0) | `/cluster_health/tablet_health` |
+
+A column that is needed and missing is a KeyError, which the reader tells as an answer that bdops does not know.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from datetime import UTC, datetime, timedelta, timezone, tzinfo
+from functools import partial
+from typing import Any
+
+from bdops.components.doris.client.sql import Row
+from bdops.components.doris.facts.status import FRESH_S
+from bdops.components.doris.state import (
+    Backend,
+    Colocation,
+    Database,
+    Disk,
+    Figures,
+    Frontend,
+    Quota,
+    Recycled,
+    Repair,
+    Repository,
+    View,
+)
+from bdops.core.times import java_zone
+
+Finder = Callable[[str, str], str | None]
+"""The instance of a host and port that the cluster lists; None where the inventory has none."""
+
+EXAMPLES = 10
+CHECKPOINT_STEPS = ("image_write", "image_push", "image_clean", "edit_log_clean")
+_UNITS = ("B", "KB", "MB", "GB", "TB", "PB")
+_TIME = "%Y-%m-%d %H:%M:%S"
+_NO_KINDS = ("Tablet", "Healthy", "Table", "Partition", "Index", "Replica")
+"""Columns that end in `Num`, and count nothing that is wrong."""
+_REPORT = re.compile(r'"lastSuccessReportTabletsTime" *: *"([^"]+)"')
+_SAMPLE = re.compile(r"^(doris_fe_\w+|node_info|jvm_(?:old|heap)_size_bytes)(\{.*\})? +([-+\d.eE]+) *$", re.MULTILINE)
+
+
+def host_of(row: Row) -> str:
+    return row["Host"] if "Host" in row else row["IP"]
+
+
+def address_of(row: Row, port: str) -> str:
+    """As Doris's statements take it."""
+    host = host_of(row).strip("[]")
+    return f"[{host}]:{row[port]}" if ":" in host else f"{host}:{row[port]}"
+
+
+def told_zone(rows: Iterable[Row]) -> tzinfo | None:
+    """Of `SHOW VARIABLES LIKE 'time_zone'`. For Doris, CST is China's time (its TimeUtils)."""
+    name = next((row.get("Value", "") for row in rows), "")
+    return java_zone("+08:00" if name.upper() in ("CST", "PRC") else name)
+
+
+def zone_of(rows: Iterable[Row], now: datetime, told: tzinfo | None = None) -> tzinfo | None:
+    """The zone of the cluster's times: the one in which the last heartbeat was some seconds ago.
+
+    `told` is its `time_zone`. That counts where heartbeats are old, unless they are ahead by it, or old by whole or
+    half hours: then the times are in another zone.
+    """
+    heard = [at for row in rows if row["Alive"] == "true" and (at := moment(row.get("LastHeartbeat", ""), UTC))]
+    if not heard:
+        return None
+    if told:
+        age_s = (now - max(heard).replace(tzinfo=told)).total_seconds()
+        halves = round(age_s / 1800)
+        if age_s > -FRESH_S and (halves == 0 or abs(age_s - 1800 * halves) > FRESH_S):
+            return told
+    quarters = round((max(heard) - now) / timedelta(minutes=15))
+    return timezone(timedelta(minutes=15 * quarters)) if abs(quarters) <= 14 * 4 else None
+
+
+def frontend(row: Row, find: Finder, zone: tzinfo | None) -> Frontend:
+    # Doris calls each FE on its own host alive. One that only times out may still vote.
+    if "Connection refused" in row.get("ErrMsg", "") and row["IsMaster"] != "true":
+        row = {**row, "Alive": "false"}
+    return Frontend(
+        **_member(row, "EditLogPort", find, zone),
+        votes=row["Role"] != "OBSERVER",
+        is_master=row["IsMaster"] == "true",
+        joined=row["Join"] == "true",
+        journal_id=int(row["ReplayedJournalId"]) if row.get("ReplayedJournalId") else None,
+    )
+
+
+def backend(row: Row, find: Finder, zone: tzinfo | None) -> Backend:
+    tags = json.loads(row.get("Tag") or "{}")
+    report = _REPORT.search(row.get("Status", ""))
+    return Backend(
+        **_member(row, "HeartbeatPort", find, zone),
+        id=int(row["BackendId"]),
+        draining=row["SystemDecommissioned"] == "true",
+        tablets=int(row["TabletNum"]),
+        free_bytes=bytes_of(row.get("AvailCapacity", "")) if _has_reported(row) else None,
+        fullest_percent=_percent(row.get("MaxDiskUsedPct", "")) if _has_reported(row) else None,
+        group=tags.get("location", "default"),
+        shares_storage=any(key.startswith(("cloud_", "compute_group")) for key in tags),
+        only_computes=row.get("NodeRole") == "computation",
+        has_reported=report[1] != "N/A" if report else None,
+        reported_at=moment(report[1], zone) if report else None,
+        queries_off=_flag(row, "isQueryDisabled"),
+        loads_off=_flag(row, "isLoadDisabled"),
+        stopping=_flag(row, "isShutdown"),
+        data_bytes=bytes_of(row.get("DataUsedCapacity", "")),
+        # So it is spelled in 2.0.
+        trash_bytes=bytes_of(row.get("TrashUsedCapacity") or row.get("TrashUsedCapcacity", "")),
+        host_memory_bytes=bytes_of(row.get("Memory", "")) or None,
+    )
+
+
+def _flag(row: Row, name: str) -> bool | None:
+    """Of a BE's `Status`. Old releases do not have it."""
+    found = re.search(rf'"{name}" *: *(true|false)', row.get("Status", ""))
+    return found[1] == "true" if found else None
+
+
+def _has_reported(row: Row) -> bool:
+    """A BE that has not told its disks yet has a capacity of 0, and 0 % of it used."""
+    return bool(bytes_of(row.get("TotalCapacity", "")))
+
+
+def _member(row: Row, port: str, find: Finder, zone: tzinfo | None) -> dict[str, Any]:
+    return {
+        "address": address_of(row, port),
+        "instance": find(host_of(row), row[port]),
+        "alive": row["Alive"] == "true",
+        "error": row.get("ErrMsg") or None,
+        "version": row.get("Version", "").removeprefix("doris-") or None,
+        "started_at": moment(row.get("LastStartTime", ""), zone),
+        "heard_at": moment(row.get("LastHeartbeat", ""), zone),
+    }
+
+
+def disk(row: Row, backend_id: int) -> Disk:
+    return Disk(
+        backend=backend_id,
+        path=row["RootPath"],
+        used_percent=_percent(row["TotalUsedPct"]) if _has_reported(row) else None,
+        free_bytes=bytes_of(row["AvailCapacity"]) if _has_reported(row) else None,
+        medium=row.get("StorageMedium") or None,
+        online=row["State"] != "OFFLINE",
+        data_bytes=bytes_of(row.get("DataUsedCapacity", "")),
+        other_bytes=bytes_of(row.get("OtherUsedCapacity", "")),
+    )
+
+
+def databases(rows: Iterable[Row]) -> list[Database]:
+    """Without the row `Total`: some releases add it up wrongly, to 0 unrecoverable tablets."""
+    found = []
+    for row in rows:
+        if "HealthyNum" not in row and "UnhealthyTabletNum" not in row:
+            raise KeyError("HealthyNum")
+        if row["DbId"].isdigit():
+            counts = {_kind(column): int(n) for column, n in row.items() if column.endswith("Num") and n}
+            wrong = {kind: n for kind, n in counts.items() if n and kind not in _NO_KINDS}
+            found.append(Database(id=int(row["DbId"]), name=database_name(row), tablets=counts["Tablet"], counts=wrong))
+    return found
+
+
+def view(name: str, replicas: Sequence[Row]) -> View:
+    """Of `SHOW REPLICA STATUS`. A replica that a person has marked to go (DROP) is still whole."""
+    bad = {row["TabletId"] for row in replicas if row["Status"] != "OK"}
+    whole = {row["TabletId"] for row in replicas if row["Status"] in ("OK", "DROP")}
+    return View(name=name, unhealthy=len(bad), lost=len(bad - whole))
+
+
+def database_name(row: Row) -> str:
+    return row["DbName"].removeprefix("default_cluster:")
+
+
+def examples(row: Row) -> dict[str, tuple[int, ...]]:
+    """Some ids of each kind, of the one row that lists a database's tablets."""
+    ids = {_kind(column): re.findall(r"\d+", text) for column, text in row.items()}
+    return {kind: tuple(sorted(map(int, found))[:EXAMPLES]) for kind, found in ids.items() if found}
+
+
+def _kind(column: str) -> str:
+    """`Unrecoverable` of `UnrecoverableNum`, `UnrecoverableTablets` and the older `BadTabletNum`."""
+    kind = re.sub(r"(?<=.)(TabletNum|Tablets)$|Num$", "", column)
+    return {"Bad": "Unrecoverable", "CompactionTooSlow": "ReplicaCompactionTooSlow"}.get(kind, kind)
+
+
+def repairs(
+    rows: Iterable[Row], zone: tzinfo | None = None, since: datetime | None = None, *, kind: str = "REPAIR"
+) -> list[Repair]:
+    """Those of the scheduler's tablets that are of a `kind`; with `since`, that it ended since then.
+
+    REPAIR includes moves off a BE that leaves. The other kind is BALANCE.
+    """
+    return [
+        Repair(
+            tablet=int(row["TabletId"]),
+            state=row["State"],
+            # One that has ended well keeps the last reason for which it waited.
+            error=None if row["State"] == "FINISHED" and "waiting" in row["ErrMsg"] else row["ErrMsg"] or None,
+            need=row.get("Status") or None,
+        )
+        for row in rows
+        if row["Type"] == kind
+        and (since is None or ((at := moment(row["Finished"] or row["LstVisit"], zone)) and at >= since))
+    ]
+
+
+def colocation(row: Row) -> Colocation:
+    return Colocation(
+        id=row["GroupId"], name=row["GroupName"], is_stable=row["IsStable"] == "true", error=row.get("ErrorMsg") or None
+    )
+
+
+def bucket_backends(rows: Iterable[Row]) -> tuple[int, ...]:
+    """The ids of the BEs in a group's buckets. They are in `BackendIds`, or in a column for each tag."""
+    cells = (text for row in rows for column, text in row.items() if column != "BucketIndex")
+    return tuple(sorted({int(id) for text in cells for id in re.findall(r"\d+", text)}))
+
+
+def repository(name: str, rows: Iterable[Row], zone: tzinfo) -> Repository:
+    """Of `SHOW SNAPSHOT`. A snapshot has a line for each time it was made; one that is not whole has no time."""
+    made = [
+        (at, row["Snapshot"])
+        for row in rows
+        if row["Status"] == "OK"
+        for line in row["Timestamp"].splitlines()
+        if (at := moment(line, zone, "%Y-%m-%d-%H-%M-%S"))
+    ]
+    at, newest = max(made, default=(None, None))
+    return Repository(name=name, newest=newest, newest_at=at)
+
+
+def quotas(row: Row) -> list[Quota]:
+    """Of a row of `/dbs`. Old releases tell limits, and not what is used of them. One that is not above 0 is none."""
+    if "Size" not in row and "Quota" in row:
+        return []
+    data = bytes_of(row["Size"]), bytes_of(row["Quota"])
+    if data[0] is None or data[1] is None:
+        raise ValueError(f"no sizes: {row['Size']!r}, {row['Quota']!r}")
+    quota = partial(Quota, database=database_name(row))
+    found = [quota(kind="data", used=data[0], limit=data[1])]
+    if "ReplicaQuota" in row and "ReplicaCount" in row:
+        found.append(quota(kind="replica", used=int(row["ReplicaCount"]), limit=int(row["ReplicaQuota"])))
+    if "TransactionQuota" in row and "RunningTransactionNum" in row:
+        used, limit = int(row["RunningTransactionNum"]), int(row["TransactionQuota"])
+        found.append(quota(kind="transaction", used=used, limit=limit))
+    return [one for one in found if one.limit > 0]
+
+
+def figures(name: str, page: str, find: Finder) -> Figures:
+    """Of an FE's `/metrics`. Raises KeyError for a page that has none of an FE."""
+    samples: dict[str, list[tuple[Mapping[str, str], int]]] = {}
+    for metric, labels, value in _SAMPLE.findall(page):
+        found = dict(re.findall(r'(\w+)="([^"]*)"', labels))
+        samples.setdefault(metric.removeprefix("doris_fe_"), []).append((found, round(float(value))))
+    if all(metric.startswith("jvm_") for metric in samples):
+        raise KeyError("doris_fe_connection_total")
+
+    def one(metric: str, **labels: str) -> int | None:
+        return next((value for has, value in samples.get(metric, ()) if has == labels), None)
+
+    is_master = bool(one("node_info", type="is_master"))
+    scores: Sequence[tuple[Mapping[str, str], int]] = samples.get("tablet_max_compaction_score", ())
+    by_address = {labels["backend"]: score for labels, score in scores if is_master and "backend" in labels}
+    return Figures(
+        name=name,
+        is_master=is_master,
+        connections=one("connection_total"),
+        images_written=one("image_write", type="success"),
+        failed={step: n for step in CHECKPOINT_STEPS if (n := one(step, type="failed")) is not None},
+        journal_bytes=one("edit_log", type="current_bytes"),
+        compaction={find(*at.rsplit(":", 1)) or at: score for at, score in by_address.items()},
+        old_heap=one("jvm_old_size_bytes", type="used"),
+        # Some collectors give the old part no limit of its own.
+        old_heap_max=max(0, one("jvm_old_size_bytes", type="max") or 0) or one("jvm_heap_size_bytes", type="max"),
+        reports_waiting=one("report_queue_size"),
+    )
+
+
+def moment(text: str, zone: tzinfo | None, form: str = _TIME) -> datetime | None:
+    try:
+        return datetime.strptime(text.strip(), form).replace(tzinfo=zone).astimezone(UTC) if zone else None
+    except ValueError:
+        return None
+
+
+def recycled(rows: Iterable[Row]) -> Recycled | None:
+    """None where it is empty, or the release tells no sizes. A database's row repeats those of its tables."""
+    sizes = [(bytes_of(row.get("DataSize", "")) or 0, row) for row in rows if row["Type"] != "Database"]
+    if not (total := sum(size for size, _ in sizes)):
+        return None
+    _, largest = max(sizes, key=lambda pair: pair[0])
+    return Recycled(size_bytes=total, largest=f"the {largest['Type'].lower()} {largest['Name']}")
+
+
+def bytes_of(text: str) -> int | None:
+    """`1.234 TB`, in powers of 1024. Zero is `0.000 ` or `.000 `. The comma is that of the FE's locale."""
+    found = re.fullmatch(r"(\d*[.,]?\d+) *([KMGTP]?B)?", text.strip())
+    return round(float(found[1].replace(",", ".")) * 1024 ** _UNITS.index(found[2] or "B")) if found else None
+
+
+def _percent(text: str) -> float | None:
+    found = re.fullmatch(r"(\d+[.,]?\d*) *%", text.strip())
+    return float(found[1].replace(",", ".")) if found else None
+
+
+def replicas_by_group(partitions: Iterable[Row]) -> dict[str, int]:
+    """See `Spread.by_group`. A `ReplicaAllocation` is such as `tag.location.a: 2, tag.location.b: 1`."""
+    fewest: dict[str, int] = {}
+    for allocation in {row.get("ReplicaAllocation", "") for row in partitions}:
+        groups = re.findall(r"tag\.location\.([^:, ]+) *: *([1-9]\d*)", allocation)
+        for group, count in groups if groups[1:] else ():
+            fewest[group] = min(int(count), fewest.get(group, int(count)))
+    return dict(sorted(fewest.items()))
+
+
+def loads_need(rows: Sequence[Row]) -> int | None:
+    """A table's `min_load_replica_num`, from SHOW CREATE TABLE. It is -1 where it is not set, and absent before 2.1."""
+    found = re.search(r'(?m)^"min_load_replica_num" = "(\d+)"', "".join(row["Create Table"] for row in rows))
+    return int(found[1]) if found else None

@@ -1,0 +1,226 @@
+"""Doris's answers on loads and jobs as data. Pure. Columns are read by name, as in `parse.py`."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta, tzinfo
+
+from bdops.components.doris.client.sql import Row
+from bdops.components.doris.collect.parse import database_name, moment
+from bdops.components.doris.facts.status import FRESH_S, LOADS_WINDOW
+from bdops.components.doris.state import LATE, OFFSET_END, Commit, Job, JobKind, Loads, OpenLoad, RoutineLoad
+from bdops.core.redaction import redact
+
+HELD_BY: dict[str, tuple[JobKind, ...]] = {
+    "SCHEMA_CHANGE": ("schema change",),
+    "ROLLUP": ("rollup",),
+    "WAITING_STABLE": ("schema change", "rollup"),
+    "RESTORE": ("restore",),
+    "RESTORE_WITH_LOAD": ("restore",),
+}
+"""The states of a table other than NORMAL, each with the kinds of jobs that set it."""
+LONG_ROUND = timedelta(hours=3)
+"""The scheduler of partitions visits each table every ten minutes, but at midnight a round can take much longer."""
+HEAD_CHARS, TAIL_CHARS = 250, 350
+"""Of a long error. Each server that passes one on puts its words in front, so the cause is at the end."""
+_STACK = re.compile(r"\s0# .*|\n[ \t]+@ +0x.*", re.DOTALL)
+_FRAME = re.compile(r"\n[ \t]*(?:at |\.{3} \d+ more)[^\n]*")
+_NO_FAILURE = re.compile(
+    r"no load data|no partitions have data|user (?:abort|cancel|rollback)|cancell?ed by user", re.IGNORECASE
+)
+"""A routine load of a quiet topic ends so all the time, and Flink gives up what it had begun at each start."""
+
+
+def one_line(text: str) -> str | None:
+    """An error without its stack, and without secrets."""
+    line = redact(" ".join(_STACK.sub("", _FRAME.sub("", text)).split()))
+    if len(line) > HEAD_CHARS + TAIL_CHARS:
+        return f"{line[:HEAD_CHARS]} ... {line[-TAIL_CHARS:]}"
+    return line or None
+
+
+def oldest_commit(database: str, rows: Iterable[Row], zone: tzinfo) -> Commit | None:
+    """Of a database's running transactions. Raises ValueError for a time that cannot be read."""
+    committed = [row for row in rows if row["TransactionStatus"] == "COMMITTED"]
+    if not committed:
+        return None
+    row = min(committed, key=lambda one: (one["CommitTime"], int(one["TransactionId"])))
+    if (at := moment(row["CommitTime"], zone)) is None:
+        raise ValueError(f"no time: {row['CommitTime']!r}")
+    return Commit(
+        database=database,
+        transaction=int(row["TransactionId"]),
+        label=row["Label"],
+        committed_at=at,
+        waiting=len(committed),
+        error=one_line(row.get("ErrMsg", "")),
+    )
+
+
+def loads(database: str, running: Sequence[Row], ended: Iterable[Row], zone: tzinfo, now: datetime) -> Loads:
+    """Of a database's transactions. The master lists the newest first."""
+    since = (now - LOADS_WINDOW).astimezone(zone).strftime("%Y-%m-%d %H:%M:%S")
+    recent = [row for row in ended if row["FinishTime"] >= since]
+    failed = [row for row in recent if row["TransactionStatus"] == "ABORTED" and not _NO_FAILURE.search(row["Reason"])]
+    alike: dict[str, list[Row]] = {}
+    for row in failed:
+        alike.setdefault(re.sub(r"[\da-f-]*\d[\da-f-]*", "", row["Reason"][:HEAD_CHARS]), []).append(row)
+    leaders = Counter(row.get("Coordinator", "") for row in running if row["TransactionStatus"] != "COMMITTED")
+    chief = max(alike.values(), key=len)[0] if alike else None
+    return Loads(
+        database=database,
+        done=sum(row["TransactionStatus"] == "VISIBLE" for row in recent),
+        failed=len(failed),
+        reason=one_line(chief["Reason"]) if chief else None,
+        label=chief["Label"] if chief else None,
+        failed_at=moment(chief["FinishTime"], zone) if chief else None,
+        oldest_open=next(iter(sorted(_open_loads(running, zone), key=lambda one: one.began_at)), None),
+        led_by=None if "" in leaders else tuple(sorted(leaders.items())),
+    )
+
+
+def _open_loads(rows: Iterable[Row], zone: tzinfo) -> Iterator[OpenLoad]:
+    for row in rows:
+        if (status := row["TransactionStatus"]) != "COMMITTED" and (at := moment(row["PrepareTime"], zone)):
+            yield OpenLoad(transaction=int(row["TransactionId"]), label=row["Label"], status=status, began_at=at)
+
+
+def routine_loads(rows: Sequence[Row], zone: tzinfo | None) -> list[RoutineLoad]:
+    """Without their properties, which may hold passwords. One that was cancelled counts until it is made anew."""
+    newest = {f"{database_name(row)}.{row['Name']}": row for row in sorted(rows, key=_liveliness)}
+    found = {name: _routine_load(name, row, zone) for name, row in newest.items() if row["State"] != "STOPPED"}
+    return [one for name, one in found.items() if one.cancelled_at or newest[name]["State"] != "CANCELLED"]
+
+
+def _liveliness(row: Row) -> tuple[bool, str]:
+    return row["State"] not in ("STOPPED", "CANCELLED"), row.get("EndTime", "")
+
+
+def _routine_load(name: str, row: Row, zone: tzinfo | None) -> RoutineLoad:
+    offsets = {int(n): _next_offset(last) for n, last in re.findall(r'"(\d+)" *: *"(\w+)"', row.get("Progress", ""))}
+    # Doris writes -1 where it does not know the end of a partition. At OFFSET_END it counts all records as lag.
+    told = re.findall(r'"(\d+)" *: *(-?\d+)', row.get("Lag", ""))
+    known = ((offsets.get(int(partition)), int(lag)) for partition, lag in told if int(lag) >= 0)
+    # It counts from -2 at OFFSET_BEGINNING (KafkaProgress.getLag).
+    lags = [max(0, lag - 2) if at == "OFFSET_BEGINNING" else lag for at, lag in known if at != OFFSET_END]
+    tasks = dict(re.findall(r'"(committed|aborted)TaskNum" *: *(\d+)', row.get("Statistic", "")))
+    return RoutineLoad(
+        name=name,
+        paused=row["State"] == "PAUSED",
+        paused_at=moment(row["PauseTime"], zone),
+        reason=one_line(row["ReasonOfStateChanged"]),
+        cancelled_at=moment(row.get("EndTime", ""), zone) if row["State"] == "CANCELLED" else None,
+        error=one_line(row.get("OtherMsg", "")),
+        lag=sum(lags) if lags else None,
+        past_the_end=tuple(int(partition) for partition, lag in told if int(lag) < -1),
+        committed=int(tasks["committed"]) if "committed" in tasks else None,
+        aborted=int(tasks["aborted"]) if "aborted" in tasks else None,
+        offsets=tuple(sorted(offsets.items())),
+    )
+
+
+def _next_offset(last: str) -> str:
+    """`Progress` has the last record that was read (`KafkaProgress`)."""
+    return str(int(last) + 1) if last.isdigit() else "0" if last == "OFFSET_ZERO" else last
+
+
+def alters(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> list[Job]:
+    """The last change of each table, and any that runs. A job has a row for each index."""
+    by_id = {int(row["JobId"]): row for row in rows}
+    last = {by_id[number]["TableName"]: number for number in sorted(by_id)}
+    return [
+        Job(
+            kind=kind,
+            database=database,
+            name=row["TableName"],
+            state=row["State"],
+            began_at=moment(row["CreateTime"].partition(".")[0], zone),
+            ended_at=moment(row.get("FinishTime", row.get("FinishedTime", "")).partition(".")[0], zone),
+            progress=row.get("Progress") or None,
+            error=one_line(row["Msg"]),
+        )
+        for number, row in by_id.items()
+        if row["State"] != "FINISHED" and (row["State"] != "CANCELLED" or last[row["TableName"]] == number)
+    ]
+
+
+def index_builds(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> list[Job]:
+    """Each partition has a job of its own. Of a table: the oldest in each state, and the newest that failed."""
+    alike: dict[tuple[str, str], list[Row]] = {}
+    for row in rows:
+        alike.setdefault((row["PartitionName"], row["AlterInvertedIndexes"]), []).append(row)
+    jobs = [job for some in alike.values() for job in alters(kind, database, some, zone)]
+    found: dict[tuple[str, str | None], Job] = {}
+    for job in sorted(jobs, key=lambda one: one.began_at.timestamp() if one.began_at else 0):
+        if job.state == "CANCELLED" or (job.name, job.state) not in found:
+            found[job.name, job.state] = job
+    return list(found.values())
+
+
+def held_tables(rows: Iterable[Row]) -> dict[str, str]:
+    """The states of those of a database's tables that take no change now."""
+    return {row["TableName"]: row["State"] for row in rows if row["State"] in HELD_BY}
+
+
+def is_at_work(jobs: Iterable[Job], table: str, state: str) -> bool:
+    """Whether a job may be why a table is in that state. A restore does not tell its tables."""
+    alike = (job for job in jobs if job.kind in HELD_BY[state] and job.state != "CANCELLED")
+    return any(job.kind == "restore" or job.name in (table, "*") for job in alike)
+
+
+def copies(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> list[Job]:
+    """The last backup or restore, unless it has ended well."""
+    row = max(rows, key=lambda one: int(one["JobId"]), default=None)
+    if row is None or row["State"] == "FINISHED":
+        return []
+    job = Job(
+        kind=kind,
+        database=database,
+        name=row["SnapshotName" if kind == "backup" else "Label"],
+        state=row["State"],
+        began_at=moment(row["CreateTime"], zone),
+        ended_at=moment(row["FinishedTime"], zone),
+        error=one_line(f"{row['Status'].removeprefix('[OK]')} {row['TaskErrMsg']}"),
+    )
+    return [job]
+
+
+def waiting_loads(kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo) -> list[Job]:
+    """The broker load that has waited longest. It may have no transaction yet."""
+    waiting = sorted((row for row in rows if row["Type"] == "BROKER"), key=lambda row: row["CreateTime"])
+    return [
+        Job(
+            kind=kind,
+            database=database,
+            name=row["Label"],
+            state=row["State"],
+            began_at=moment(row["CreateTime"], zone),
+        )
+        for row in waiting[:1]
+    ]
+
+
+def partitioners(
+    kind: JobKind, database: str, rows: Iterable[Row], zone: tzinfo, *, now: datetime, java_zone: tzinfo | None = None
+) -> list[Job]:
+    """The tables whose partitions Doris should make or drop, and cannot, or has long not tried to.
+
+    `LastSchedulerTime` is N/A until this master first visits a table, and for good where CCR makes its partitions.
+    New releases write it in `java_zone`. Making and dropping share one `State`, so a drop can hide an error there.
+    """
+    found = []
+    for row in (row for row in rows if row["Enable"] == "true"):
+        job = Job(kind=kind, database=database, name=row["TableName"], state=row["State"])
+        either = (moment(row.get("LastSchedulerTime", ""), one) for one in (zone, java_zone))
+        visit = max((at for at in either if at and at - now < timedelta(seconds=FRESH_S)), default=None)
+        acts = ("Create", "Drop") if job.state == "ERROR" else ("Create",)  # The error of a drop may be long over.
+        said = (row.get(f"Last{act}PartitionMsg", "") for act in acts)
+        error = one_line(" ".join(one for one in said if one != "N/A"))
+        if job.state == "ERROR" or (error and "state is not NORMAL" not in error):
+            found.append(replace(job, state="ERROR", error=error))
+        elif visit and now - visit >= LONG_ROUND:
+            found.append(replace(job, state=LATE, began_at=visit))
+    return found

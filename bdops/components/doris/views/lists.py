@@ -1,0 +1,271 @@
+"""The reports of `bdops doris`: pure functions from a state."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from itertools import islice
+from typing import Any
+
+from bdops.components.doris.client.quoting import backend
+from bdops.components.doris.facts import colocation
+from bdops.components.doris.facts import status as standing
+from bdops.components.doris.state import Backend, DorisState, Frontend, Member, short
+from bdops.core.report import Column, Report, Status, Table
+from bdops.core.shell import command
+from bdops.core.units import format_list, plural
+from bdops.errors import StateUnknown
+
+Values = dict[str, Any]
+
+SERVER_COLUMNS = (
+    Column("server"), Column("role"), Column("state"), Column("behind"), Column("connections", minor=True),
+    Column("tablets"), Column("disk", "fullest disk", "%"), Column("free", unit="bytes", minor=True),
+    Column("compaction", minor=True), Column("version", minor=True), Column("address", wide=True),
+    Column("started", unit="time", wide=True), Column("error"),
+)  # fmt: skip
+SPARE_REPLICA = (
+    "`SHOW TABLET id` leads to the replicas. Is one on a BE that `SHOW BACKENDS` lacks? Old releases "
+    "may fail to drop it: upgrade. Else an open load may hold it: see `SHOW PROC '/cluster_balance/pending_tablets'`"
+)
+IF_IT_STAYS = {
+    "Redundant": SPARE_REPLICA,
+    standing.SPARE_OR_BAD: f"A replica is spare, or bad (`IsBad`). {SPARE_REPLICA}",
+    "ReplicaRelocating": "A replica is on a BE that leaves, and needs another host with room: see DORIS_DRAIN_STUCK",
+}
+"""Kinds that are no alarm, as each move has them for a while. One reading cannot tell that they last."""
+DATABASE_COLUMNS = (
+    Column("database"), Column("tablets"), Column("unhealthy"), Column("unrecoverable"), Column("inconsistent"),
+    Column("moving"),
+)  # fmt: skip
+NO_VALUES = dict.fromkeys(column.key for column in SERVER_COLUMNS)
+
+
+def status(state: DorisState) -> Report:
+    """Every server that the cluster lists or the inventory has. What a server did not tell is empty."""
+    rows = [*(_frontend(state, fe) for fe in state.frontends or ()), *_unlisted(state, "fe")]
+    rows += [*(_backend(state, be) for be in state.backends or ()), *_unlisted(state, "be")]
+    master, parts = standing.master_of(state), []
+    verdict: Status = "ok" if all(row["state"] in ("alive", "decommissioning") for row in rows) else "warning"
+    if state.frontends is not None:
+        quorum = standing.quorum_of(state)
+        parts.append(f"{master.name} is the master" if master else DorisState.NO_LEADER)
+        parts.append(f"{len(quorum.caught_up)} of {plural(len(quorum.configured), 'follower')} up")
+    if state.backends is not None:
+        parts.append(f"{sum(be.alive for be in state.backends)} of {plural(len(state.backends), 'BE')} alive")
+    if camps := standing.rival_masters(state):
+        verdict, parts = "critical", [f"the FEs name different masters ({format_list(camps)})", *parts[1:]]
+    elif wrong := standing.misled(state):
+        verdict = "warning" if standing.quorum_of(state).has_majority else "critical"
+        parts.append(f"{format_list(map(short, wrong))} names another master")
+    elif master and not standing.voters(state):
+        verdict = "unknown"
+        parts.append(standing.NO_VOTER)
+    elif state.frontends is not None and not (master and standing.quorum_of(state).has_majority):
+        verdict = "critical"
+    elif missing := [name for name in ("frontends", "backends") if getattr(state, name) is None]:
+        verdict = "unknown"
+        parts.append(f"{' and '.join(missing)} not known: {state.unread.get(missing[0], 'not read')}")
+    table = Table(name="servers", columns=SERVER_COLUMNS, rows=[{**NO_VALUES, **row} for row in rows])
+    return Report(
+        status=verdict,
+        summary=f"{state.cluster}/doris: {'; '.join(parts)}",
+        facts={"_master": master.name if master else None},
+        tables=(table,),
+    )
+
+
+def _member(state: DorisState, member: Member) -> Values:
+    server, up = standing.own_word(state, member.instance), standing.is_up(state, member)
+    return {
+        "server": member.name,
+        "state": {True: "alive", False: "down", None: "unknown"}[up],
+        "version": member.version,
+        "address": member.address,
+        "started": member.started_at,
+        "error": (None if up else member.error) or (server.error if server else "not in the inventory"),
+    }
+
+
+def _frontend(state: DorisState, fe: Frontend) -> Values:
+    return {
+        **_member(state, fe),
+        "role": "master" if fe.is_master else "follower" if fe.votes else "observer",
+        "behind": standing.behind(state, fe) if fe.alive else None,
+        "connections": next((one.connections for one in state.figures or () if one.name == fe.instance), None),
+    }
+
+
+def _backend(state: DorisState, be: Backend) -> Values:
+    master = standing.master_figures(state)
+    return {
+        **_member(state, be),
+        **({"state": "decommissioning"} if be.alive and be.draining else {}),
+        **({"state": "stopping"} if be.alive and be.stopping else {}),
+        "role": "backend",
+        "tablets": be.tablets,
+        "disk": be.fullest_percent,
+        "free": be.free_bytes,
+        "compaction": master.compaction.get(be.instance or be.address) if master and be.alive else None,
+    }
+
+
+def _unlisted(state: DorisState, role: str) -> Iterator[Values]:
+    is_known = (state.frontends if role == "fe" else state.backends) is not None
+    for name in standing.strangers(state, role):
+        server = standing.own_word(state, name)
+        own = {True: "answers", False: "no answer", None: "unknown"}[server.answers if server else None]
+        yield {
+            "server": short(name),
+            "role": "frontend" if role == "fe" else "backend",
+            "state": "not listed" if is_known else own,
+            "error": server.error if server else None,
+        }
+
+
+def tablets(state: DorisState, *, only_problems: bool = False) -> Report:
+    """The health of tablets by database, ids of those that are not healthy, and what the scheduler does about them.
+
+    Raises StateUnknown where it was not read.
+    """
+    if state.databases is None:
+        raise StateUnknown(
+            f"the health of tablets is not known: {state.unread.get('databases', 'not read')}",
+            where=f"{state.cluster}/doris",
+            hint=command("bdops doctor connect", f"{state.cluster}/doris"),
+        )
+    if state.shares_storage:
+        return _shared_tablets(state, only_problems=only_problems)
+    rows: list[Values] = [
+        {
+            "database": db.name,
+            "tablets": db.tablets,
+            "unhealthy": sum(standing.lacking(db).values()),
+            "unrecoverable": db.counts.get(standing.LOST, 0),
+            "inconsistent": db.counts.get(standing.INCONSISTENT, 0),
+            # A tablet that is being cloned is counted under why it is, too.
+            "moving": sum(db.counts.get(kind, 0) for kind in standing.MOVING - {"Cloning"}),
+        }
+        for db in state.databases
+    ]
+    total = {key: sum(row[key] for row in rows) for key in ("tablets", "unhealthy", "unrecoverable", "inconsistent")}
+    shown = [r for r, db in zip(rows, state.databases, strict=True) if db.counts or not only_problems]
+    empty = "no database has a tablet with a problem" if only_problems else "no databases"
+    tables = [Table(name="databases", columns=DATABASE_COLUMNS, rows=shown, empty=empty)]
+    kinds = [
+        {"database": db.name, "kind": kind, "count": count, "ids": list(db.examples.get(kind, ()))}
+        for db in state.databases
+        for kind, count in db.counts.items()
+    ]
+    columns = (Column("database"), Column("kind"), Column("count"), Column("ids", "first tablets"))
+    tables.append(Table(name="kinds", title="Not healthy, in Doris's words", columns=columns, rows=kinds))
+    steps = [
+        {"kind": kind, "step": step} for kind, step in IF_IT_STAYS.items() if any(k["kind"] == kind for k in kinds)
+    ]
+    if steps:
+        columns_of_steps = (Column("kind"), Column("step"))
+        tables.append(Table(name="steps", title="If the same tablets stay there", columns=columns_of_steps, rows=steps))
+    if single := list(_single_replicas(state)):
+        title = "With one replica: a broken disk loses their rows. `bdops doris can-stop` names the tables"
+        columns_of_single = (Column("database"), Column("at_least", "tablets, at least"))
+        tables.append(Table(name="single_replicas", title=title, columns=columns_of_single, rows=single))
+    work = Counter((repair.state.lower(), repair.error) for repair in state.repairs or ())
+    tables.append(
+        Table(
+            name="repairs",
+            title="Repairs, now and in the last 10 minutes",
+            columns=(Column("state"), Column("count"), Column("says")),
+            rows=[{"state": how, "count": count, "says": says} for (how, says), count in work.most_common()],
+            empty="none" if state.repairs is not None else f"not known: {state.unread.get('repairs', 'not read')}",
+        )
+    )
+    views = [one for one in state.views or () if one.unhealthy]
+    if views:
+        of_views = [
+            {"view": one.name, "unhealthy": one.unhealthy - one.lost, "unrecoverable": one.lost} for one in views
+        ]
+        title = "Materialized views: `SHOW REPLICA STATUS FROM name` has their replicas"
+        tables.append(Table(name="views", title=title, columns=tuple(map(Column, of_views[0])), rows=of_views))
+    untold = list(filter(None, (*islice(colocation.gaps(state), 2), colocation.untold(state))))
+    if sourceless := colocation.without_a_source(state):
+        untold.append(f"Doris finds no good replica of the colocated {format_list(map(str, sourceless), 3)}")
+    elif colocation.may_be_lost(state):
+        untold.append("this release counts no colocated tablet as unrecoverable")
+    wrong = total["unhealthy"] or total["inconsistent"] or views or any(colocation.gaps(state))
+    lost = total["unrecoverable"] or any(one.lost for one in views) or sourceless
+    unread = standing.has_unread_views(state) or colocation.untold(state)
+    return Report(
+        status="critical" if lost else "warning" if wrong else "unknown" if unread else "ok",
+        summary=f"{state.cluster}/doris: {plural(total['tablets'], 'tablet')}, {total['unhealthy']} not healthy, "
+        f"{total['unrecoverable']} {'; '.join(('unrecoverable' + standing.of_views(state), *untold))}",
+        tables=tuple(tables),
+    )
+
+
+def _shared_tablets(state: DorisState, *, only_problems: bool) -> Report:
+    """Before Doris's pull request 60944 the FE judges them by replicas, and calls good ones unrecoverable."""
+    rows: list[Values] = [{"database": db.name, "tablets": db.tablets} for db in state.databases or ()]
+    count = plural(sum(row["tablets"] for row in rows), "tablet")
+    return Report(
+        status="ok",
+        summary=f"{state.cluster}/doris: {count} in shared storage. bdops does not judge their health",
+        tables=(Table(name="databases", columns=DATABASE_COLUMNS[:2], rows=[] if only_problems else rows),),
+    )
+
+
+def _single_replicas(state: DorisState) -> Iterator[Values]:
+    """Doris calls such tablets healthy. The sums of a database show the least number of them, and may hide all."""
+    replicas = {one.database: one.used for one in state.quotas or () if one.kind == "replica"}
+    for db in state.databases or ():
+        if db.tablets <= replicas.get(db.name, 0) < 2 * db.tablets and not db.counts:
+            yield {"database": db.name, "at_least": 2 * db.tablets - replicas[db.name]}
+
+
+def remains(state: DorisState) -> Report:
+    """What upgrades, rescues and decommissions left behind, each with what a person can do about it."""
+    found = [dict(zip(("kind", "what", "harm", "remedy"), row, strict=True)) for row in _remains(state)]
+    unread = {f"settings of {short(name)}": why for name, why in standing.unknown_settings(state).items()}
+    unread |= {n: state.unread.get(n, "not read") for n in ("frontends", "backends") if getattr(state, n) is None}
+    rows: list[Values] = [*found]
+    rows += [{"kind": "unread", "what": what, "harm": why, "remedy": None} for what, why in unread.items()]
+    summary = f"{len(found)} found" if found else "nothing found" if unread else "nothing left behind"
+    columns = (Column("kind"), Column("what"), Column("harm"), Column("remedy"))
+    empty = "nothing left behind. `bdops doris check` tells whether the cluster is well"
+    return Report(
+        status="unknown" if unread else "warning" if found else "ok",
+        summary=f"{state.cluster}/doris: {summary}" + (", but not all could be read" if unread else ""),
+        tables=(Table(name="remains", columns=columns, rows=rows, empty=empty),),
+    )
+
+
+def _remains(state: DorisState) -> Iterator[tuple[str, str, str, str]]:
+    master = standing.master_of(state)
+    for name, key in standing.switched_on(state):
+        remedy = f'on that FE: ADMIN SET FRONTEND CONFIG ("{key}" = "false"); and look in its fe.conf'
+        if key != "ignore_meta_check" and master and master.instance != name:
+            # A follower hands that statement to the master, and keeps its own value.
+            remedy = "take it out of its fe.conf and fe_custom.conf, ask `bdops doris can-stop`, and restart it"
+        if key == "metadata_failure_recovery":
+            remedy = "take the line out of its fe.conf before it is started again"
+        yield "setting", f"{short(name)}: {key} = true", standing.SWITCHES[key], remedy
+    for be, key in standing.backends_switched(state):
+        remedy = f'ALTER SYSTEM MODIFY BACKEND {backend(be.address)} SET ("{key}" = "false")'
+        yield "setting", f"{be.name}: {key} = true", standing.BE_SWITCHES[key], remedy
+    for be in state.backends or ():
+        if be.draining:
+            cancel = f"CANCEL DECOMMISSION BACKEND {backend(be.address)} takes it back"
+            remedy = "wait for it: DORIS_DRAIN_STUCK says whether it gets on"
+            remedy = remedy if be.tablets else f"drop it from the cluster, but look first: {standing.UNSENT_ROWS}"
+            left = plural(be.tablets, "tablet")
+            yield "decommission", f"{be.name}: {left} left", "it takes no new replicas", f"{remedy}; {cancel}"
+        elif not be.alive and not be.instance:
+            keep = f"start it. Do not drop it while it has {plural(be.tablets, 'tablet')}: they may be last replicas"
+            remedy = keep if be.tablets else "start it, or drop it"
+            yield "member", f"BE {be.address}", "it is down, and not in the inventory", remedy
+    for fe in state.frontends or () if standing.master_of(state) else ():
+        if not fe.alive and not (fe.instance and fe.joined):
+            harm = "it is down, and not in the inventory" if fe.joined else "it was added, and has not joined"
+            yield "member", f"FE {fe.name}", harm, "start it; or stop it, drop it, and then empty its meta_dir"
+        elif standing.is_long_gone(state, fe):
+            harm = "it is down for a day or more, and the journal of the others grows"
+            yield "member", f"FE {fe.name}", harm, "start it; or stop it, drop it, and then empty its meta_dir"

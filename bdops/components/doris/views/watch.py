@@ -1,0 +1,40 @@
+"""What `bdops watch` lists of Doris, and what `bdops changes` compares. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from bdops.components.doris.facts import status
+from bdops.components.doris.state import DorisState, Member, short
+from bdops.components.doris.views import lists
+from bdops.plugin.changes import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
+from bdops.plugin.listing import Listing, Values
+
+
+def _server(state: DorisState, row: Values) -> list[str]:
+    return [one.name for one in state.expected or () if short(one.name) == row["server"]]
+
+
+LISTS: tuple[Listing[DorisState], ...] = (
+    Listing("status", lists.status, servers=_server),
+    Listing("tablets", lists.tablets),
+)
+
+
+def _traits(state: DorisState) -> Iterator[Attributes]:
+    if master := status.master_of(state):
+        yield Attributes("failover", "", {"master": master.name})
+        yield Attributes("frontend", "", {fe.address: "" for fe in state.frontends or ()})
+    if state.backends is not None:
+        yield Attributes("backend", "", {be.address: "" for be in state.backends})
+    yield from (Attributes(SETTING, short(s.name), s.settings) for s in state.servers or () if s.settings is not None)
+
+
+def _dated(state: DorisState) -> Iterator[StartTime]:
+    members: tuple[Member, ...] = (*(state.frontends or ()), *(state.backends or ()))
+    return (StartTime(PROCESS, one.instance, one.started_at) for one in members if one.instance and one.started_at)
+
+
+TRACES: ChangeTracking[DorisState] = ChangeTracking(
+    traits=_traits, dated=_dated, blind="bdops does not compare tables, and only a few settings of the FEs"
+)

@@ -1,0 +1,443 @@
+"""Elasticsearch's side of a job: what is read once a second, the acts around a node's restart, what is put back."""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import nullcontext
+from functools import partial
+from typing import Any
+
+from bdops.components.es.client.http import Node
+from bdops.components.es.client.names import name_batches
+from bdops.components.es.collect.cluster_state import StateCache
+from bdops.components.es.collect.collector import read_own, read_through, with_own
+from bdops.components.es.collect.parse import Own
+from bdops.components.es.facts import filter_changes
+from bdops.components.es.facts.stale_settings import ARCHIVED, CLUSTER, ENABLE, FILTERS, VOTING_EXCLUSIONS
+from bdops.components.es.facts.stale_settings import stale_settings as find_leftovers
+from bdops.components.es.gates import NEEDED, gate_facts
+from bdops.components.es.operations import losses, restart
+from bdops.components.es.operations.drain import exclusion, feasibility, stop
+from bdops.components.es.operations.job_marker import Templates
+from bdops.components.es.operations.rebalance import execute, moves, requests
+from bdops.components.es.operations.recoveries import Recoveries
+from bdops.components.es.operations.reroute import plan
+from bdops.components.es.operations.reroute.execute import Rerouter
+from bdops.components.es.operations.retention import steps as ageing
+from bdops.components.es.settings import Settings
+from bdops.components.es.snapshots import placement, registration, restore
+from bdops.components.es.snapshots.indices import live_indices
+from bdops.components.es.snapshots.losses import restore_losses
+from bdops.components.es.snapshots.repository import EsVault, NewSnapshot
+from bdops.components.es.state import EsState
+from bdops.core.gate import GateFacts, Reason
+from bdops.core.loss import Effect, Loss, LossQuery
+from bdops.core.model import Deployment
+from bdops.core.plan import EMPTY, Step, Target
+from bdops.core.shell import command
+from bdops.core.step_arguments import step_arguments
+from bdops.core.timeouts import collection_timeout, request_timeout
+from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable
+from bdops.plugin.driver import (
+    DONE,
+    Action,
+    ActionContext,
+    ActionTable,
+    BaseDriver,
+    GateTable,
+    Override,
+    Progress,
+    RestartRules,
+    StaleSetting,
+    find_gate,
+    pending,
+)
+from bdops.snapshots.arguments import SnapshotArgs
+from bdops.snapshots.record import CREATE, RESTORE, SNAPSHOT_ACTIONS
+from bdops.transport.failover import Failover
+from bdops.transport.note_markers import NoteJobMarker
+
+READINGS = frozenset((*NEEDED, "cluster_blocks", "shutdowns")) - {"expected", "servers"}
+DISKS_MAX_AGE_S = 15.0
+"""Disks fill slowly, and the cluster itself looks at them every 30 s."""
+READ_S = 10.0
+"""The deadline of a poll during an action, unless `--timeout` sets another."""
+CALL_S = 20.0
+FLUSH_S = 60.0
+FLUSH_CALLS = 20
+"""When so many would not do, all indices are flushed with one."""
+PRIMARIES = "primaries"
+_STRICTER = ("none", "new_primaries")
+
+
+WAY_BACK: Mapping[str, str] = {
+    moves.MOVE: "Shards are moved back to the nodes that had them. That copies their data again.",
+    moves.SET_THRESHOLD: "The threshold of Elasticsearch's balancer is put back.",
+    exclusion.DRAIN: "Drained nodes may get shards again. Elasticsearch decides which.",
+    **dict.fromkeys(ageing.ACTS, "Closed indices are opened again. Deleted ones come back only from a snapshot."),
+}
+
+
+class EsActor(BaseDriver):
+    """core.actor.Actor of one deployment. Secrets are resolved once, when it is made (raises ConfigError)."""
+
+    component = "es"
+    way_back = WAY_BACK
+
+    def __init__(self, deployment: Deployment) -> None:
+        self._deployment = deployment
+        self._nodes = {i.name: Node(i) for i in deployment.instances}
+        self._failover = Failover()
+        settings: Settings = deployment.settings
+        self.rules: RestartRules = settings.restart
+        self._own: dict[str, tuple[float, Own]] = {}
+        self._cache = StateCache()
+        self._lock = threading.Lock()
+
+    # -- reading ---------------------------------------------------------------------------------------------
+
+    def read(self, *, timeout_s: float) -> EsState:
+        """One small request to every node, three to the master; the cluster state if it changed; disks when due."""
+        return self._read(READINGS, timeout_s)
+
+    def _read(self, readings: frozenset[str], timeout_s: float) -> EsState:
+        deadline = time.monotonic() + timeout_s
+        state = read_through(self._nodes, self._deployment, readings, timeout_s=timeout_s, cache=self._cache)
+        return self._with_own(state, deadline)
+
+    def _with_own(self, state: EsState, deadline: float) -> EsState:
+        now = time.monotonic()
+        answering = {s.instance for s in state.servers or () if s.error is None}
+        with self._lock:
+            due = {n for n in answering if n not in self._own or now - self._own[n][0] > DISKS_MAX_AGE_S}
+        if due:
+            nodes = {n: self._nodes[n] for n in sorted(due)}
+            found = read_own(nodes, timeout_s=max(0.5, deadline - now))
+            with self._lock:
+                for name in due:
+                    self._own.pop(name, None)
+                self._own |= {name: (now, own) for name, own in found.items()}
+        with self._lock:
+            return with_own(state, {name: own for name, (_, own) in self._own.items()})
+
+    # -- judging: pure ---------------------------------------------------------------------------------------
+
+    def job_marker(self) -> NoteJobMarker:
+        return NoteJobMarker(lambda: nullcontext(Templates(self.entry())))
+
+    def identity(self, state: EsState) -> str | None:
+        return None if state.cluster_uuid in (None, "", "_na_") else state.cluster_uuid
+
+    def baseline(self, state: EsState) -> Mapping[str, Any]:
+        return restart.baseline(state)
+
+    def gate(self, state: EsState, baseline: Mapping[str, Any]) -> GateFacts:
+        return gate_facts(state, baseline)
+
+    def emptied(self, state: EsState, instances: Collection[str]) -> EsState:
+        return stop.emptied(state, instances)
+
+    def down(self, state: EsState) -> Mapping[str, str]:
+        return restart.down(state)
+
+    def leads(self, state: EsState, instance: str) -> bool | None:
+        return restart.leads(state, instance)
+
+    def targets(self, state: EsState, instances: Collection[str], verb: str) -> tuple[Target, ...]:
+        return restart.targets(state, instances, verb)
+
+    def consequences(self, state: EsState, instances: Collection[str], verb: str) -> tuple[str, ...]:
+        return restart.consequences(state, instances, verb)
+
+    def stale_settings(self, state: EsState) -> tuple[StaleSetting, ...]:
+        return find_leftovers(state)
+
+    def verify_started(self, state: EsState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+        assert step.instance is not None
+        back = restart.in_cluster(state, step.instance, baseline.get("starts") if act == "restart" else None)
+        if not back.done or restart.ALLOCATION_BACK in step.acts:
+            return back
+        return restart.shards_back(state, step.instance, baseline)
+
+    # -- acting ----------------------------------------------------------------------------------------------
+
+    def actions(self, step: Step) -> ActionTable:
+        return {
+            # That a setting is as we want it does not yet mean that this step holds it.
+            restart.ALLOCATION_PRIMARIES: lambda: Action(self._restrict_allocation, _is_restricted, once_per_run=True),
+            restart.FLUSH: lambda: Action(self._flush),
+            stop.LEAVE: lambda: Action(lambda step, context: None, stop.has_left),
+            restart.ALLOCATION_BACK: lambda: Action(self._give_allocation_back, _shards_back, once_per_run=True),
+            **_each((exclusion.DRAIN, exclusion.UNDRAIN, EMPTY), lambda name: self._drainer().act(name)),
+            **_each((moves.MOVE, moves.SET_THRESHOLD), lambda name: self._mover().act(name)),
+            **_each(plan.ACTS, lambda name: self._rerouter().act(name)),
+            **_each(ageing.ACTS, lambda name: self._keeper().act(name)),
+            **_each(registration.ACTS, partial(registration.act, self.entry)),
+            **_each(SNAPSHOT_ACTIONS, lambda name: self._vault_of(step).act(step, name)),
+        }
+
+    def effects(self) -> Mapping[str, Effect]:
+        return losses.effects(self.entry, self._restore_losses)
+
+    def _restore_losses(self, query: LossQuery) -> Iterator[Loss]:
+        return restore_losses(self._vault_of(query.step), query)
+
+    def _vault_of(self, step: Step) -> EsVault:
+        return self.vault(step_arguments(step, SnapshotArgs).destination)
+
+    def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
+        gates: GateTable = {
+            exclusion.DRAIN: lambda: feasibility.obstacles(
+                self._with_sizes(), step_arguments(step, exclusion.Excluded).nodes
+            ),
+            moves.MOVE: lambda: self._against_moves(step, job),
+            RESTORE: lambda: self._against_restore(step_arguments(step, restore.Over), job),
+            **dict.fromkeys(plan.ACTS, lambda: self._rerouter().obstacles(step)),
+            **dict.fromkeys(ageing.ACTS, lambda: self._keeper().obstacles(step, job)),
+        }
+        gate = find_gate(step, gates)
+        return gate() if gate else ()
+
+    def _against_moves(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
+        every = {move for s in job if moves.MOVE in s.acts for move in step_arguments(s, moves.Batch).moves}
+        state, batch = self._fresh(), step_arguments(step, moves.Batch)
+        return moves.obstacles(state, batch.moves, every, stays_from=batch.stays_from)
+
+    def _against_restore(self, wanted: restore.Over, job: Sequence[Step]) -> tuple[Reason, ...]:
+        state, node = self._fresh(), self.entry()
+        left, (serving, red) = restore.not_begun(node, wanted), restore.to_be_saved(node, wanted)
+        on_disk = set(serving).difference(red, wanted.deleted_first)
+        saving = (step_arguments(step, NewSnapshot) for step in job if CREATE in step.acts)
+        return (
+            *placement.no_node(state, (name for name in left if name not in on_disk)),
+            *placement.over_limit(state, left, wanted.new_shards or {}),
+            *placement.unsaved(serving, (name for new in saving for name in new.body["indices"].split(","))),
+        )
+
+    def _fresh(self) -> EsState:
+        return self.read(timeout_s=collection_timeout(READ_S))
+
+    def _drainer(self) -> exclusion.Drainer:
+        recoveries = Recoveries(self.entry)
+        return exclusion.Drainer(self._fresh, self._with_sizes, self._set, recoveries.copied_bytes, recoveries.why)
+
+    def _mover(self) -> execute.Mover:
+        copied_bytes = Recoveries(self.entry).copied_bytes
+        return execute.Mover(self._fresh, self._begin_moves, self._cancel_moves, self._set, copied_bytes)
+
+    def _rerouter(self) -> Rerouter:
+        return Rerouter(self._fresh, self.entry)
+
+    def _keeper(self) -> ageing.Keeper:
+        return ageing.Keeper(
+            partial(read_through, self._nodes, self._deployment, timeout_s=request_timeout(CALL_S)), self.entry
+        )
+
+    def _with_sizes(self) -> EsState:
+        return self._read(READINGS | {"sizes"}, request_timeout(CALL_S))
+
+    def reversal(self, state: EsState, steps: Sequence[Step]) -> tuple[Target, ...]:
+        return (*exclusion.way_back(state, steps), *moves.way_back(state, steps), *ageing.way_back(state, steps))
+
+    def outdated(self, state: EsState, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
+        of_moves = moves.outdated(self._with_sizes(), steps) if any(moves.MOVE in s.acts for s in steps) else {}
+        return {**{s.id: () for s in steps if exclusion.UNDRAIN in s.acts}, **of_moves}
+
+    def _begin_moves(self, wanted: Sequence[moves.ShardMove]) -> Mapping[moves.ShardMove, str]:
+        """Begin moves; those that were not, with why. A master that is just being elected is asked again."""
+        try:
+            refused = requests.move(self.entry(), wanted, timeout_s=CALL_S)
+        except Unreachable as e:
+            return dict.fromkeys(wanted, e.message)
+        except OperationFailed as e:
+            # One deleted index fails the whole request. The next poll drops its moves and begins the others.
+            names = {move.index for move in wanted}
+            if live_indices(self.entry(), names).keys() == names:
+                raise
+            return dict.fromkeys(wanted, e.message)
+        return {move: f"{rule}: {why}" for move, (rule, why) in refused.items()}
+
+    def _cancel_moves(self, wanted: Sequence[moves.ShardMove]) -> None:
+        requests.cancel(self.entry(), wanted, timeout_s=CALL_S)
+
+    def _restrict_allocation(self, step: Step, context: ActionContext) -> None:
+        """Replicas of the node wait for it instead of being built anew elsewhere. A transient value, where there is
+        one, goes before the persistent one, so then it is that which is borrowed."""
+        instance = step.instance
+        key = next((k for k in _keys() if context.override(CLUSTER, k)), None)
+        loan = context.override(CLUSTER, key) if key else None
+        # Whether somebody holds it is asked before the value: a value read before could be another step's own.
+        settings = self._settings(context.timeout_s, but=instance)
+        if key is None or loan is None:
+            level = "transient" if ENABLE in settings["transient"] else "persistent"
+            key = f"{level}/{ENABLE}"
+            previous = settings[level].get(ENABLE)
+        else:
+            previous = loan.previous
+        level = key.partition("/")[0]
+        current = settings[level].get(ENABLE)
+        if loan is None and current is not None and current.lower() in _STRICTER:
+            context.say(f"{ENABLE} is {current} already ({level}): left as it is")
+            return
+        context.record_override(CLUSTER, key, previous=previous, value=PRIMARIES)
+        self._set(level, ENABLE, PRIMARIES, context.timeout_s, but=instance)
+
+    def _flush(self, step: Step, context: ActionContext) -> None:
+        """What is on disk need not be replayed after the start. It helps and is not needed: a failure is only said."""
+        assert step.instance is not None
+        name = self._nodes[step.instance].name
+        deadline = time.monotonic() + min(context.timeout_s, FLUSH_S)
+        try:
+            node = self.entry(but=step.instance)
+            routing = node.get(
+                "_cluster/state/routing_table,nodes",
+                {"filter_path": "nodes.*.name,routing_table.indices.*.shards.*.node", "expand_wildcards": "all"},
+                timeout_s=CALL_S,
+            )
+            ours = {i for i, n in routing.get("nodes", {}).items() if n["name"] == name}
+            indices = [
+                index
+                for index, found in routing.get("routing_table", {}).get("indices", {}).items()
+                if any(copy.get("node") in ours for copies in found["shards"].values() for copy in copies)
+            ]
+            batches = name_batches(indices)
+            for batch in batches if len(batches) <= FLUSH_CALLS else [["_all"]]:
+                left = deadline - time.monotonic()
+                if left <= 0:
+                    raise Unreachable("not all indices were flushed in time")
+                node.calls(timeout_s=left).indices.flush(
+                    index=batch, ignore_unavailable=True, wait_if_ongoing=True, expand_wildcards="all"
+                )
+        except BdopsError as e:
+            context.say(f"not flushed, which only makes the start of {name} longer: {e.message}")
+
+    def _give_allocation_back(self, step: Step, context: ActionContext) -> None:
+        for key in _keys():
+            loan = context.override(CLUSTER, key)
+            if loan is None:
+                continue
+            level = key.partition("/")[0]
+            current = self._settings(context.timeout_s)[level].get(ENABLE)
+            if current not in (loan.value, loan.previous):
+                context.say(f"{key} is {current or 'not set'} now, set by someone else meanwhile: left as it is")
+            context.release_override(CLUSTER, key)
+
+    def vault(self, destination: str | None) -> EsVault:
+        """The snapshots in a repository: the one that is named, else the inventory's first, else the only one."""
+        named = destination or next(iter(self._deployment.settings.snapshot_repositories), None)
+        if named is None:
+            registered = sorted(self.entry().get("_snapshot", timeout_s=CALL_S))
+            if len(registered) != 1:
+                raise ConfigError(
+                    f"which repository? {', '.join(registered) or 'none is registered'}",
+                    where=self._deployment.name,
+                    hint="--repository NAME, or snapshot_repositories of es in the inventory",
+                )
+            named = registered[0]
+        return EsVault(named, self.entry)
+
+    def restore(self, override: Override) -> str | None:
+        """Back to the previous value, unless somebody else has set another one since: theirs stays."""
+        if override.key == restore.CLOSED:
+            return restore.reopen(self.entry(), (override.value or "").split(","))
+        level, _, name = override.key.partition("/")
+        current = self._settings(CALL_S)[level].get(name)
+        if name == exclusion.EXCLUDE:
+            self._set(level, name, exclusion.restored(current, override), CALL_S)
+        elif current != override.previous and current == override.value:
+            self._set(level, name, override.previous, CALL_S)
+        return None
+
+    def clear(self, leftover: StaleSetting) -> None:
+        if leftover.key == VOTING_EXCLUSIONS:
+            self.entry().calls(timeout_s=CALL_S).cluster.delete_voting_config_exclusions(wait_for_removal=False)
+        elif leftover.object != CLUSTER:
+            self.entry().calls(timeout_s=CALL_S).indices.put_settings(
+                index=leftover.object, settings={leftover.key: None}, ignore_unavailable=True, **_waits(CALL_S)
+            )
+        else:
+            level, _, name = leftover.key.partition("/")
+            if level == "defaults":
+                raise OperationFailed(
+                    f"{name} is set in elasticsearch.yml", hint="change the file, and restart the node"
+                )
+            if name == ARCHIVED:  # A request is refused for what it leaves, at either level.
+                self._put({"persistent": {name: None}, "transient": {name: None}}, CALL_S)
+            else:
+                self._set(level, name, None, CALL_S)
+
+    def close(self) -> None:
+        for node in self._nodes.values():
+            node.close()
+
+    # -- the cluster's settings ------------------------------------------------------------------------------
+
+    def _settings(self, timeout_s: float, *, but: str | None = None) -> Mapping[str, Mapping[str, Any]]:
+        node = self.entry(but=but)
+        answer = node.get("_cluster/settings", {"flat_settings": "true"}, timeout_s=min(CALL_S, timeout_s))
+        return {level: answer.get(level, {}) for level in ("persistent", "transient")}
+
+    def _set(self, level: str, name: str, value: str | None, timeout_s: float, *, but: str | None = None) -> None:
+        if not name.startswith(FILTERS):
+            self._put({level: {name: value}}, timeout_s, but=but)
+            return
+        for request in filter_changes.requests(self._settings(timeout_s, but=but), level, name, value):
+            self._put(request, timeout_s, but=but)
+
+    def _put(self, levels: Mapping[str, Any], timeout_s: float, *, but: str | None = None) -> None:
+        timeout_s = min(CALL_S, timeout_s)
+        try:
+            self.entry(but=but).calls(timeout_s=timeout_s).cluster.put_settings(**levels, **_waits(timeout_s))
+        except OperationFailed as e:
+            if f"[{ARCHIVED[:-1]}" in e.message:
+                e.hint = "an older version's settings are in the way: `bdops doctor --fix` removes them"
+            raise
+
+    def entry(self, *, but: str | None = None) -> Node:
+        """Return a node that answers and knows a master. Raises Unreachable.
+
+        The node that is about to stop (`but`) is the last choice. Other nodes come before the elected master.
+        """
+        why: BdopsError | None = None
+        master = self._cache.master_name
+        order = self._failover.order(sorted(self._nodes, key=lambda name: self._nodes[name].name == master))
+        for instance in sorted(order, key=lambda name: name == but):
+            try:
+                node = self._nodes[instance].with_min_timeout(request_timeout(0))
+                with self._failover.trying(instance):
+                    view = node.get("_cluster/state/master_node", {"local": "true"}, timeout_s=3)
+                if view.get("master_node"):
+                    return node
+            except BdopsError as e:
+                why = why or e
+        raise Unreachable(
+            "no node answers and knows an elected master" + (f": {why.message}" if why else ""),
+            where=why.where if why else None,
+            hint=command("bdops es nodes", self._deployment.name),
+        )
+
+
+def _each(names: Collection[str], make: Callable[[str], Action]) -> ActionTable:
+    return {name: partial(make, name) for name in names}
+
+
+def _keys() -> tuple[str, str]:
+    return f"transient/{ENABLE}", f"persistent/{ENABLE}"
+
+
+def _is_restricted(state: EsState, step: Step, baseline: Mapping[str, Any]) -> Progress:
+    value = (state.settings.value(ENABLE) if state.settings else None) or "not known"
+    restricted = value.lower() in (PRIMARIES, *_STRICTER)
+    return DONE if restricted else pending(f"{ENABLE} to be {PRIMARIES} (it is {value})")
+
+
+def _shards_back(state: EsState, step: Step, baseline: Mapping[str, Any]) -> Progress:
+    assert step.instance is not None
+    return restart.shards_back(state, step.instance, baseline)
+
+
+def _waits(timeout_s: float) -> dict[str, Any]:
+    """How long the cluster may take, so that it tells before we give up."""
+    return dict.fromkeys(("master_timeout", "timeout"), f"{int(timeout_s * 800)}ms")

@@ -1,0 +1,113 @@
+"""Elasticsearch's own balance: what a node weighs, and from which threshold on it leaves a layout alone. Pure.
+
+Source: `WeightFunction` and `BalancedShardsAllocator` of Elasticsearch 8.19. A node weighs so much for each shard and
+each byte on it, and for an index so much more for each of its shards. A shard is moved from a heavy node to a light one
+when they differ by more than `threshold` times what the shard itself weighs. The write load, which a licence pays for
+and no statistics tell, is left out.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+import numpy as np
+from numpy.typing import NDArray
+
+from bdops.components.es.facts.allocation import CLUSTER
+from bdops.components.es.facts.nodes import fraction
+from bdops.components.es.facts.stale_settings import THRESHOLD
+from bdops.components.es.operations.rebalance.pools import Pool
+from bdops.components.es.state import ClusterSettings
+from bdops.errors import StateUnknown
+from bdops.placement.domains import domains, row_caps
+from bdops.placement.model import Request
+
+BALANCE = f"{CLUSTER}balance."
+_ROUNDING = 0.001
+"""So much more than the threshold, in parts of all factors together, Elasticsearch takes for the threshold itself."""
+_ROWS = 500
+"""So many shards are compared with all nodes at a time."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Factors:
+    """What one shard, one shard of the same index, and one byte weigh; and the threshold in force.
+
+    `slack`: a difference of weights that is no difference yet.
+    """
+
+    shard: float
+    index: float
+    byte: float
+    threshold: float
+    slack: float
+
+    def of_nodes(self, pool: Pool, copies: NDArray[np.int16]) -> NDArray[np.float64]:
+        """What each node weighs with these copies, whatever the index."""
+        return self.shard * shards_on(pool, copies) + self.byte * bytes_on(pool, copies)
+
+
+def factors(settings: ClusterSettings) -> Factors:
+    """Those of a cluster; before 8.6, and in OpenSearch, bytes weigh nothing. Raises StateUnknown: not told."""
+    told = {name: settings.value(f"{BALANCE}{name}") for name in ("shard", "index", "disk_usage", "write_load")}
+    threshold = settings.value(THRESHOLD)
+    if threshold is None or told["shard"] is None or told["index"] is None:
+        raise StateUnknown(f"{BALANCE}* is not known: the state was saved without it", hint="read the cluster itself")
+    value = {name: fraction(text or "0") for name, text in told.items()}
+    return Factors(
+        shard=value["shard"],
+        index=value["index"],
+        byte=value["disk_usage"],
+        threshold=fraction(threshold),
+        slack=_ROUNDING * sum(value.values()),
+    )
+
+
+def shards_on(pool: Pool, copies: NDArray[np.int16]) -> NDArray[np.float64]:
+    """How many copies each node has."""
+    return np.bincount(copies[copies >= 0], minlength=len(pool.names)).astype(np.float64)
+
+
+def bytes_on(pool: Pool, copies: NDArray[np.int16]) -> NDArray[np.float64]:
+    """The bytes of the copies that each node has."""
+    row, column = np.nonzero(copies >= 0)
+    size = pool.layout.size_bytes[row].astype(np.float64)
+    return np.bincount(copies[row, column], weights=size, minlength=len(pool.names)).astype(np.float64)
+
+
+def left_alone_from(pool: Pool, copies: NDArray[np.int16], by: Factors) -> float:
+    """The threshold from which on Elasticsearch moves none of these copies to even out nodes.
+
+    For every copy: by how much its node outweighs the lightest one that may take it, in parts of its own weight.
+    """
+    layout, need = pool.layout, 0.0
+    where = domains(layout, Request(exclude=pool.shut))
+    caps = row_caps(layout.factors, where.zone_sizes)
+    group, weight = layout.group_of(), by.of_nodes(pool, copies)
+    held = np.zeros(pool.most_held.shape, dtype=np.int16)
+    row, column = np.nonzero(copies >= 0)
+    np.add.at(held, (group[row], copies[row, column]), 1)
+    own = by.shard + by.index + by.byte * layout.size_bytes
+    may = (pool.most_held > 0) & where.receivers
+    # No shard needs more than it would if zones did not matter: most need not be looked at.
+    heaviest = np.where(copies >= 0, by.index * held[group[:, None], copies] + weight[copies], -np.inf).max(axis=1)
+    by_weight = np.argsort(weight)
+    lightest = weight[by_weight[may.take(by_weight, axis=1).argmax(axis=1)]] + by.index * held.min(axis=1)
+    at_most = np.where(np.count_nonzero(may, axis=1)[group] > 0, (heaviest - lightest[group] - by.slack) / own, -np.inf)
+    order = np.argsort(-at_most)
+    for rows in np.split(order, range(_ROWS, len(order), _ROWS)):
+        if at_most[rows[0]] <= need:
+            break
+        some, each = copies[rows], np.arange(len(rows))
+        heavy, open_ = by.index * held[group[rows]] + weight, may[group[rows]]
+        for place in range(some.shape[1]):
+            open_[each, some[:, place]] &= some[:, place] < 0
+        for place in range(some.shape[1]):
+            others = np.delete(some, place, axis=1)
+            near = np.zeros((len(rows), len(where.zone_sizes) + 1))
+            np.add.at(near, (each[:, None], np.where(others >= 0, where.zone[others], -1)), 1)
+            there = some[:, place] >= 0
+            light = np.where(open_ & (near[:, where.zone] < caps[rows, None]), heavy, np.inf).min(axis=1)
+            more = np.where(there, heavy[each, some[:, place]] - light, -np.inf)
+            need = max(need, float(((more - by.slack) / own[rows]).max(initial=0.0)))
+    return need

@@ -1,0 +1,94 @@
+"""What is told of indices: their list, their metrics, and what a plan leaves alone. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from bdops.components.es.operations.retention.selection import (
+    NONE,
+    NOT_KNOWN,
+    OUTDATED,
+    WITHIN,
+    Aged,
+    protection,
+    usage,
+)
+from bdops.components.es.state import EsState
+from bdops.core.report import Column, Report, Series, Table
+from bdops.core.units import format_list, format_size, plural
+
+_COLUMNS = (
+    Column("index"),
+    Column("colour"),
+    Column("size_bytes", "size", "bytes"),
+    Column("documents", wide=True),
+    Column("age_s", "age", "s"),
+    Column("snapshot"),
+    Column("kept", "kept as"),
+)
+_COLOURS = {"green": 0, "yellow": 1, "red": 2}
+
+
+def index_list(state: EsState, indices: Sequence[Aged]) -> Report:
+    """Each index with colour, size, age, snapshot, and what keeps a pattern from deleting it."""
+    used = usage(state)
+    rows = []
+    for one in indices:
+        how = used.get(one.facts.name)
+        rows.append(
+            {
+                "index": one.facts.name,
+                "colour": (how.colour if how else None) if one.facts.open else "closed",
+                "size_bytes": one.size_bytes,
+                "documents": how.documents if how else None,
+                "age_s": max(0, round((state.taken_at - one.dated_at).total_seconds())) if one.dated_at else None,
+                "snapshot": one.snapshot,
+                "kept": protection(one.facts, named=False),
+            }
+        )
+    return Report(summary=amount(indices), tables=(Table(name="indices", columns=_COLUMNS, rows=rows, empty=""),))
+
+
+def amount(indices: Sequence[Aged]) -> str:
+    """`3 indices, 1.5 GiB with replicas`."""
+    untold = sum(one.size_bytes is None for one in indices)
+    size = format_size(sum(one.size_bytes or 0 for one in indices))
+    more = f" (the size of {untold} is not known)" if untold else ""
+    return f"{plural(len(indices), 'index', 'indices')}, {size} with replicas{more}"
+
+
+def left_alone(staying: Mapping[str, Sequence[str]]) -> Iterator[str]:
+    """A line for each reason why indices stay."""
+    for why, names in staying.items():
+        yield f"kept, {why}: " + (plural(len(names), "index", "indices") if why == WITHIN else format_list(names, 4))
+
+
+def without_snapshot(going: Sequence[Aged]) -> Iterator[str]:
+    """A line for those that no snapshot can bring back, and one for those of which that is not known."""
+    kinds = {
+        NONE: "in no good snapshot",
+        NOT_KNOWN: "not known whether in a snapshot",
+        OUTDATED: "possibly written after the newest snapshot",
+    }
+    for kind, words in kinds.items():
+        if names := [one.facts.name for one in going if one.snapshot == kind]:
+            yield f"{words}: {format_list(names)}"
+
+
+def gauges(state: EsState, names: Sequence[str]) -> tuple[Series, ...]:
+    """Colour, size and documents of these indices. What is not known has no value, rather than 0."""
+    used, is_open = usage(state), {i.name: i.open for i in state.indices or ()}
+    known = {name: used[name] for name in names if name in used}
+
+    def gauge(name: str, about: str, values: Mapping[str, int | None]) -> Series:
+        told: dict[tuple[str, ...], float] = {(state.cluster, i): v for i, v in values.items() if v is not None}
+        return Series(f"bdops_es_index_{name}", about, ("cluster", "index"), told)
+
+    read_at: dict[tuple[str, ...], float] = {(state.cluster,): state.taken_at.timestamp()}
+    return (
+        gauge("status", "0 green, 1 yellow, 2 red", {n: _COLOURS[u.colour] for n, u in known.items()}),
+        gauge("open", "1 open, 0 closed", {n: int(is_open[n]) for n in names}),
+        gauge("size_bytes", "On disk, with replicas", {n: u.size_bytes for n, u in known.items()}),
+        gauge("documents", "In the primaries, nested ones too", {n: u.documents for n, u in known.items()}),
+        Series("bdops_es_index_last_run_timestamp_seconds", "When the indices were read", ("cluster",), read_at),
+    )

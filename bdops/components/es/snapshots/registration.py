@@ -1,0 +1,229 @@
+"""Repositories of a cluster: what is registered, registering one so that it works or is not there, and cleaning one up.
+
+Elasticsearch Guide, "Register a snapshot repository", "Clean up a snapshot repository". Secrets are in the nodes'
+keystores (`s3.client.default.secret_key`), and never in a repository's settings, which everybody can read.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from bdops.components.es.client.http import Node
+from bdops.components.es.snapshots.failures import mended_by
+from bdops.core.plan import Target
+from bdops.core.redaction import redact_setting
+from bdops.core.report import Column, Report, Table
+from bdops.core.step_arguments import as_json, step_arguments
+from bdops.core.units import format_size, plural
+from bdops.errors import BdopsError, OperationFailed, UsageError
+from bdops.plugin.driver import DONE, Action, ActionContext, Progress, pending
+
+REGISTER, CLEAN_UP_REPOSITORY = "repository-register", "repository-clean-up"
+ACTS = (REGISTER, CLEAN_UP_REPOSITORY)
+CALL_S = 60.0
+CLEAN_UP_S = 1800.0
+_SECRET = re.compile(r"secret|password|access_key|session_token|credential|sas_token|^key$", re.IGNORECASE)
+
+CORRUPTED = -3
+"""The generation of a repository that Elasticsearch has disabled: RepositoryData.CORRUPTED_REPO_GEN."""
+
+WHY_DISABLED = "another cluster writes to it, or somebody changed its files; stop that first"
+
+Definition = Mapping[str, Any]
+"""`{"type": "fs", "settings": {"location": "/backups"}}`, the settings as text."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Registration:
+    """What a step is told that registers the repository `destination`; `before` is what it was, None: nothing."""
+
+    destination: str
+    wanted: Definition
+    before: Definition | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CleanUp:
+    """What a step is told that cleans the repository `destination` up."""
+
+    destination: str
+
+
+def asked_again(repository: str, params: Mapping[str, str | int], error: str) -> dict[str, str | int] | None:
+    """The parameters for the same question about snapshots, as the server can answer it; None: there are none.
+
+    OpenSearch, and Elasticsearch before 7.14, neither sort nor page. One damaged snapshot, which is named in the error
+    as `[repository:snapshot/id]`, hides all others until it is left out.
+    """
+    if "unrecognized parameter" in error:
+        known = {key: value for key, value in params.items() if f"[{key}]" not in error}
+        return known if len(known) < len(params) else None
+    if f"[{repository}:" in error and "ignore_unavailable" not in params:
+        return {**params, "ignore_unavailable": "true"}
+    return None
+
+
+def registered(node: Node) -> dict[str, Definition]:
+    """Every repository by its name."""
+    answer = node.get("_snapshot", timeout_s=CALL_S)
+    return {name: definition(body["type"], body.get("settings", {})) for name, body in sorted(answer.items())}
+
+
+def disabled(node: Node) -> frozenset[str]:
+    """The repositories that Elasticsearch uses no more: their content is not what it wrote last. Another cluster writes
+    to it, or somebody has changed files. To register it again with the same settings makes it read anew."""
+    wanted = {"filter_path": "metadata.repositories.*.generation"}
+    return disabled_of(node.get("_cluster/state/metadata", wanted, timeout_s=CALL_S))
+
+
+def disabled_of(answer: Mapping[str, Any]) -> frozenset[str]:
+    found = answer.get("metadata", {}).get("repositories", {})
+    return frozenset(name for name, body in found.items() if body.get("generation") == CORRUPTED)
+
+
+def definition(type: str, settings: Mapping[str, Any]) -> Definition:
+    """Raises UsageError for a setting that looks like a secret."""
+    if secret := next((key for key in settings if _SECRET.search(key)), None):
+        raise UsageError(
+            f"{secret} is a secret, and everybody can read a repository's settings",
+            hint="elasticsearch-keystore on every node, then `_nodes/reload_secure_settings`",
+        )
+    return {"type": type, "settings": {key: str(value) for key, value in sorted(settings.items())}}
+
+
+def settings_of(words: Sequence[str]) -> dict[str, str]:
+    """Settings as they are given: KEY=VALUE. Raises UsageError."""
+    pairs = [word.partition("=") for word in words]
+    if wrong := next((key for key, equals, _ in pairs if not key or not equals), None):
+        raise UsageError(f"--setting {wrong}", hint="KEY=VALUE, such as location=/backups/es")
+    return {key: value for key, _, value in pairs}
+
+
+def listed(found: Mapping[str, Definition], unusable: Collection[str]) -> Report:
+    """The repositories, and whether Elasticsearch has disabled them. Pure."""
+    rows = [
+        {
+            "repository": name,
+            "type": body["type"],
+            "settings": ", ".join(f"{k}={v}" for k, v in body["settings"].items()),
+            "disabled": name in unusable,
+        }
+        for name, body in found.items()
+    ]
+    columns = (Column("repository"), Column("type"), Column("settings"), Column("disabled"))
+    table = Table(name="repositories", columns=columns, rows=rows, empty="no repository is registered")
+    return Report(summary=plural(len(rows), "repository", "repositories"), tables=(table,))
+
+
+def registering(node: Node, name: str, wanted: Definition) -> tuple[Target, ...]:
+    """What makes a repository as it is wanted; nothing where it is so."""
+    target = register_target(name, wanted, registered(node).get(name), is_disabled=name in disabled(node))
+    return (target,) if target else ()
+
+
+def cleaning_up(node: Node, name: str) -> tuple[Target, ...]:
+    """What removes the files that nobody needs. Raises UsageError when there is no such repository."""
+    if name not in (known := registered(node)):
+        raise UsageError(f"no repository {name!r}", hint=f"there is {', '.join(known) or 'none'}")
+    return (clean_up_target(name),)
+
+
+def register_target(
+    name: str, wanted: Definition, before: Definition | None, *, is_disabled: bool = False
+) -> Target | None:
+    """Register a repository, give it other settings, or have one read anew that is disabled; None: nothing to do."""
+    if before == wanted and not is_disabled:
+        return None
+    for one in filter(None, (wanted, before)):
+        _require_no_secret(one)
+    settings = ", ".join(f"{key}={value}" for key, value in wanted["settings"].items())
+    was = f"; it was {before['type']}, {before['settings']}" if before and before != wanted else ""
+    if is_disabled:
+        was += f"; Elasticsearch has disabled it: {WHY_DISABLED}"
+    args = as_json(Registration(destination=name, wanted=wanted, before=before))
+    return Target(name=name, acts=(REGISTER,), role="repository", note=f"{wanted['type']}, {settings}{was}", args=args)
+
+
+def _require_no_secret(repository: Definition) -> None:
+    """The plan stores both registrations in full. A URL may have a password in it."""
+    for name, value in repository["settings"].items():
+        if "://" in value and redact_setting(name, value) != value:
+            raise UsageError(
+                f"the repository setting {name} contains a secret, which the plan would store",
+                hint="Change this registration with `PUT _snapshot/NAME`.",
+            )
+
+
+def clean_up_target(name: str) -> Target:
+    """Remove the files of a repository that no snapshot needs: what deletions that were cut off have left."""
+    note = "removes files that no snapshot in it needs"
+    args = as_json(CleanUp(destination=name))
+    return Target(name=name, acts=(CLEAN_UP_REPOSITORY,), role="repository", note=note, args=args)
+
+
+def act(entry: Callable[[], Node], name: str) -> Action:
+    """One of ACTS. `entry` gives a node that answers and knows a master."""
+    acts = {
+        REGISTER: Action(
+            lambda step, _: _register(entry(), step_arguments(step, Registration)),
+            lambda state, step, baseline: _is_registered(entry(), step_arguments(step, Registration)),
+            abandon=lambda step: put_back(entry(), step_arguments(step, Registration)),
+        ),
+        CLEAN_UP_REPOSITORY: Action(lambda step, context: _clean_up(entry(), step_arguments(step, CleanUp), context)),
+    }
+    return acts[name]
+
+
+def _is_registered(node: Node, args: Registration) -> Progress:
+    """Whether the repository is registered as it should be, and all nodes can use it."""
+    name = args.destination
+    if registered(node).get(name) != args.wanted or name in disabled(node):
+        return pending("the repository to be registered")
+    verify(node, name)
+    return DONE
+
+
+def _clean_up(node: Node, args: CleanUp, context: ActionContext) -> None:
+    name = args.destination
+    found = node.calls(timeout_s=CLEAN_UP_S).snapshot.cleanup_repository(name=name).get("results", {})
+    size, count = format_size(found.get("deleted_bytes", 0)), plural(found.get("deleted_blobs", 0), "file")
+    context.say(f"{name}: {count} removed, {size}")
+
+
+def _register(node: Node, args: Registration) -> None:
+    """Raises OperationFailed when a node cannot use the repository, which is then as it was before."""
+    _put(node, args.destination, args.wanted)
+    try:
+        verify(node, args.destination)
+    except BdopsError:
+        put_back(node, args)
+        raise
+
+
+def put_back(node: Node, args: Registration) -> None:
+    """The registration as it was before the step; what is in the repository stays."""
+    if registered(node).get(args.destination) != args.wanted:
+        return
+    if args.before is None:
+        node.calls(timeout_s=CALL_S).snapshot.delete_repository(name=args.destination)
+    else:
+        _put(node, args.destination, args.before)
+
+
+def _put(node: Node, name: str, wanted: Mapping[str, Any]) -> None:
+    node.calls(timeout_s=CALL_S).snapshot.create_repository(name=name, repository=wanted, verify=False)
+
+
+def verify(node: Node, name: str) -> tuple[str, ...]:
+    """The nodes that can read and write the repository. Raises OperationFailed, with what helps, when one cannot."""
+    try:
+        answer = node.calls(timeout_s=CALL_S).snapshot.verify_repository(name=name)
+    except OperationFailed as e:
+        e.hint = mended_by(e.message) or (
+            "for fs: the folder is shared, writable by Elasticsearch on all nodes, and within path.repo"
+        )
+        raise
+    return tuple(sorted(n["name"] for n in answer.get("nodes", {}).values()))

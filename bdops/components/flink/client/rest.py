@@ -1,0 +1,159 @@
+"""Flink's REST API (docs, "REST API"): JSON in and out, and its errors in few words."""
+
+from __future__ import annotations
+
+import json
+import re
+import secrets
+from collections.abc import Iterator, Mapping
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from bdops.components.flink.collect.parse import root_cause
+from bdops.components.flink.settings import Settings
+from bdops.components.flink.state import NO_LEADER
+from bdops.core.model import Instance
+from bdops.errors import ConfigError, Unreachable
+from bdops.transport.http import CHUNK_BYTES, Http, Response, basic
+from bdops.transport.http_errors import NotHttp
+
+
+class Rejected(Unreachable):
+    """Flink has answered with an error. `said` is all of it, with its stack."""
+
+    default_code = "FLINK_REJECTED"
+    status = 0
+    said = ""
+
+    @property
+    def is_not_found(self) -> bool:
+        """Flink says so by 404, and some of its handlers by 500."""
+        return self.status == 404 or "FlinkJobNotFoundException" in self.said
+
+
+class Rest:
+    """One REST port. Threads may share it.
+
+    `path` comes before every target, as behind YARN's proxy. `timeout_s` and `until` are those of `Http`.
+    """
+
+    def __init__(
+        self,
+        address: str,
+        port: int,
+        settings: Settings,
+        *,
+        timeout_s: float,
+        until: float | None = None,
+        path: str = "",
+    ) -> None:
+        login = basic(settings.user, settings.password) if settings.user and settings.password else None
+        negotiate = partial(_negotiate, address, settings, timeout_s)
+        self._http = Http(
+            address, port, timeout_s=timeout_s, tls=settings.tls, login=login, negotiate=negotiate, until=until
+        )
+        self._path = path.rstrip("/")
+        self.where = self._http.where + self._path
+
+    @classmethod
+    def of(cls, instance: Instance, *, timeout_s: float, until: float | None = None) -> Rest:
+        """The port of a server of the inventory."""
+        settings: Settings = instance.settings
+        return cls(instance.host.address, settings.rest_port, settings, timeout_s=timeout_s, until=until)
+
+    def __enter__(self) -> Rest:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._http.close()
+
+    @property
+    def is_overloaded(self) -> bool:
+        return self._http.is_overloaded
+
+    def get(self, target: str) -> Any:
+        """Raises Rejected for an error of Flink, and what `Http.ask` raises."""
+        return self.call("GET", target)
+
+    def find(self, target: str) -> Any:
+        """As `get`; None where Flink knows no such thing."""
+        try:
+            return self.get(target)
+        except Rejected as e:
+            if e.is_not_found:
+                return None
+            raise
+
+    def call(self, method: str, target: str, body: Mapping[str, Any] | None = None) -> Any:
+        """As `get`. What is None in `body` is not sent."""
+        data = None if body is None else json.dumps({k: v for k, v in body.items() if v is not None}).encode()
+        headers = {"Accept": "application/json", **({"Content-Type": "application/json"} if data else {})}
+        answer = self._http.ask(self._path + target, method=method, body=data, headers=headers)
+        return self._json(answer, target)
+
+    def upload(self, jar: Path, name: str) -> str:
+        """Give this JobManager a jar under a name; its id there. Raises ConfigError when it cannot be read."""
+        boundary = secrets.token_hex(16)
+        head = f'--{boundary}\r\nContent-Disposition: form-data; name="jarfile"; filename="{name}"\r\n'
+        first, last = f"{head}Content-Type: application/x-java-archive\r\n\r\n".encode(), f"\r\n--{boundary}--\r\n"
+        try:
+            size, file = jar.stat().st_size, jar.open("rb")
+        except OSError as e:
+            raise unreadable_jar(jar, e) from None
+
+        def parts() -> Iterator[bytes]:
+            yield first
+            yield from iter(partial(file.read, CHUNK_BYTES), b"")
+            yield last.encode()
+
+        headers = {
+            "Content-Type": f"multipart/form-data; boundary={boundary}",
+            "Content-Length": str(len(first) + size + len(last)),
+        }
+        target = f"{self._path}/jars/upload"
+        with file:
+            answer = self._http.ask(target, method="POST", body=parts(), headers=headers)
+        return str(self._json(answer, "/jars/upload")["filename"]).rpartition("/")[2]
+
+    def _json(self, answer: Response, target: str) -> Any:
+        page = target.partition("?")[0]
+        try:
+            told = json.loads(answer.body)
+        except (ValueError, RecursionError):
+            told = None
+        if isinstance(told, dict) and "errors" in told and answer.status not in (200, 202, 401, 403):
+            raise _rejected(answer.status, "\n".join(map(str, told["errors"])), page, self.where)
+        if answer.status != 202:
+            answer.expect(200)
+        if told is None:
+            hint = "is `rest_port` of the inventory right?"
+            raise NotHttp(f"the answer to {page} is not JSON", where=self.where, hint=hint)
+        return told
+
+
+def unreadable_jar(jar: Path, error: OSError) -> ConfigError:
+    return ConfigError(
+        f"the jar cannot be read: {error.strerror}",
+        where=str(jar),
+        hint="`jar` of the job in the inventory, or --jar, is a file on this machine",
+        code="FLINK_JAR_UNREADABLE",
+    )
+
+
+def _rejected(status: int, said: str, page: str, where: str) -> Rejected:
+    if status == 503 and "leader election" in said:
+        error = Rejected(NO_LEADER, where=where, hint="`bdops why` says what to mend first")
+    else:
+        plain = re.sub(r"^Internal server error\.\s*|<Exception on server side:\s*", "", said)
+        error = Rejected(f"Flink answers {page} with {status}: {root_cause(plain)}", where=where)
+    error.status, error.said = status, said
+    return error
+
+
+def _negotiate(address: str, settings: Settings, timeout_s: float) -> tuple[str, str]:
+    from bdops.core.model import Kerberos
+    from bdops.transport.kerberos.login import KerberosLogin, host_name
+
+    login = KerberosLogin(settings.kerberos or Kerberos(), timeout_s=timeout_s)
+    return login.negotiate(host_name(address, settings.server_name))

@@ -1,0 +1,193 @@
+"""A live cluster as a state. Nothing here raises for a server that does not answer, and all is back by the deadline."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import replace
+from datetime import UTC, datetime
+from functools import partial
+from typing import Any
+from urllib.parse import quote
+
+from bdops.collect.parallel import addresses_of, read_all
+from bdops.components.flink import facts
+from bdops.components.flink.client.rest import Rest
+from bdops.components.flink.collect import metrics, parse
+from bdops.components.flink.collect.jobmanagers import playing, read_jobmanagers
+from bdops.components.flink.collect.jobs import AT_ONCE, overview, stuck_results, with_details
+from bdops.components.flink.collect.leader import leader_of
+from bdops.components.flink.log_lines import LOG_RULES
+from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER, Settings
+from bdops.components.flink.snapshots.catalog import read_standings
+from bdops.components.flink.state import NO_LEADER, ExpectedServer, FlinkState, JobManager, Setup, TaskManager
+from bdops.core.model import Deployment, Instance, is_ip
+from bdops.core.timeouts import request_timeout
+
+FOR_GATES = "leader"
+"""With this reading comes what else only gates and `status` need: which job is where, and whether it restarts."""
+OF_THE_LEADER = ("jobs", "taskmanagers", "stuck_results")
+NOBODY = "no JobManager answers"
+PROBE_S = 4.0
+
+
+def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> FlinkState:
+    """See core.component.ReadState. Servers and jobs are always read."""
+    settings: Settings = deployment.settings
+    began = time.monotonic()
+    state = FlinkState(
+        cluster=deployment.cluster,
+        taken_at=datetime.now(UTC),
+        expected=tuple(_expected(instance) for instance in deployment.instances),
+        declared=tuple(settings.jobs),
+        shared_dirs=settings.shared_dirs,
+        restart_window_s=settings.restart_window_s,
+    )
+    if readings is None or "savepoints" in readings:
+        state = replace(state, savepoints=read_standings(deployment, timeout_s=timeout_s / 4))
+    if state.on_yarn:
+        from bdops.components.flink.collect.yarn import read_applications
+
+        gates = readings is None or FOR_GATES in readings
+        pressure = readings is None or not gates
+        return read_applications(deployment, state, until=began + timeout_s, gates=gates, pressure=pressure)
+    state = _read_cluster(deployment, state, began + timeout_s, readings)
+    if readings is None or "logs" in readings:
+        down = [name for name, serves in facts.serving(state).items() if serves is False]
+        if down and (left_s := began + timeout_s - time.monotonic()) > 0:
+            from bdops.collect.server_logs import read_logs
+
+            state = replace(state, logs=read_logs(deployment, down, LOG_RULES, timeout_s=left_s))
+    return state
+
+
+def _expected(instance: Instance) -> ExpectedServer:
+    role: Any = instance.process
+    return ExpectedServer(name=instance.name, host=instance.host.name, role=role, rack=instance.host.rack)
+
+
+def _read_cluster(
+    deployment: Deployment, state: FlinkState, until: float, wanted: Collection[str] | None
+) -> FlinkState:
+    instances = {i.name: i for i in playing(deployment, JOBMANAGER)}
+    jobmanagers = read_jobmanagers(list(instances.values()), timeout_s=(until - time.monotonic()) / 3)
+    state = replace(state, jobmanagers=jobmanagers)
+    ways_in = [(instances[one.name], one.setup) for one in jobmanagers if one.setup]
+    if not ways_in:
+        errors = [one.error for one in jobmanagers if one.answers is not False]
+        why = NO_LEADER if NO_LEADER in errors else next(filter(None, errors), NOBODY)
+        return replace(state, unread=dict.fromkeys((*OF_THE_LEADER, "leader"), why))
+    # A standby that is cut off from the leader still tells its own configuration.
+    failed = []
+    for instance, setup in ways_in:
+        found = _read_through(instance, setup, deployment, state, until, wanted)
+        if found.jobs is not None:
+            return found
+        failed.append(found)
+        missed = {instance.name: found.unread["jobs"]}
+        state = replace(state, jobmanagers=_marked(state.jobmanagers or (), missed))
+    return replace(failed[0], jobmanagers=jobmanagers)
+
+
+def _marked(jobmanagers: Sequence[JobManager], cut_off: Mapping[str, str | None]) -> tuple[JobManager, ...]:
+    return tuple(replace(one, cut_off=cut_off.get(one.name, one.cut_off)) for one in jobmanagers)
+
+
+def _cut_off(way_in: Instance, jobmanagers: Sequence[Instance], timeout_s: float) -> dict[str, str | None]:
+    """Why each gives no answer of the leader in two tries, or None. Empty if even `way_in` gives none."""
+
+    def ask(instance: Instance) -> None:
+        with Rest.of(instance, timeout_s=timeout_s) as rest:
+            rest.get("/overview")
+
+    asked = {one.name: partial(ask, one) for one in jobmanagers}
+    first = read_all(asked, timeout_s=timeout_s)
+    if way_in.name in first.unread:
+        return {}
+    return dict.fromkeys(asked) | dict(
+        read_all({name: asked[name] for name in first.unread}, timeout_s=timeout_s).unread
+    )
+
+
+def _read_through(
+    way_in: Instance,
+    setup: Setup,
+    deployment: Deployment,
+    state: FlinkState,
+    until: float,
+    wanted: Collection[str] | None,
+) -> FlinkState:
+    """With what the leader tells. Where it tells no jobs, about half of the time is left."""
+    jobmanagers = state.jobmanagers or ()
+    for_gates = wanted is None or FOR_GATES in wanted
+    left_s = until - time.monotonic()
+    with Rest.of(way_in, timeout_s=left_s / 2, until=until) as rest:
+        asked: dict[str, Callable[[], Any]] = {
+            "jobs": partial(overview, rest),
+            "taskmanagers": lambda: rest.get("/taskmanagers")["taskmanagers"],
+            "stuck_results": partial(stuck_results, rest, setup),
+            **({"leader": partial(leader_of, jobmanagers, timeout_s=min(3.0, left_s / 3))} if for_gates else {}),
+        }
+        pressure = wanted is None or not for_gates
+        # Beside the others, and briefly. Its numbers are those that Flink has fetched before.
+        asked |= {"jvms": partial(metrics.jvms, rest)} if pressure else {}
+        up = [
+            one for one in playing(deployment, JOBMANAGER) if any(j.setup and j.name == one.name for j in jobmanagers)
+        ]
+        asked |= (
+            {"cut_off": partial(_cut_off, way_in, up, min(request_timeout(PROBE_S), left_s / 5))} if len(up) > 1 else {}
+        )
+        found = read_all(asked, timeout_s=left_s / 2)
+        marked = _marked(jobmanagers, found.values.get("cut_off", {}))
+        state = replace(state, jvms=found.values.get("jvms"), jobmanagers=marked)
+        jobs, now_ms = found.values.get("jobs", (None, None))
+        taskmanagers = None
+        if "taskmanagers" in found.values:
+            told = parse.taskmanagers(found.values["taskmanagers"], now_ms)
+            taskmanagers = _matched(told, playing(deployment, TASKMANAGER), until)
+            taskmanagers = _with_jobs(rest, taskmanagers, until) if for_gates else taskmanagers
+        if jobs:
+            restarts = setup.restarts if for_gates else None
+            jobs = with_details(rest, jobs, now_ms, until=until, restarts=restarts, pressure=pressure)
+    leader, stuck = found.values.get("leader"), found.values.get("stuck_results")
+    unread = {name: why for name, why in found.unread.items() if name not in ("jvms", "cut_off")}  # extras
+    return replace(state, jobs=jobs, taskmanagers=taskmanagers, leader=leader, stuck_results=stuck, unread=unread)
+
+
+def _with_jobs(rest: Rest, taskmanagers: Sequence[TaskManager], until: float) -> tuple[TaskManager, ...]:
+    def jobs_on(one: TaskManager) -> tuple[str, ...]:
+        if one.slots is not None and one.free_slots == one.slots:
+            return ()
+        slots = rest.get(f"/taskmanagers/{quote(one.id, safe=':')}")["allocatedSlots"]
+        return tuple(slot["jobId"] for slot in slots)
+
+    asked = {one.id: partial(jobs_on, one) for one in taskmanagers}
+    found = read_all(asked, timeout_s=(until - time.monotonic()) / 3, at_once=AT_ONCE)
+    return tuple(replace(one, jobs=found.values.get(one.id)) for one in taskmanagers)
+
+
+def _matched(told: Sequence[TaskManager], instances: Sequence[Instance], until: float) -> tuple[TaskManager, ...]:
+    """Each with its instance. Names are looked up only where they do not fit as they are written."""
+    names = {i.name: {i.host.name, i.host.address, i.settings.server_name or i.host.name} for i in instances}
+    found = with_instances(told, names, {})
+    missing = names.keys() - {one.instance for one in found}
+    if not missing or all(one.instance for one in found):
+        return found
+    open_names = {i.host.address for i in instances if i.name in missing} | {t.host for t in found if not t.instance}
+    asked = {name: partial(addresses_of, name) for name in open_names if name and not is_ip(name)}
+    return with_instances(told, names, read_all(asked, timeout_s=(until - time.monotonic()) / 4, at_once=32).values)
+
+
+def with_instances(
+    told: Sequence[TaskManager], names: Mapping[str, Collection[str]], addresses: Mapping[str, Collection[str]]
+) -> tuple[TaskManager, ...]:
+    """Give each the instance that has its host among its `names`, or has an address in common with it. Pure."""
+    known: dict[str, str] = {}
+    for instance, its in names.items():
+        known |= {word.lower(): instance for name in its for word in (name, *addresses.get(name, ()))}
+
+    def instance_of(host: str) -> str | None:
+        words = [host, *addresses.get(host, ()), *(() if is_ip(host) else (host.partition(".")[0],))]
+        return next((known[word.lower()] for word in words if word.lower() in known), None)
+
+    return tuple(replace(one, instance=one.host and instance_of(one.host)) for one in told)

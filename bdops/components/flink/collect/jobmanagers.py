@@ -1,0 +1,48 @@
+"""What each JobManager says of itself."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial
+
+from bdops.collect.parallel import describe_error, read_all
+from bdops.components.flink.client.rest import Rejected, Rest
+from bdops.components.flink.collect import parse
+from bdops.components.flink.state import NO_LEADER, JobManager
+from bdops.core.model import Deployment, Instance
+from bdops.errors import BdopsError
+from bdops.transport.http_errors import HttpFailed, NoConnection, NotHttp, TlsFailed
+
+
+def playing(deployment: Deployment, role: str) -> list[Instance]:
+    return [instance for instance in deployment.instances if role in instance.roles]
+
+
+def read_jobmanager(name: str, connect: Callable[[], Rest]) -> JobManager:
+    """What one JobManager says of itself. One that says that nobody leads does answer."""
+    try:
+        with connect() as rest:
+            config = rest.get("/config")
+            setup = parse.setup(rest.get("/jobmanager/config"), config.get("features", {}))
+            return JobManager(name=name, version=config["flink-version"], setup=setup)
+    except BdopsError as e:
+        if isinstance(e, Rejected) and e.message == NO_LEADER:
+            return JobManager(name=name, error=NO_LEADER)
+        return JobManager(name=name, answers=False if _is_down(e) else None, error=describe_error(e))
+
+
+def _is_down(error: BdopsError) -> bool:
+    """Whether it is the server's fault. A wrong password, port or certificate says nothing of it, nor does our DNS."""
+    if isinstance(error, NoConnection):
+        return "does not resolve" not in error.message
+    return isinstance(error, HttpFailed) and not isinstance(error, TlsFailed | NotHttp) and "TLS" not in error.message
+
+
+def read_jobmanagers(instances: Sequence[Instance], *, timeout_s: float) -> tuple[JobManager, ...]:
+    asked = {i.name: partial(read_jobmanager, i.name, partial(Rest.of, i, timeout_s=timeout_s)) for i in instances}
+    found = read_all(asked, timeout_s=timeout_s)
+    return tuple(
+        found.values.get(name)
+        or JobManager(name=name, answers=False if name in found.late else None, error=found.unread[name])
+        for name in asked
+    )

@@ -1,0 +1,56 @@
+"""Which JobManager leads. Flink does not tell: a standby passes every question on. Its ZooKeeper does."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from bdops.components.flink.state import JobManager
+from bdops.errors import StateUnknown
+from bdops.transport.zookeeper import zookeeper_client
+
+ZNODES = ("leader/dispatcher/connection_info", "leader/dispatcher_lock")
+"""Below the cluster's own znode: since Flink 1.14, and before."""
+
+
+def leader_of(jobmanagers: Sequence[JobManager], *, timeout_s: float) -> str:
+    """The name of the one that leads. Raises StateUnknown with why that cannot be told."""
+    told = {one.setup.rpc_address: one for one in jobmanagers if one.setup}
+    setup = next((one.setup for one in told.values()), None)
+    if setup is None:
+        raise StateUnknown("no JobManager tells its configuration")
+    if len(jobmanagers) == 1:
+        return jobmanagers[0].name
+    if setup.ha != "zookeeper" or setup.ha_place is None:
+        raise StateUnknown("only ZooKeeper tells bdops which JobManager leads, and this cluster has none")
+    address = address_in(_znode(setup.ha_place, timeout_s))
+    if address not in told:
+        raise StateUnknown(f"the leader is {address or 'not named'}, which is no JobManager that answers")
+    return told[address].name
+
+
+def address_in(data: bytes) -> str | None:
+    """`node1:6123` of a znode with Java's serialised `pekko.tcp://flink@node1:6123/user/rpc/dispatcher_0`. Pure."""
+    found = re.search(rb"://flink@([\w.:\[\]-]+:\d+)/", data)
+    return found[1].decode() if found else None
+
+
+def _znode(place: str, timeout_s: float) -> bytes:
+    from kazoo.exceptions import KazooException, NoNodeError
+    from kazoo.handlers.threading import KazooTimeoutError
+
+    servers, _, path = place.partition("/")
+    client = zookeeper_client(servers, timeout_s=timeout_s)
+    try:
+        client.start(timeout=timeout_s)
+        for znode in ZNODES:
+            try:
+                return bytes(client.get(f"/{path}/{znode}")[0] or b"")
+            except NoNodeError:
+                continue
+        return b""
+    except (KazooException, KazooTimeoutError) as e:
+        raise StateUnknown(f"ZooKeeper does not tell who leads: {str(e) or type(e).__name__}", where=servers) from None
+    finally:
+        client.stop()
+        client.close()

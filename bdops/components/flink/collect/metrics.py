@@ -1,0 +1,100 @@
+"""How records come through a job's tasks, and how the TaskManagers' JVMs are. What is not told stays None."""
+
+from __future__ import annotations
+
+import math
+import re
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+
+from bdops.collect.parallel import read_all
+from bdops.components.flink.client.rest import Rest
+from bdops.components.flink.collect import parse
+from bdops.components.flink.state import Job, Jvms, Span, Vertex
+from bdops.errors import BdopsError
+
+ASK_S = 2.0
+"""So long these numbers are waited for, however many jobs there are."""
+BUSY, WATERMARK = "busyTimeMsPerSecond", "currentInputWatermark"
+METASPACE_USED, METASPACE_MAX = "Status.JVM.Memory.Metaspace.Used", "Status.JVM.Memory.Metaspace.Max"
+GC_TIME = "Status.JVM.GarbageCollector.All.TimeMsPerSecond"
+NO_TIME_MS = 1 << 62
+"""Long.MIN_VALUE stands for no watermark, and Long.MAX_VALUE for the end of the input."""
+BUSY_SHARE = 0.5
+"""A task whose subtasks together have worked less of the time than this has none at its limit."""
+_EVENT_TIME = re.compile(r"EventTime|Window(Aggregate|Join|Rank)|Interval ?Join|TemporalJoin|CepOperator|Match\[")
+
+
+def vertices(details: parse.Json) -> tuple[Vertex, ...] | None:
+    """The running tasks of `/jobs/ID`."""
+    with suppress(KeyError, TypeError, AttributeError):
+        return tuple(_running(details).values())
+    return None
+
+
+def measured(rest: Rest, job: Job, details: parse.Json) -> Job:
+    """The job with more of two tasks at the most: the busiest, and the first that may wait for event time."""
+    found = _running(details)
+    worked = {told["id"]: parse.spent_s(told, "busy") or 0 for told in details["vertices"] if told["id"] in found}
+    busy = [key for key, one in found.items() if worked[key] * one.parallelism > BUSY_SHARE * one.running_s]
+    timed = [key for key, one in found.items() if _EVENT_TIME.search(one.name) or (one.feeds and _swallows(one))]
+    for key in dict.fromkeys((*sorted(busy, key=worked.__getitem__)[-1:], *timed[:1])):
+        spans = _spans(rest, f"/jobs/{job.id}/vertices/{key}/subtasks/metrics", BUSY, WATERMARK)
+        found[key] = _with_spans(found[key], spans, details.get("now"), timed=key in timed)
+    return replace(job, vertices=tuple(found.values()))
+
+
+def _running(details: parse.Json) -> dict[str, Vertex]:
+    plan = details.get("plan")
+    nodes = plan.get("nodes") or () if isinstance(plan, dict) else ()
+    feeding = {one["id"] for node in nodes for one in node.get("inputs") or ()}
+    return {v["id"]: _vertex(v, feeds=v["id"] in feeding) for v in details["vertices"] if v["status"] == "RUNNING"}
+
+
+def _swallows(vertex: Vertex) -> bool:
+    return bool(vertex.read) and vertex.written == 0
+
+
+def _vertex(told: parse.Json, *, feeds: bool) -> Vertex:
+    return Vertex(
+        name=parse.task_name(told),
+        parallelism=told["parallelism"],
+        running_s=max(0, told["duration"]) / 1000,
+        read=told["metrics"].get("read-records"),
+        written=told["metrics"].get("write-records"),
+        feeds=feeds,
+    )
+
+
+def _with_spans(vertex: Vertex, spans: dict[str, Span], now_ms: float | None, *, timed: bool) -> Vertex:
+    if busy := spans.get(BUSY):
+        vertex = replace(vertex, busy_percent=Span(least=busy.least / 10, most=busy.most / 10))
+    if not timed or not now_ms or (mark := spans.get(WATERMARK)) is None:
+        return vertex
+    if mark.least <= -NO_TIME_MS:
+        return replace(vertex, no_watermark=True)
+    if mark.most >= NO_TIME_MS:
+        return vertex
+    return replace(vertex, watermark_age_s=Span(least=(now_ms - mark.most) / 1000, most=(now_ms - mark.least) / 1000))
+
+
+def jvms(rest: Rest) -> Jvms | None:
+    """None where Flink has not fetched the numbers yet. The time of garbage collection is told from 1.19 on."""
+    ask = partial(_spans, rest, "/taskmanagers/metrics", METASPACE_USED, METASPACE_MAX, GC_TIME)
+    spans: dict[str, Span] = read_all({"spans": ask}, timeout_s=ASK_S).values.get("spans", {})
+    used, limit, gc = (spans.get(name) for name in (METASPACE_USED, METASPACE_MAX, GC_TIME))
+    # By the largest limit: the fullest one may have it.
+    share = round(100 * used.most / limit.most, 1) if used and limit and limit.least > 0 else None
+    return Jvms(metaspace_percent=share, gc_percent=gc.most / 10 if gc else None) if spans else None
+
+
+def _spans(rest: Rest, page: str, *names: str) -> dict[str, Span]:
+    """The least and the most of each metric. The busy time of an old kind of source is NaN."""
+    if rest.is_overloaded:
+        return {}
+    with suppress(BdopsError, KeyError, TypeError, ValueError):
+        told = rest.get(f"{page}?get={','.join(names)}&agg=min,max")
+        found = {one["id"]: Span(least=float(one["min"]), most=float(one["max"])) for one in told}
+        return {name: span for name, span in found.items() if math.isfinite(span.least + span.most)}
+    return {}

@@ -1,0 +1,283 @@
+"""Answers of Flink's REST API as parts of the state. Pure.
+
+Written for 1.13 to 2.3; a field that an older version lacks becomes None. `now_ms` is the JobManager's clock.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from itertools import pairwise
+from typing import Any
+
+from bdops.components.flink.state import Checkpoint, Checkpoints, Failure, Job, Setup, TaskManager
+from bdops.core.redaction import redact
+from bdops.logs.stack_traces import parse_trace, trace_frames
+
+Json = Mapping[str, Any]
+CALLS_KEPT = 25
+"""So many at each end of a stack: the inner ones tell whose code threw it, the outer ones in which phase."""
+SHOWN_CHARS, END_CHARS = 500, 200
+"""Of a message, and of its end where it is longer: a path or a record may come before the reason."""
+MOST_OUTER = 6
+NEVER_MS = 1 << 62
+"""The interval of a job that writes no checkpoints by itself is Long.MAX_VALUE."""
+NO_RESTARTS = ("none", "off", "disable")
+SHUTTING_DOWN = "The TaskExecutor is shutting down"
+_CAUSE = re.compile(r"^Caused by: ", re.MULTILINE)
+_STACK = re.compile(r"^[ \t]+(?:at |\.{3} \d+ |Suppressed: )", re.MULTILINE)
+_FRAME = re.compile(r"^[ \t]+at (?:\S*/)?((?!(?:javax?|jdk|sun|com\.sun|scala)\.)[\w.$<>]+\([^)\n]*\))", re.MULTILINE)
+_ONLY_THROWS = re.compile(r"\.(?:Preconditions|ExceptionUtils|Validate)\.")
+_SAYS_NOTHING = re.compile(
+    "Recovery is suppressed by|Could not forward element to next operator|Caught unexpected exception"
+    "|Exception while creating StreamOperatorStateContext|One or more fetchers have encountered exception"
+)
+"""What Flink puts around any error."""
+_PACKAGE = re.compile(r"\b(?:[a-z]\w*\.){1,20}(?=[A-Z][\w$]*(?:Exception|Error|Throwable)\b)")
+_UNITS_S = {"": 0.001, "ms": 0.001, "milli": 0.001, "s": 1, "sec": 1, "second": 1, "m": 60, "min": 60, "minute": 60}
+
+
+def root_cause(stack: str) -> str:
+    """`IOException: disk full`: the deepest cause in a Java stack, or its first line."""
+    return shown(_messages(stack)[-1] or "no reason is told")
+
+
+def _messages(stack: str) -> list[str]:
+    """The outermost first, each in one line: those of YARN, SQL and databases have their reason in a later one."""
+    return [" ".join(_STACK.split(part, maxsplit=1)[0].split()) for part in _CAUSE.split(stack)]
+
+
+def thrown_at(stack: str) -> str | None:
+    """`com.shop.Parse.map(Parse.java:42)`: whose code threw the deepest cause; None where no frame tells."""
+    frames = _FRAME.findall(_CAUSE.split(stack)[-1].partition("Suppressed: ")[0])
+    return next((frame for frame in frames if not _ONLY_THROWS.search(frame)), None)
+
+
+def outer_messages(stack: str) -> tuple[str, ...]:
+    """The messages above the deepest cause, the outermost first. Not those that only repeat the next one."""
+    lines = _messages(stack)
+    own = (line for line, inner in pairwise(lines) if not line.strip().endswith(inner.strip()) and ": " in line)
+    return tuple(dict.fromkeys(shown(line) for line in own if not _SAYS_NOTHING.search(line)))[:MOST_OUTER]
+
+
+def shown(line: str) -> str:
+    """Without packages and secrets, and without the middle of a long one."""
+    text = _PACKAGE.sub("", redact(line)).strip()
+    return text if len(text) <= SHOWN_CHARS else f"{text[: SHOWN_CHARS - END_CHARS]}...{text[-END_CHARS:]}"
+
+
+def setup(entries: Sequence[Json], features: Json) -> Setup:
+    """Of `/jobmanager/config`, and the `features` of `/config`. Older keys are asked after those that replaced them."""
+    values = {entry["key"]: str(entry["value"]) for entry in entries}
+
+    def value(*keys: str) -> str | None:
+        return next((values[key] for key in keys if values.get(key)), None)
+
+    named = (value("high-availability.type", "high-availability", "recovery.mode") or "none").lower()
+    ha = next((kind for kind in ("zookeeper", "kubernetes") if kind in named), named)
+    cluster_id = (
+        value("high-availability.cluster-id", "high-availability.zookeeper.path.namespace") or "default"
+    ).strip("/")
+    place = value("kubernetes.cluster-id") if ha == "kubernetes" else None
+    if ha == "zookeeper":
+        servers = sorted(s.strip() for s in (value("high-availability.zookeeper.quorum") or "").split(","))
+        # A list may end in a path of its own: `zk1:2181,zk2:2181/apps`.
+        chroot = next((s.partition("/")[2] for s in servers if "/" in s), "")
+        parts = (chroot, value("high-availability.zookeeper.path.root") or "flink", cluster_id)
+        place = "/".join((",".join(s.partition("/")[0] for s in servers), *(p.strip("/") for p in parts if p)))
+    host, port = value("jobmanager.rpc.address"), value("jobmanager.rpc.port") or "6123"
+    return Setup(
+        ha=ha,
+        ha_place=place,
+        ha_storage=value("high-availability.storageDir"),
+        cluster_id=cluster_id,
+        rpc_address=host and f"{host}:{port}",
+        heartbeat_s=_seconds(value("heartbeat.interval")) or 10.0,
+        savepoint_dir=value("execution.checkpointing.savepoint-dir", "state.savepoints.dir"),
+        restarts=(value("restart-strategy.type", "restart-strategy") or "").lower() not in NO_RESTARTS,
+        takes_jars=bool(features.get("web-submit", True)),
+        elastic=(value("scheduler-mode") or "").lower() == "reactive"
+        or (value("execution.target") or "").startswith(("yarn", "kubernetes")),
+        dedicated=(value("execution.target") or "").endswith(("embedded", "-application", "-per-job")),
+    )
+
+
+def _seconds(text: str | None) -> float | None:
+    """Of `2 s` or `10000`, as Flink's configuration has durations."""
+    found = re.fullmatch(r"(\d+)\s*([a-z]*)", (text or "").strip().lower())
+    unit = found and (_UNITS_S.get(found[2]) or _UNITS_S.get(found[2].removesuffix("s")))
+    return int(found[1]) * unit if found and unit else None
+
+
+def clock_ms(overview: Sequence[Json]) -> float | None:
+    """The JobManager's clock, by the jobs of `/jobs/overview` that have not ended; None without one."""
+    return max((j["start-time"] + j["duration"] for j in overview if j["end-time"] < 0 < j["start-time"]), default=None)
+
+
+def _age_s(at_ms: float, now_ms: float) -> float:
+    return round(max(0.0, now_ms - at_ms) / 1000, 3)
+
+
+def job(told: Json, now_ms: float) -> Job:
+    """One of `/jobs/overview`."""
+    tasks = told.get("tasks", {})
+    return Job(
+        id=told["jid"],
+        name=told["name"],
+        state=told["state"],
+        batch=told.get("jobType") == "BATCH",
+        says_streaming=told.get("jobType") == "STREAMING",
+        age_s=_age_s(told["start-time"], now_ms),
+        in_state_s=_age_s(told.get("last-modification", told["start-time"]), now_ms),
+        tasks=tasks.get("total", 0),
+        tasks_running=tasks.get("running", 0),
+        tasks_finished=tasks.get("finished", 0),
+        tasks_waiting=tasks.get("scheduled", 0),
+        tasks_deploying=tasks.get("deploying", 0),
+        tasks_initializing=tasks.get("initializing", 0),
+        tasks_created=tasks.get("created", 0),
+    )
+
+
+def takes_turns(job: Job) -> bool:
+    """Whether a job is a batch job, as older versions do not say: without checkpoints, some tasks wait for others."""
+    unsaved = not job.says_streaming and job.checkpoints is not None and job.checkpoints.interval_s is None
+    return unsaved and job.state == "RUNNING" and job.tasks_created > 0 < job.tasks_running + job.tasks_finished
+
+
+def taskmanagers(told: Sequence[Json], now_ms: float | None) -> tuple[TaskManager, ...]:
+    """Of `/taskmanagers`. Its `timeSinceLastHeartbeat` is a moment; without a clock the newest of them is now."""
+    beats = {one["id"]: at for one in told if (at := one.get("timeSinceLastHeartbeat", 0)) > 10**12}
+    now_ms = now_ms or max(beats.values(), default=0)
+    return tuple(
+        TaskManager(
+            id=one["id"],
+            host=found[1].strip("[]") if (found := re.search(r"@(.+):\d+/", one.get("path", ""))) else None,
+            slots=one.get("slotsNumber"),
+            free_slots=one.get("freeSlots"),
+            silent_s=_age_s(beats[one["id"]], now_ms) if one["id"] in beats else None,
+        )
+        for one in told
+    )
+
+
+def checkpoints(config: Json, told: Json, now_ms: float) -> Checkpoints:
+    """Of `/jobs/ID/checkpoints/config` and `/jobs/ID/checkpoints`."""
+    latest = {kind: _checkpoint(one, now_ms) for kind, one in told["latest"].items() if one}
+    in_hand = [_checkpoint(one, now_ms) for one in told.get("history", ()) if one["status"] == "IN_PROGRESS"]
+    oldest = {one.is_savepoint: one for one in in_hand}
+    kept, counts = config.get("externalization") or {}, told.get("counts") or {}
+    return Checkpoints(
+        interval_s=config["interval"] / 1000 if 0 < config["interval"] < NEVER_MS else None,
+        timeout_s=config["timeout"] / 1000,
+        min_pause_s=config.get("min_pause", 0) / 1000,
+        completed=latest.get("completed"),
+        savepoint=latest.get("savepoint"),
+        failed=latest.get("failed"),
+        restored=latest.get("restored"),
+        running=oldest.get(False),
+        saving=oldest.get(True),
+        retained=kept["enabled"] and not kept.get("delete_on_cancellation") if "enabled" in kept else None,
+        count_begun=counts.get("total"),
+        count_failed=counts.get("failed"),
+    )
+
+
+def _checkpoint(told: Json, now_ms: float) -> Checkpoint:
+    path = told.get("external_path")
+    usable = path and not path.startswith("<") and not told.get("discarded")  # <checkpoint-not-externally-addressable>
+    return Checkpoint(
+        id=told["id"],
+        age_s=_age_s(told.get("restore_timestamp") or told["trigger_timestamp"], now_ms),
+        took_s=told["end_to_end_duration"] / 1000 if "end_to_end_duration" in told else None,
+        size_bytes=told.get("state_size"),
+        path=path if usable else None,
+        is_savepoint=told["is_savepoint"],
+        final=told.get("checkpoint_type") == "SYNC_SAVEPOINT",
+        error=told.get("failure_message"),
+    )
+
+
+def task_name(vertex: Json) -> str:
+    """Of a task of `/jobs/ID`. That of an SQL job may quote a table's options."""
+    return redact(vertex["name"])
+
+
+def late_task(checkpoint: Json, details: Json) -> str | None:
+    """Of `/jobs/ID/checkpoints/details/N` and `/jobs/ID`. Tasks are listed from the sources on, and those behind the
+    first late one wait for it."""
+    for vertex in details["vertices"]:
+        told = checkpoint["tasks"].get(vertex["id"])
+        if told and (late := told["num_subtasks"] - told["num_acknowledged_subtasks"]) > 0:
+            return f"{late} of {told['num_subtasks']} subtasks of {task_name(vertex)}"
+    return None
+
+
+def failures(told: Json, now_ms: float) -> tuple[Failure, ...]:
+    """Of `/jobs/ID/exceptions`, the newest first. Before 1.13 it has the last one alone."""
+    last = (
+        [{"timestamp": told["timestamp"], "stacktrace": told["root-exception"]}] if told.get("root-exception") else []
+    )
+    return tuple(
+        Failure(
+            age_s=_age_s(one["timestamp"], now_ms),
+            cause=root_cause(one["stacktrace"]),
+            outer=outer_messages(one["stacktrace"]),
+            task=re.sub(r" - execution #\d+$", "", one.get("taskName") or "") or None,
+            taskmanager=one.get("taskManagerId"),
+            planned=SHUTTING_DOWN in one["stacktrace"],
+            thrown_at=thrown_at(one["stacktrace"]),
+            calls=_calls(one["stacktrace"]),
+        )
+        for one in told.get("exceptionHistory", {}).get("entries", last)
+    )
+
+
+def _calls(stack: str) -> tuple[str, ...]:
+    every = [
+        call
+        for call in dict.fromkeys(trace_frames(parse_trace(stack.splitlines())))
+        if not call.startswith(("java.", "jdk."))
+    ]
+    return tuple(dict.fromkeys((*every[:CALLS_KEPT], *every[-CALLS_KEPT:])))
+
+
+def spent_s(vertex: Json, on: str) -> float | None:
+    """How long a task of `/jobs/ID` was `backpressured` or `busy`, on average of its subtasks; None before 1.16."""
+    told = vertex["metrics"].get(f"accumulated-{on}-time")
+    return told / 1000 / max(1, vertex["parallelism"]) if isinstance(told, int | float) and told >= 0 else None
+
+
+def has_metrics(details: Json) -> bool:
+    """Whether the JobManager has fetched the numbers of a job's tasks. It begins to when it is first asked."""
+    return all(v["metrics"].get("write-records-complete") for v in details["vertices"] if v["status"] == "RUNNING")
+
+
+def pressure_percent(told: Json) -> float | None:
+    """Of `/jobs/ID/vertices/ID/backpressure`: the worst subtask's."""
+    return max((round(100 * one["ratio"], 1) for one in told.get("subtasks") or ()), default=None)
+
+
+def with_config(job: Job, told: Json, *, restarts_by_default: bool) -> Job:
+    """The job with what `/jobs/ID/config` says of it."""
+    config = told.get("execution-config", {})
+    strategy = config.get("restart-strategy") or "Cluster level"
+    restarts = restarts_by_default if strategy.startswith("Cluster level") else "deactivated" not in strategy
+    return replace(job, restarts=restarts, parallelism=job_parallelism(told))
+
+
+def job_parallelism(config: Json) -> int | None:
+    """Return the default parallelism in `/jobs/ID/config`."""
+    return max(0, config.get("execution-config", {}).get("job-parallelism", 0)) or None
+
+
+def stuck_results(told: Json) -> tuple[str, ...]:
+    """Of `/applications/overview`: jobs that failed before they ran, and whose application has not noticed."""
+    return tuple(
+        one["id"]
+        for one in told["applications"]
+        if one["status"] == "RUNNING"
+        and one["name"].startswith("SingleJobApplication")
+        and one["jobs"] == {"FAILED": 1}
+    )

@@ -1,0 +1,163 @@
+"""Flink on YARN: each application of the type "Apache Flink" is a JobManager (YARN, "Cluster Applications API")."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from fnmatch import fnmatchcase
+from functools import partial
+from typing import Any
+from urllib.parse import quote, urlsplit
+
+from bdops.collect.parallel import describe_error, read_all
+from bdops.components.flink.client.rest import Rest
+from bdops.components.flink.collect.jobmanagers import playing, read_jobmanager
+from bdops.components.flink.collect.jobs import overview, stuck_results, with_details
+from bdops.components.flink.collect.parse import shown
+from bdops.components.flink.settings import RESOURCEMANAGER, Settings
+from bdops.components.flink.state import FlinkState, Job, JobManager
+from bdops.core.model import Deployment, Instance, Tls
+from bdops.core.timeouts import request_timeout
+from bdops.errors import BdopsError
+
+APPLICATIONS = "/ws/v1/cluster/apps?applicationTypes=Apache%20Flink"
+UNFINISHED, ENDED = "states=NEW,NEW_SAVING,SUBMITTED,ACCEPTED,RUNNING", "states=FINISHED,FAILED,KILLED"
+NO_ADDRESS = "YARN does not tell its address: may `yarn_user`, or who has the Kerberos ticket, view it?"
+AT_ONCE = 16
+OWN_PORT_S, OWN_PORT_FOR_GATES_S = 2.0, 5.0
+"""A firewall often drops what goes to the ports of containers: soon the way through YARN's proxy is tried."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Application:
+    """`name` has YARN's id in it. `own` and `proxy` are the URLs of its JobManager. `waits`: why it has none."""
+
+    name: str
+    own: str | None = None
+    proxy: str | None = None
+    waits: str | None = None
+
+    @property
+    def urls(self) -> tuple[str, ...]:
+        return tuple(filter(None, (self.own, self.proxy)))
+
+
+def applications(told: Mapping[str, Any], pattern: str, scheme: str) -> Iterator[Application]:
+    """Those of a ResourceManager's answer with a name like `pattern`. `scheme` is that of their own ports. Pure."""
+    for app in (told["apps"] or {}).get("app", ()):
+        if not fnmatchcase(app["name"], pattern):
+            continue
+        name = f"{app['name']} ({app['id']})"
+        if app["state"] != "RUNNING":
+            why = shown(" ".join((app.get("diagnostics") or "no reason is told").split()))
+            yield Application(name=name, waits=f"it waits in YARN: {why}")
+            continue
+        own = app.get("amRPCAddress") or ""  # Flink registers its REST port there
+        has_port = own.rpartition(":")[2].isdigit()
+        yield Application(name=name, own=f"{scheme}://{own}" if has_port else None, proxy=app.get("trackingUrl"))
+
+
+def applications_of(
+    resourcemanager: Instance, settings: Settings, timeout_s: float, which: str = UNFINISHED
+) -> list[Application]:
+    """Raises BdopsError, also for a standby: it answers with a redirect."""
+    with Rest.of(resourcemanager, timeout_s=timeout_s) as rest:
+        told = rest.get(f"{APPLICATIONS}&{which}&user.name={quote(settings.yarn_user)}")
+    return list(applications(told, settings.applications, "https" if settings.tls else "http"))
+
+
+def read_applications(
+    deployment: Deployment, state: FlinkState, *, until: float, gates: bool, pressure: bool
+) -> FlinkState:
+    """The state with the JobManagers and jobs of all applications. TaskManagers come and go there, and are left out.
+
+    `gates`: with what only they ask of a job. `pressure`: with its backpressure.
+    """
+    settings: Settings = deployment.settings
+    resourcemanagers = playing(deployment, RESOURCEMANAGER)
+    found = _ask_yarn(resourcemanagers, settings, (until - time.monotonic()) / 3)
+    if isinstance(found, str):
+        return replace(state, unread=dict.fromkeys(("jobmanagers", "jobs", "stuck_results"), found))
+    ask = partial(_read, settings, resourcemanagers, until=until - 0.2, gates=gates, pressure=pressure)
+    read = read_all({app.name: partial(ask, app) for app in found}, timeout_s=until - time.monotonic(), at_once=AT_ONCE)
+    told = [
+        read.values.get(app.name) or _Told(JobManager(name=app.name, answers=None, error=read.unread[app.name]))
+        for app in found
+    ]
+    return replace(
+        state,
+        jobmanagers=tuple(one.jobmanager for one in told),
+        jobs=tuple(job for one in told for job in one.jobs or ()),
+        stuck_results=tuple(id for one in told for id in one.stuck_results),
+        unread={f"jobs/{one.jobmanager.name}": one.jobmanager.error or "" for one in told if one.jobs is None},
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class _Told:
+    jobmanager: JobManager
+    jobs: tuple[Job, ...] | None = None
+    stuck_results: tuple[str, ...] = ()
+
+
+def _ask_yarn(instances: Sequence[Instance], settings: Settings, timeout_s: float) -> list[Application] | str:
+    """The applications, or why no ResourceManager tells them."""
+    asked = {i.host.name: partial(applications_of, i, settings, timeout_s) for i in instances}
+    found = read_all(asked, timeout_s=timeout_s)
+    return next(iter(found.values.values()), nobody_tells(found.unread))
+
+
+def nobody_tells(errors: Mapping[str, str]) -> str:
+    return "no ResourceManager tells its applications: " + "; ".join(f"{host}: {why}" for host, why in errors.items())
+
+
+def _read(
+    settings: Settings,
+    resourcemanagers: Sequence[Instance],
+    app: Application,
+    *,
+    until: float,
+    gates: bool,
+    pressure: bool,
+) -> _Told:
+    if app.waits:
+        return _Told(JobManager(name=app.name, answers=False, error=app.waits), ())
+    found = JobManager(name=app.name, answers=None, error=NO_ADDRESS)
+    shut = None if app.own else NO_ADDRESS
+    for url in app.urls:
+        way = partial(connect, url, settings, resourcemanagers, until=until)
+        patience_s = until - time.monotonic()
+        if url != app.urls[-1]:
+            patience_s = min(patience_s / 3, request_timeout(OWN_PORT_FOR_GATES_S) if gates else OWN_PORT_S)
+        found = read_jobmanager(app.name, partial(way, timeout_s=patience_s))
+        if found.setup is None:
+            if found.answers:  # it says that nobody leads
+                break
+            shut = found.error
+            continue
+        restarts = found.setup.restarts if gates else None
+        try:
+            with way(timeout_s=until - time.monotonic()) as rest:
+                stuck = stuck_results(rest, found.setup)
+                jobs = with_details(rest, *overview(rest), until=until, restarts=restarts, pressure=pressure)
+        except BdopsError as e:
+            return _Told(replace(found, error=describe_error(e)))
+        return _Told(replace(found, port_shut=shut), tuple(replace(job, jobmanager=app.name) for job in jobs), stuck)
+    # YARN says that it runs: this machine may only have no way to it.
+    return _Told(replace(found, answers=found.answers or None))
+
+
+def connect(
+    url: str, settings: Settings, resourcemanagers: Sequence[Instance], *, timeout_s: float, until: float | None = None
+) -> Rest:
+    """Anybody may submit an application, and name any address: only a ResourceManager is told the password."""
+    to = urlsplit(url)
+    host, secure = to.hostname or "", to.scheme == "https"
+    known = next((i for i in resourcemanagers if host in (i.host.name, i.host.address, i.settings.server_name)), None)
+    if known and to.port == known.settings.rest_port:
+        host, settings = known.host.address, known.settings
+    else:
+        settings = replace(settings, user=None, password=None, server_name=None)
+    settings = replace(settings, tls=(settings.tls or Tls()) if secure else None)
+    return Rest(host, to.port or (443 if secure else 80), settings, timeout_s=timeout_s, until=until, path=to.path)

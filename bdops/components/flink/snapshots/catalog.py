@@ -1,0 +1,61 @@
+"""The list of a cluster's savepoints. Flink keeps none, so bdops records each savepoint.
+
+A record's `what` is the name of its job, so that retention keeps some of every job. Its `state` has the keys below.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from functools import partial
+from pathlib import Path
+
+from bdops.collect.parallel import read_all
+from bdops.components.flink.settings import Settings
+from bdops.core.model import Deployment
+from bdops.snapshots.directory import SnapshotDirectory
+from bdops.snapshots.record import SnapshotRecord, newest_tested, newest_trusted, oldest_first
+from bdops.snapshots.restore_tests import unresolved_failure
+from bdops.snapshots.status import READ_TIMEOUT_S, SnapshotStatus, failed_test_in_default_directory
+
+JOB, JOB_ID, PATH = "job", "job_id", "path"
+PARALLELISM = "parallelism"
+"""The default parallelism of the job that wrote it."""
+FINAL = "final"
+"""The job stopped with it: it is the job's newest state, until another job goes on from it."""
+BESIDE = "beside"
+"""The job stopped with it while others of its name ran: their ids."""
+STARTED_AS, STARTED_AT = "started_as", "started_at"
+"""The id of the job that was last started from it, and when. Noted before Flink is asked."""
+
+
+def of_job(records: Iterable[SnapshotRecord], job: str) -> list[SnapshotRecord]:
+    return [record for record in records if record.state.get(JOB) == job]
+
+
+def read_standings(deployment: Deployment, *, timeout_s: float) -> dict[str, SnapshotStatus]:
+    """How the savepoints of each declared job stand; without a `snapshot_dir`, only a failed drill. Never raises."""
+    settings: Settings = deployment.settings
+    if settings.snapshot_dir is None:
+        failed = failed_test_in_default_directory(deployment)
+        return {"the default folder": SnapshotStatus(failed=failed)} if failed else {}
+    folder = SnapshotDirectory(Path(settings.snapshot_dir).expanduser(), deployment.component, deployment.cluster)
+    found = read_all({"records": folder.records}, timeout_s=min(timeout_s, READ_TIMEOUT_S))  # a mounted folder may hang
+    if found.unread:
+        return dict.fromkeys(settings.jobs, SnapshotStatus(folder=str(folder.folder), error=found.unread["records"]))
+    standing = partial(_standing, folder=str(folder.folder), settings=settings)
+    return {job: standing(of_job(found.values["records"], job)) for job in settings.jobs}
+
+
+def _standing(records: Sequence[SnapshotRecord], *, folder: str, settings: Settings) -> SnapshotStatus:
+    newest, proved = newest_trusted(records), newest_tested(records)
+    last = next(reversed(oldest_first(records)), None)
+    return SnapshotStatus(
+        folder=folder,
+        good=sum(record.trusted for record in records),
+        newest=newest.id if newest else None,
+        newest_at=newest.taken_at if newest else None,
+        proved_at=proved.proved_at if proved else None,
+        failed=f"{last.id}: {last.error}" if last and last.status == "failed" else unresolved_failure(records),
+        max_age_h=settings.snapshot_max_age_h,
+        proved_max_age_d=settings.backup_proved_max_age_d,
+    )

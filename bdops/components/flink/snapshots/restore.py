@@ -1,0 +1,305 @@
+"""Start a job from a jar, once, and see that it has its state. Each of this may be done again."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import Any
+
+from bdops.components.flink.checks.failures import reason
+from bdops.components.flink.client.cluster import ASK_S, ApplicationEnded, FlinkCluster
+from bdops.components.flink.client.rest import Rejected, Rest, unreadable_jar
+from bdops.components.flink.collect.parse import Json, root_cause
+from bdops.components.flink.facts import doing
+from bdops.components.flink.gates import DRILL_COMMITS, MAX_PARALLELISM
+from bdops.components.flink.settings import JobSettings
+from bdops.components.flink.snapshots.arguments import Launch
+from bdops.components.flink.state import DRILL_MARK, Checkpoints, Job
+from bdops.core.redaction import redact_data, remember_secret
+from bdops.core.shell import command
+from bdops.core.units import format_list
+from bdops.errors import BdopsError, ConfigError, OperationFailed
+from bdops.plugin.driver import ActionContext
+
+MOST_FAILURES = 3
+"""A job that has failed so often before its first checkpoint is not waited for."""
+
+
+class NotStarted(OperationFailed):
+    """The job has not run, or not as far as a checkpoint: its savepoint is as new as it was."""
+
+    default_code = "FLINK_JOB_NOT_STARTED"
+
+
+def sha256_of(jar: Path) -> str:
+    """Raises ConfigError."""
+    try:
+        with jar.open("rb") as file:
+            return hashlib.file_digest(file, "sha256").hexdigest()
+    except OSError as e:
+        raise unreadable_jar(jar, e) from None
+
+
+def same_place(one: str | None, other: str | None) -> bool:
+    """Whether two paths are of one savepoint or checkpoint. Flink writes `file:/x` for `file:///x`. Pure."""
+
+    def end(path: str) -> list[str]:
+        return path.rstrip("/").removesuffix("/_metadata").split("/")[-2:]
+
+    return bool(one and other and end(one) == end(other))
+
+
+def remove_jars(cluster: FlinkCluster, launch: Launch) -> None:
+    """Take a launch's jar from each JobManager that answers. One that restarts forgets its jars by itself."""
+    for connect in cluster.each():
+        with suppress(BdopsError), connect() as rest:
+            for file in rest.get("/jars")["files"]:
+                if file["name"] == _jar_name(launch):
+                    rest.call("DELETE", f"/jars/{file['id']}")
+
+
+def _jar_name(launch: Launch) -> str:
+    return f"bdops-{launch.job_id}.jar"
+
+
+@contextmanager
+def _uploaded(cluster: FlinkCluster, launch: Launch, context: ActionContext) -> Iterator[tuple[Rest, str]]:
+    """A JobManager that has the jar for a while, and the jar's page there."""
+    jar = Path(launch.jar)
+    if sha256_of(jar) != launch.sha256:
+        raise OperationFailed(
+            "the jar is another one than when the plan was made",
+            where=launch.jar,
+            hint="put that one back and `bdops jobs resume`; or `bdops jobs abort`",
+            code="FLINK_JAR_CHANGED",
+        )
+    context.waiting(f"Flink to take {jar.name}")
+    with cluster.rest(max(ASK_S, cluster.settings.restart.act_timeout_s)) as rest:
+        try:
+            yield rest, f"/jars/{rest.upload(jar, _jar_name(launch))}"
+        finally:
+            remove_jars(cluster, launch)
+
+
+def program_args(settings: JobSettings, job: str, *, drill: bool) -> tuple[str, ...]:
+    """Return the arguments of the job's `main`. Raises ConfigError for a restore test without its own."""
+    args = settings.drill_args if drill else settings.args
+    if args is None or (drill and args == settings.args):
+        raise ConfigError(
+            f"a drill would run {job} beside the real one, and write where that does",
+            hint="set `drill_args` of the job: other arguments than `args`, with which it writes nowhere that matters",
+            code="FLINK_NO_DRILL",
+        )
+    return args
+
+
+def launch_args(jobs: Mapping[str, JobSettings], launch: Launch) -> tuple[str, ...]:
+    """Resolve the plan's reference to the arguments of a job. Raises ConfigError."""
+    if launch.args is not None:
+        return launch.args
+    if launch.job not in jobs:
+        hint = "Add the job to the inventory again, then run `bdops jobs resume`"
+        raise ConfigError(f"the inventory has no job {launch.job!r}", hint=hint, code="FLINK_JOB_NOT_DECLARED")
+    return program_args(jobs[launch.job], launch.job, drill=launch.job_id.startswith(DRILL_MARK))
+
+
+def _program(cluster: FlinkCluster, launch: Launch) -> dict[str, Any]:
+    args = launch_args(cluster.settings.jobs, launch)
+    for given, shown in zip(args, redact_data(args), strict=True):
+        if given != shown:
+            remember_secret(given)  # Flink's errors quote arguments without their option.
+    return {"entryClass": launch.entry_class, "programArgsList": list(args), "parallelism": launch.parallelism}
+
+
+_SINK = re.compile(r"(\[\d+]:)?Sink[:(]")
+_HARMLESS_SINK = re.compile(r": Writer\)*$|Print to Std|(?i:discard|blackhole)")
+
+
+def committers(nodes: Iterable[Json]) -> list[str]:
+    """Return the operators of a job graph that may commit transactions.
+
+    A SinkFunction such as FlinkKafkaProducer has no Committer, and the graph shows only its name. So each one counts,
+    unless that name says that it prints or discards.
+    """
+    chains = (re.split(r"<br/>| -&gt; \(?|, (?=Sink)", node.get("description", "")) for node in nodes)
+    names = (name.lstrip(" :+-") for chain in chains for name in chain)
+    return [name for name in names if "Committer" in name or (_SINK.match(name) and not _HARMLESS_SINK.search(name))]
+
+
+def _require_no_committer(rest: Rest, jar: str, program: Mapping[str, Any], launch: Launch) -> None:
+    """The restored state of such a sink names the real job's transactions and unfinished files."""
+    if sinks := committers(rest.call("POST", f"{jar}/plan", program)["plan"]["nodes"]):
+        raise OperationFailed(
+            f"the restore test was not started: {format_list(sinks, 3)} could commit or abort the real "
+            f"job's transactions",
+            where=launch.job,
+            hint="Let `drill_args` replace that sink by a DiscardingSink named `discard`. "
+            f"If the sink has another `uid` and target, add --accept-risk {DRILL_COMMITS}",
+            code="FLINK_DRILL_COMMITS",
+        )
+
+
+def try_jar(cluster: FlinkCluster, launch: Launch, old_id: str, context: ActionContext) -> None:
+    """Have Flink run the jar's `main` up to the plan of the job that is to replace `old_id`. Raises OperationFailed."""
+    hint = "nothing was changed. `bdops jobs abort`, and mend the jar or the job's `args` in the inventory"
+    with _uploaded(cluster, launch, context) as (rest, jar):
+        try:
+            plan = rest.call("POST", f"{jar}/plan", _program(cluster, launch))["plan"]
+        except Rejected as e:
+            if e.status == 503:
+                raise
+            why = f"Flink cannot make a job of the jar: {root_cause(e.said)}"
+            raise OperationFailed(why, where=launch.jar, hint=hint, code="FLINK_JAR_REFUSED") from None
+    if (name := plan["name"]) != launch.job:
+        why = f"the jar makes a job that is called {name!r}, and not {launch.job!r}"
+        raise OperationFailed(why, where=launch.jar, hint=hint, code="FLINK_JAR_REFUSED")
+    old = cluster.call("GET", f"/jobs/{old_id}")["vertices"] if cluster.job(old_id) else ()
+    if (over := over_max_parallelism(plan["nodes"], old)) and not context.accepts(MAX_PARALLELISM):
+        raise OperationFailed(
+            f"{launch.job} would not start again from its savepoint: {format_list(over, 3)}",
+            where=old_id,
+            hint="nothing was changed. `bdops jobs abort`, and give a lower --parallelism. The State Processor API can "
+            "raise the maximum of a savepoint",
+            code="FLINK_MAX_PARALLELISM",
+        )
+
+
+def over_max_parallelism(nodes: Iterable[Json], vertices: Iterable[Json]) -> list[str]:
+    """The running `vertices` that a plan's `nodes` of the same ids spread wider than their state allows. Pure."""
+    wanted = {node["id"]: node["parallelism"] for node in nodes}
+    return [
+        f"{one['name']} would have {wanted[one['id']]} subtasks, and its max parallelism is {one['maxParallelism']}"
+        for one in vertices
+        if 0 < one.get("maxParallelism", 0) < wanted.get(one["id"], 0)
+    ]
+
+
+def submit(
+    cluster: FlinkCluster, launch: Launch, path: str | None, context: ActionContext, before: Callable[[], None]
+) -> None:
+    """Give Flink the job, unless it has it. `before` is called at the last moment before that.
+
+    Raises NotStarted where Flink refuses it, and Unreachable where it is not known whether it has started.
+    """
+    if cluster.until(context, "Flink's answer", lambda: [cluster.job(launch.job_id)])[0]:
+        remove_jars(cluster, launch)
+        return
+    with _uploaded(cluster, launch, context) as (rest, jar):
+        program = _program(cluster, launch)
+        if launch.job_id.startswith(DRILL_MARK) and not context.accepts(DRILL_COMMITS):
+            _require_no_committer(rest, jar, program, launch)
+        asked = {
+            **program,
+            "jobId": launch.job_id,
+            "savepointPath": path,
+            "allowNonRestoredState": launch.drop_state,
+            # A cluster may be set to claim savepoints, and would delete this one when the job has checkpoints.
+            ("claimMode" if cluster.version >= (1, 20) else "restoreMode"): "NO_CLAIM",
+        }
+        before()
+        context.waiting(f"Flink to start {launch.job}")
+        try:
+            rest.call("POST", f"{jar}/run", asked)
+        except Rejected as e:
+            # The request of a former run may have got there first. And a job can run though its request failed.
+            if "DuplicateJobSubmission" in e.said or "already been submitted" in e.said or cluster.job(launch.job_id):
+                return
+            if e.status != 400 or "Timeout" in e.said:
+                raise
+            raise _not_started(launch, f"Flink refuses {launch.job}: {root_cause(e.said)}") from None
+
+
+def _not_started(launch: Launch, why: str) -> NotStarted:
+    unmapped = "Cannot map checkpoint/savepoint" in why
+    return NotStarted(why, where=launch.job_id, hint="--drop-state leaves that state out" if unmapped else None)
+
+
+def await_restored(cluster: FlinkCluster, launch: Launch, path: str | None, context: ActionContext) -> None:
+    """Wait until all tasks run, with the state of `path`. Raises NotStarted, OperationFailed."""
+
+    def look() -> bool | None:
+        job = _alive(cluster, launch)
+        if job is None or not (job.whole or job.ended):
+            return None
+        found = cluster.checkpoints(job.id)
+        restored = found.restored
+        # Later it is a checkpoint of its own that a job has restored.
+        if path is None or (restored and (same_place(restored.path, path) or not restored.is_savepoint)):
+            return True
+        if restored or found.completed:
+            raise OperationFailed(
+                f"{launch.job} runs with the state of {restored.path if restored else 'nothing'}, and not of {path}",
+                where=launch.job_id,
+                hint="its code may set where it starts from. Cancel it (`flink cancel ID`), then `bdops jobs abort`",
+                code="FLINK_WRONG_STATE",
+            )
+        return None
+
+    cluster.until(context, f"{launch.job} to run" + (" with its state" if path else ""), look)
+
+
+def await_checkpoint(cluster: FlinkCluster, launch: Launch, context: ActionContext) -> None:
+    """Wait until the job has a checkpoint of its own: until then it needs its savepoint. Unless it writes none."""
+    asked = False
+
+    def look() -> bool | None:
+        nonlocal asked
+        job = _alive(cluster, launch)
+        found = cluster.checkpoints(launch.job_id)
+        if (job and job.ended) or found.interval_s is None or found.completed:
+            return True
+        if not asked:
+            asked = True
+            ask_for_checkpoint(cluster, launch.job_id)
+        return None
+
+    cluster.until(context, f"the first checkpoint of {launch.job}", look)
+
+
+def ask_for_checkpoint(cluster: FlinkCluster, job_id: str) -> str | None:
+    """The page that tells how it goes; None where Flink does not take the request, as before 1.17."""
+    try:
+        return f"/jobs/{job_id}/checkpoints/" + str(
+            cluster.call("POST", f"/jobs/{job_id}/checkpoints", {})["request-id"]
+        )
+    except Rejected:
+        return None
+
+
+def has_worked(found: Checkpoints) -> bool:
+    """Whether a job has had a checkpoint of its own. A new leader tells of that only as what it restored. Pure."""
+    return bool(found.completed or (found.restored and not found.restored.is_savepoint))
+
+
+def _alive(cluster: FlinkCluster, launch: Launch) -> Job | None:
+    """The job, unless it has failed or fails again and again. One that has FINISHED has done its work."""
+    job = cluster.job(launch.job_id)
+    if job is None or job.state in ("FINISHED", "INITIALIZING"):
+        return job
+    failures = [failure for failure in cluster.failures(job.id) if not failure.planned]
+    why = f": {reason(failures[0])}" if failures else ""
+    if job.ended and not has_worked(cluster.checkpoints(job.id)):
+        raise _not_started(launch, f"{launch.job} is {job.state}{why}")
+    if job.ended or (len(failures) >= MOST_FAILURES and not cluster.checkpoints(job.id).completed):
+        raise OperationFailed(
+            f"{launch.job} {doing(job)}" + ("" if job.ended else f", and has failed {len(failures)} times") + why,
+            where=launch.job_id,
+            hint="if the cause is outside, mend it and `bdops jobs resume`. Else cancel it (`flink cancel ID`), "
+            f"`bdops jobs abort`, and `{command('bdops flink job start', launch.job, '--jar', 'OLD_JAR')}`",
+            code="FLINK_JOB_FAILS",
+        )
+    return job
+
+
+def cancel(cluster: FlinkCluster, job_id: str) -> bool:
+    """Ask for the end of a job; whether it has ended. One that Flink does not know has."""
+    try:
+        job = cluster.job(job_id)
+    except ApplicationEnded:
+        return True
+    if job and not job.ended and job.state != "CANCELLING":
+        cluster.call("PATCH", f"/jobs/{job_id}?mode=cancel")
+    return job is None or job.ended

@@ -1,0 +1,71 @@
+"""What the checks of HDFS can explain, and what explains them."""
+
+from __future__ import annotations
+
+from bdops.checks.survey import Outage
+from bdops.components.hdfs.state import HdfsState, JournalNodeState, NameNodeState, ZkfcState
+from bdops.diagnosis.causes import Causation, Tier
+
+CAUSATION = Causation(
+    tiers={
+        Tier.RESOURCES: ("HDFS_DATANODE_FULL", "HDFS_CAPACITY", "HDFS_NAMENODE_HEAP"),
+        Tier.STORAGE: ("HDFS_VOLUME_FAILED", "HDFS_NAME_DIR_FAILED"),
+        Tier.SETTINGS: ("HDFS_DATANODE_LEAVING",),
+        Tier.LOG: ("HDFS_SERVER_LOG",),
+        Tier.SERVER: ("HDFS_NAMENODE_DOWN", "HDFS_ZKFC_DOWN"),
+        Tier.MEMBERSHIP: (
+            "HDFS_DATANODE_MISSING",
+            "HDFS_DATANODE_DEAD",
+            "HDFS_DATANODE_STALE",
+            "HDFS_BLOCK_REPORT_AGE",
+            "HDFS_JOURNAL_QUORUM",
+            "HDFS_RPC_QUEUE",
+        ),
+        Tier.QUORUM: ("HDFS_JOURNAL_LAG", "HDFS_STANDBY_LAG"),
+        Tier.LEADER: ("HDFS_ACTIVE_NAMENODE",),
+        Tier.REDUNDANCY: ("HDFS_UNDER_REPLICATED", "HDFS_CORRUPT_REPLICAS"),
+        Tier.DATA: ("HDFS_MISSING_BLOCKS", "HDFS_EC_GROUPS"),
+        Tier.SERVICE: ("HDFS_PENDING", "HDFS_SAFE_MODE"),
+    },
+    alone=frozenset(
+        {
+            "HDFS_BACKUP_AGE",
+            "HDFS_BACKUP_FAILED",
+            "HDFS_BACKUP_PROVED_AGE",
+            "HDFS_BLOCK_POOL_UNKNOWN",
+            "HDFS_CHECKPOINT_AGE",
+            "HDFS_DATANODE_BUSY",
+            "HDFS_DATANODE_SLOW",
+            "HDFS_DATANODE_UNKNOWN",
+            "HDFS_DEFAULT_RACK",
+            "HDFS_IMAGE_AGE",
+            "HDFS_NAMENODE_PAUSES",
+            "HDFS_NON_DFS_USE",
+            "HDFS_QUOTA",
+            "HDFS_ROLLING_UPGRADE",
+            "HDFS_ROUTER",
+            "HDFS_SKEW",
+            "HDFS_SNAPSHOT_LIMIT",
+            "HDFS_UPGRADE",
+            "HDFS_VERSIONS",
+            "HDFS_WEB_OPEN",
+        }
+    ),
+    only_critical=frozenset({"HDFS_CAPACITY", "HDFS_DATANODE_FULL", "HDFS_NAMENODE_HEAP"}),
+    cluster_wide={
+        "HDFS_ACTIVE_NAMENODE": ("HDFS_JOURNAL_QUORUM", "ZK_QUORUM"),
+        "HDFS_SAFE_MODE": ("HDFS_MISSING_BLOCKS", "HDFS_DATANODE_DEAD", "HDFS_DATANODE_MISSING"),
+    },
+    unseen={
+        "hdfs": "not looked at in HDFS: single files and their rights (`hdfs fsck PATH -files -blocks`, `hdfs dfs "
+        "-ls`), what clients are told (their own logs), and whether they reach the DataNodes"
+    },
+)
+
+
+def silence(state: HdfsState) -> Outage | None:
+    """That no server is reached, which explains all else; None when one is. Of DataNodes only a NameNode tells."""
+    servers: list[NameNodeState | ZkfcState | JournalNodeState] = [*(state.namenodes or ()), *(state.zkfcs or ())]
+    servers += state.journalnodes or ()
+    errors = {s.instance: s.error if s.error_kind in ("not_running", "silent") else None for s in servers}
+    return Outage.of(errors, "HDFS_ACTIVE_NAMENODE", "HDFS_NAMENODE_DOWN", "HDFS_ZKFC_DOWN", "HDFS_JOURNAL_QUORUM")

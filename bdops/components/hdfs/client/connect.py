@@ -1,0 +1,153 @@
+"""Clients of a nameservice as the inventory describes it."""
+
+from __future__ import annotations
+
+import time
+from collections import defaultdict
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+
+from bdops.collect.parallel import describe_error
+from bdops.components.hdfs.client.blocks import Scanned, blocks_being_written
+from bdops.components.hdfs.client.namenode import ActiveNameNode, NameNode, Nameservice
+from bdops.components.hdfs.collect import parse
+from bdops.components.hdfs.collect.degraded_blocks import degraded_under
+from bdops.components.hdfs.collect.namespace_walk import survey
+from bdops.components.hdfs.settings import Settings
+from bdops.components.hdfs.snapshots.deleted_files import all_blocks
+from bdops.components.hdfs.state import BlockState, BlockSurvey, HdfsState
+from bdops.core.model import Deployment
+from bdops.errors import BdopsError, ConfigError, StateUnknown
+from bdops.transport.failover import Failover
+from bdops.transport.hadoop import connections
+
+HEARTBEAT_POLL_S = 0.05
+_FAILOVERS: defaultdict[str, Failover] = defaultdict(Failover)
+"""By deployment, for the whole process. A job makes many clients."""
+
+
+@contextmanager
+def nameservice(deployment: Deployment, *, timeout_s: float) -> Iterator[Nameservice]:
+    """A client of the active NameNode; `timeout_s` is the deadline of each call."""
+    servers = {
+        i.settings.nn_id or i.name: NameNode(connections.rpc(i, i.settings.rpc_port, timeout_s=timeout_s))
+        for i in deployment.instances
+        if "namenode" in i.roles
+    }
+    if not servers:
+        raise ConfigError(f"{deployment.name} has no NameNode in the inventory")
+    client = Nameservice(servers, _FAILOVERS[deployment.name])
+    try:
+        yield client
+    finally:
+        client.close()
+
+
+@contextmanager
+def active_namenode(deployment: Deployment, *, timeout_s: float) -> Iterator[ActiveNameNode]:
+    """Connect to the NameNode that is active now; `timeout_s` is the deadline of each call."""
+    with nameservice(deployment, timeout_s=timeout_s) as client:
+        name = client.active()
+        instance = next(i for i in deployment.instances if "namenode" in i.roles and name in (i.settings.nn_id, i.name))
+        with connections.web(instance, timeout_s=timeout_s) as http:
+            yield ActiveNameNode(deployment, instance, client.namenodes[name], http)
+
+
+def await_heartbeat(deployment: Deployment, uuid: str, *, timeout_s: float) -> None:
+    """Return just after the active NameNode has heard from a DataNode anew, or after `timeout_s`.
+
+    That is the safe moment for `shutdownDatanode`. For up to a second after that call, a DataNode counts its transfers
+    below zero (DataXceiverServer.closeAllPeers sets 0, and each thread that ends takes off one more). A heartbeat in
+    that second lowers the average load until the DataNode is back. With few DataNodes the NameNode then finds the
+    others too busy (BlockPlacementPolicyDefault.excludeNodeByLoad), and writes fail. Raises what the calls raise.
+    """
+    until = time.monotonic() + timeout_s
+    with nameservice(deployment, timeout_s=timeout_s) as client:
+
+        def heard_ms() -> int | None:
+            reports = client.on_active(lambda n: n.datanode_reports("live"))
+            return next((r.last_contact_ms for r in reports if r.uuid == uuid), None)
+
+        last = heard_ms()
+        while last is not None and time.monotonic() < until and heard_ms() == last:
+            time.sleep(HEARTBEAT_POLL_S)
+
+
+def read_survey(deployment: Deployment, *, call_timeout_s: float, timeout_s: float) -> BlockSurvey:
+    """Walk through all files of the active NameNode, for so long at most. Raises what its calls raise."""
+    until = time.monotonic() + timeout_s
+    with nameservice(deployment, timeout_s=call_timeout_s) as client:
+        return surveyed(client.namenodes[client.active()], deployment.settings, until)
+
+
+def surveyed(namenode: NameNode, settings: Settings, until: float) -> BlockSurvey:
+    """Walk through all files of a NameNode, those that only snapshots have included, until a moment of monotonic()."""
+    scanned = Scanned(skip_healthy=True)
+    return survey(
+        all_blocks(namenode, "/", scanned, until),
+        scanned,
+        named_blocks=settings.named_objects,
+        files_limit=settings.restart.surveyed_files,
+        until=until,
+    )
+
+
+def written_in(deployment: Deployment, *, timeout_s: float) -> list[BlockState] | None:
+    """The blocks that are being written now; None where an old NameNode has too many files to look at them all.
+
+    `timeout_s` is the deadline of each call. Raises what these raise.
+    """
+    until = time.monotonic() + deployment.settings.restart.survey_timeout_s
+    with nameservice(deployment, timeout_s=timeout_s) as client:
+        try:
+            return client.on_active(lambda n: list(blocks_being_written(n, until)))
+        except TimeoutError:
+            return None
+
+
+@contextmanager
+def live_blocks(deployment: Deployment, path: str, *, timeout_s: float) -> Iterator[Iterator[BlockState]]:
+    """The blocks under a path, from the active NameNode; those that only snapshots have come last.
+
+    Raises ConfigError when there is no such path.
+    """
+    with nameservice(deployment, timeout_s=timeout_s) as client:
+        namenode = client.namenodes[client.active()]
+        _require_path(namenode, path, deployment)
+        yield all_blocks(namenode, path, Scanned())
+
+
+@contextmanager
+def live_degraded_blocks(
+    deployment: Deployment, path: str, *, timeout_s: float, say: Callable[[str], None]
+) -> Iterator[Iterator[BlockState]]:
+    """As `live_blocks`, but without most healthy blocks. `say` is called with the reason for walking a large tree."""
+    with active_namenode(deployment, timeout_s=timeout_s) as active:
+        _require_path(active.rpc, path, deployment)
+        blocks = all_blocks(active.rpc, path, Scanned(skip_healthy=True))
+        try:
+            namesystem, _ = active.http.bean(parse.NAMESYSTEM_STATE)
+            if int(namesystem["FilesTotal"]) > deployment.settings.scanned_files and _is_plain(path):
+                blocks = degraded_under(active, path, namesystem, timeout_s)
+        except (BdopsError, KeyError) as e:
+            say(f"note: listing all files under {path}, because {describe_error(e)}")
+        yield blocks
+
+
+def _is_plain(path: str) -> bool:
+    """Return whether the NameNode's queues name the files under this path by that prefix."""
+    return "//" not in path and not {".snapshot", ".reserved"}.intersection(path.split("/"))
+
+
+def _require_path(namenode: NameNode, path: str, deployment: Deployment) -> None:
+    if not namenode.exists(path):
+        raise ConfigError(f"there is no {path} in {deployment.name}", code="HDFS_NO_SUCH_PATH")
+
+
+def saved_blocks(state: HdfsState, path: str) -> Iterator[BlockState]:
+    """The blocks in trouble that a state holds, under a path. Raises StateUnknown when it holds none."""
+    if state.degraded_blocks is None:
+        why = state.unread.get("degraded_blocks", "absent from the state")
+        raise StateUnknown(f"the blocks in trouble are not known: {why}")
+    prefix = path.rstrip("/") + "/"
+    return (b for b in state.degraded_blocks.blocks if b.file == path or b.file.startswith(prefix))

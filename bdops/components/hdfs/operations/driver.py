@@ -1,0 +1,556 @@
+"""HDFS's side of a job: reads, and its own acts by Hadoop RPC. What it decides is in gates, order and progress."""
+
+from __future__ import annotations
+
+import json
+import threading
+import time
+from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any
+
+from bdops.collect.parallel import describe_error, read_all
+from bdops.components.hdfs.client.connect import active_namenode, await_heartbeat, nameservice, read_survey
+from bdops.components.hdfs.client.namenode import Nameservice
+from bdops.components.hdfs.client.servers import DataNodeServer, FailoverController
+from bdops.components.hdfs.client.webhdfs import WebFiles
+from bdops.components.hdfs.collect.collector import read_exactly, unread_state
+from bdops.components.hdfs.collect.node_survey import NOTHING_SURVEYED, is_small, same_datanodes, survey_datanodes
+from bdops.components.hdfs.facts.status import HdfsView
+from bdops.components.hdfs.gates.stop import READINGS, gate_facts
+from bdops.components.hdfs.operations import losses, restart
+from bdops.components.hdfs.operations import progress as verify
+from bdops.components.hdfs.operations.decommission import replication, stop, streams
+from bdops.components.hdfs.operations.decommission import steps as leaving
+from bdops.components.hdfs.operations.decommission.agreement import restart_warnings
+from bdops.components.hdfs.operations.decommission.feasibility import staying
+from bdops.components.hdfs.operations.decommission.maintenance import with_hosts_files
+from bdops.components.hdfs.operations.disks import balance, reconfigure
+from bdops.components.hdfs.operations.job_marker import directories
+from bdops.components.hdfs.operations.rebalance import balancer, bandwidth
+from bdops.components.hdfs.operations.usage import empty_trash
+from bdops.components.hdfs.operations.usage import rules as trash_rules
+from bdops.components.hdfs.settings import HdfsRules, Settings
+from bdops.components.hdfs.snapshots import copying, trash_root
+from bdops.components.hdfs.snapshots.calls import allow_snapshots, disallow_snapshots, snapshot_roots
+from bdops.components.hdfs.snapshots.image import SCHEME, ImageVault
+from bdops.components.hdfs.snapshots.planning import (
+    ALLOW,
+    DISALLOW,
+    RENAME,
+    OfDirectory,
+    Renaming,
+    RestorePlan,
+    Wish,
+    plan_restore,
+)
+from bdops.components.hdfs.snapshots.repository import HdfsVault
+from bdops.components.hdfs.state import BlockPool, BlockSurvey, HdfsState, datanode_at, name_of
+from bdops.core.gate import GateFacts, Reason
+from bdops.core.loss import Effect
+from bdops.core.model import Deployment
+from bdops.core.plan import GATE, Step, Target
+from bdops.core.step_arguments import step_arguments
+from bdops.core.timeouts import request_timeout
+from bdops.errors import (
+    BdopsError,
+    ConfigError,
+    NotAuthorised,
+    OperationFailed,
+    Unreachable,
+)
+from bdops.plugin.driver import (
+    DONE,
+    Action,
+    ActionContext,
+    ActionTable,
+    BaseDriver,
+    GateTable,
+    Override,
+    Progress,
+    RestartRules,
+    StartupCheck,
+    Ticket,
+    find_gate,
+)
+from bdops.plugin.job_marker import JobMarker
+from bdops.snapshots.arguments import SnapshotArgs
+from bdops.snapshots.planning import RequestInfo
+from bdops.snapshots.record import RESTORE, SNAPSHOT_ACTIONS, Repository, SnapshotRecord
+from bdops.transport.hadoop import connections
+from bdops.transport.hadoop.rpc import NotListening, RemoteError
+from bdops.transport.hadoop.startup_files import check_startup
+from bdops.transport.note_markers import NoteJobMarker
+from bdops.transport.services.actions import why_not_readable
+from bdops.transport.ssh.pool import SshPool
+
+READ_LIMIT_S = 6.0
+"""How long a poll waits for a server that hangs, unless `--timeout` is larger. A job polls once a second."""
+CALL_TIMEOUT_S = 5.0
+FAILOVER_TIMEOUT_S = 60.0
+"""A failover controller bounds the parts of a failover itself (ha.failover-controller.*); this bounds the whole."""
+SURVEY_PAUSE = 10
+"""A survey is repeated after this many times its duration, so it takes at most a tenth of the time."""
+SURVEY_PAUSE_CHANGED = 1
+"""When the counts of blocks in trouble have changed: their names are what the gate needs."""
+WATCH_S = 10.0
+"""For so long after it was last asked about a DataNode is asked with each reading since when it runs."""
+HEARTBEAT_WAIT_S = 7.0
+"""Two heartbeats of a DataNode by default (dfs.heartbeat.interval)."""
+FAILOVER_READINGS = frozenset({"namenodes", "zkfcs", "datanodes"})
+HOSTS_FILES_S = 20.0
+SNAPSHOT_CALL_S = 20.0
+UNHEALTHY = "is not currently healthy"
+"""A controller that has just started says so of its NameNode (ZKFailoverController.checkEligibleForFailover)."""
+
+
+WAY_BACK: Mapping[str, str] = {
+    balancer.BALANCE: "Blocks that the balancer has moved stay where they are.",
+    balance.EVEN: "Blocks that were moved between disks stay where they are.",
+    **dict.fromkeys(leaving.TAKEN_OUT, "The DataNodes are put back into service."),
+    **dict.fromkeys(reconfigure.ACTS, "A volume that was added is removed, and one that was removed is added."),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class _CachedSurvey:
+    """A survey, the counts of degraded blocks at its time, and when it ended (of time.monotonic())."""
+
+    survey: BlockSurvey
+    counts: tuple[int, ...]
+    ended: float
+    took_s: float
+
+    @classmethod
+    def take(cls, state: HdfsState, read: Callable[[], BlockSurvey]) -> _CachedSurvey:
+        began = time.monotonic()
+        survey = read()
+        ended = time.monotonic()
+        # A survey of many DataNodes expires as soon as a survey of one would.
+        return cls(survey, _degraded_counts(state), ended, (ended - began) / max(1, len(survey.datanodes or ())))
+
+    def reused(self, state: HdfsState) -> BlockSurvey | None:
+        """Return the survey unless a new one is due, which is sooner when the counts have changed."""
+        changed = _degraded_counts(state) != self.counts
+        due = self.ended + (SURVEY_PAUSE_CHANGED if changed else SURVEY_PAUSE) * self.took_s
+        return replace(self.survey, outdated=changed) if time.monotonic() < due else None
+
+
+def _degraded_counts(state: HdfsState) -> tuple[int, ...]:
+    return tuple(c.low_redundancy + c.missing for c in (state.replicated_blocks, state.ec_groups) if c is not None)
+
+
+class HdfsActor(BaseDriver):
+    """One nameservice in a job: core.actor.Actor. It borrows what a decommission or the balancer needs."""
+
+    component = "hdfs"
+    way_back = WAY_BACK
+
+    def __init__(self, deployment: Deployment, pool: SshPool) -> None:
+        settings = deployment.settings
+        assert isinstance(settings, Settings)
+        self.rules: RestartRules = settings.restart
+        self._numbers: HdfsRules = settings.restart
+        self._settings = settings
+        self._deployment = deployment
+        self._pool = pool
+        self._instances = {i.name: i for i in deployment.instances}
+        # All DataNodes are asked for their start at first, then those that a step is about.
+        first = time.monotonic() + WATCH_S
+        self._watched_until = {i.name: first for i in deployment.instances if "datanode" in i.roles}
+        self._not_obeyed: set[str] = set()
+        self._lock = threading.Lock()
+        self._walk: _CachedSurvey | None = None
+        self._node_survey: _CachedSurvey | None = None
+        self._focus: set[str] = set()
+        self._beside = [HdfsActor(other, pool) for other in deployment.beside]
+        self._pools: tuple[BlockPool, ...] | None = None
+        self._opened = ExitStack()
+        self._service: Nameservice | None = None
+        self._namenodes_alone = False
+
+    # -- reading -------------------------------------------------------------------------------------------
+
+    def read(self, *, timeout_s: float) -> HdfsState:
+        """All that gates and verifications look at, of each nameservice that has the same DataNodes too."""
+        if self._namenodes_alone:
+            return read_exactly(
+                self._deployment, frozenset({"namenodes"}), timeout_s=min(timeout_s, request_timeout(READ_LIMIT_S))
+            )
+        return self._read_all(timeout_s, HdfsActor._focused_survey)
+
+    def _read_all(self, timeout_s: float, survey: _Surveyor) -> HdfsState:
+        if not self._beside:
+            return self._read(timeout_s, survey)
+        actors = {a._deployment.name: a for a in (self, *self._beside)}
+        # Each may walk through all of its files besides.
+        limit_s = timeout_s + request_timeout(self._numbers.survey_timeout_s)
+        found = read_all({n: partial(a._read, timeout_s, survey) for n, a in actors.items()}, timeout_s=limit_s)
+        own, *beside = (found.values.get(n) or unread_state(a._deployment, found.unread[n]) for n, a in actors.items())
+        return replace(own, beside=tuple(beside))
+
+    def limit_reads(self, acts: Collection[str]) -> None:
+        """Emptying the trash needs no DataNodes, and no walk through all files."""
+        self._namenodes_alone = set(acts) - {GATE} == {empty_trash.EMPTY_TRASH}
+
+    def focus(self, instances: Collection[str]) -> None:
+        with self._lock:
+            self._focus.update(instances)
+        for other in self._beside:
+            other.focus(same_datanodes(self._deployment, instances, other._deployment))
+
+    def _read(self, timeout_s: float, survey: _Surveyor) -> HdfsState:
+        """One nameservice; the walk through all files, and the question for others, now and then."""
+        now = time.monotonic()
+        with self._lock:
+            watched = frozenset(name for name, until in self._watched_until.items() if until > now)
+        wanted = READINGS - ({"survey"} if self._pools is None else {"survey", "block_pools"})
+        state = read_exactly(
+            self._deployment, wanted, timeout_s=min(timeout_s, request_timeout(READ_LIMIT_S)), watched=watched
+        )
+        if self._pools is None:
+            self._pools = state.block_pools
+        state = replace(state, block_pools=self._pools)
+        if sum(1 for n in state.namenodes or () if n.state == "active") != 1:
+            return replace(state, unread={**state.unread, "survey": "not exactly one NameNode is active"})
+        try:
+            return replace(state, survey=survey(self, state))
+        except BdopsError as e:
+            return replace(state, unread={**state.unread, "survey": describe_error(e)})
+
+    def _surveyed(self, state: HdfsState) -> BlockSurvey:
+        """Return the last walk through all files, or a new one when that is due."""
+        if self._walk and (survey := self._walk.reused(state)):
+            return survey
+        limit_s = request_timeout(self._numbers.survey_timeout_s)
+        walk = partial(read_survey, self._deployment, call_timeout_s=CALL_TIMEOUT_S, timeout_s=limit_s)
+        self._walk = _CachedSurvey.take(state, walk)
+        return self._walk.survey
+
+    def _focused_survey(self, state: HdfsState) -> BlockSurvey:
+        """Survey the running DataNodes that gates have asked about since the last reading."""
+        with self._lock:
+            focus, self._focus = self._focus, set()
+        if is_small(state, self._deployment):
+            return self._surveyed(state)
+        stopping = self.view(state).up_datanodes & focus
+        last = self._node_survey and self._node_survey.reused(state)
+        if last and (last.datanodes is None or stopping <= {datanode_at(state, a) for a in last.datanodes}):
+            return last
+        if not stopping:
+            return NOTHING_SURVEYED
+        until = time.monotonic() + request_timeout(self._numbers.survey_timeout_s)
+        with active_namenode(self._deployment, timeout_s=CALL_TIMEOUT_S) as active:
+            self._node_survey = _CachedSurvey.take(state, partial(survey_datanodes, active, state, stopping, until))
+        return self._node_survey.survey
+
+    def view(self, state: HdfsState) -> HdfsView:
+        return HdfsView(state, self._numbers)
+
+    # -- pure ----------------------------------------------------------------------------------------------
+
+    def identity(self, state: HdfsState) -> str | None:
+        """The nameservice's name and the ids that its NameNodes say (one, when all is well)."""
+        ids = sorted({n.cluster_id for n in state.namenodes or () if n.cluster_id})
+        return f"{state.nameservice} {' '.join(ids)}" if ids else None
+
+    def baseline(self, state: HdfsState) -> Mapping[str, Any]:
+        return verify.baseline(self.view(state))
+
+    def gate(self, state: HdfsState, baseline: Mapping[str, Any]) -> GateFacts:
+        return gate_facts(state, baseline, self._numbers)
+
+    def emptied(self, state: HdfsState, instances: Collection[str]) -> HdfsState:
+        return stop.emptied(state, instances)
+
+    def down(self, state: HdfsState) -> Mapping[str, str]:
+        return restart.down(self.view(state))
+
+    def check_startup(self, instances: Collection[str]) -> Mapping[str, StartupCheck]:
+        return check_startup(self._pool, [self._instances[name] for name in instances])
+
+    def leads(self, state: HdfsState, instance: str) -> bool | None:
+        return restart.leads_now(self.view(state), instance)
+
+    def targets(self, state: HdfsState, instances: Collection[str], verb: str) -> tuple[Target, ...]:
+        return restart.targets(self.view(state), instances, verb)
+
+    def consequences(self, state: HdfsState, instances: Collection[str], verb: str) -> tuple[str, ...]:
+        if verb != "start" and any(n.out_of_service and n.instance in instances for n in state.namenodes or ()):
+            state = with_hosts_files(state, self._deployment, timeout_s=request_timeout(HOSTS_FILES_S))
+        return (*restart_warnings(state, instances), *restart.consequences(self.view(state), instances, verb))
+
+    def verify_started(self, state: HdfsState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+        """From the state alone. A DataNode in question is asked itself with the next reading."""
+        assert step.instance is not None
+        if step.role == "datanode":
+            self._watch(step.instance)
+        return verify.verify_started(self.view(state), step.instance, baseline)
+
+    def _watch(self, datanode: str) -> None:
+        with self._lock:
+            self._watched_until[datanode] = time.monotonic() + WATCH_S
+
+    # -- acting --------------------------------------------------------------------------------------------
+
+    def actions(self, step: Step) -> ActionTable:
+        return {
+            "failover": lambda: Action(self._fail_over, lambda state, s, _: verify.failed_over(self.view(state), s)),
+            "shutdown-upgrade": lambda: Action(self._shut_down, self._is_shut_down),
+            "roll-edits": lambda: Action(self._roll_edits, self._takes_edits),
+            ALLOW: lambda: _of_directory(self._allow),
+            DISALLOW: lambda: _of_directory(self._disallow),
+            RENAME: lambda: _of_directory(self._rename),
+            empty_trash.EMPTY_TRASH: lambda: Action(partial(empty_trash.empty, self._deployment)),
+            balancer.BALANCE: lambda: self.balancer().act(),
+            balance.EVEN: lambda: self.evener().act(),
+            **dict.fromkeys(reconfigure.ACTS, lambda: self.changer().act()),
+            **{name: partial(self._leaving_action, name) for name in leaving.ACTS},
+            **{name: partial(self._restore_action, step, name) for name in copying.ACTS},
+            **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS - {RESTORE}},
+        }
+
+    def effects(self) -> Mapping[str, Effect]:
+        return losses.effects(self._deployment, self.service, self.changer)
+
+    def _leaving_action(self, name: str) -> Action:
+        return self._leaver().act(name)
+
+    def _restore_action(self, step: Step, name: str) -> Action:
+        return self._copying(step_arguments(step, copying.Copy)).act(name)
+
+    def _snapshot_action(self, step: Step, name: str) -> Action:
+        return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
+
+    def _is_shut_down(self, state: HdfsState, step: Step, baseline: Mapping[str, Any]) -> Progress:
+        assert step.instance is not None
+        self._watch(step.instance)
+        if step.instance in self._not_obeyed:
+            return DONE
+        return verify.shut_down(self.view(state), step.instance, baseline)
+
+    def _roll_edits(self, step: Step, context: ActionContext) -> None:
+        with nameservice(self._deployment, timeout_s=min(context.timeout_s, 30.0)) as client:
+            client.on_active(lambda n: n.roll_edits())
+
+    def _takes_edits(self, state: HdfsState, step: Step, baseline: Mapping[str, Any]) -> Progress:
+        return verify.takes_edits(self.view(state), step.instance or "", baseline)
+
+    def job_marker(self) -> JobMarker | None:
+        """Only where no host can keep the lease."""
+        if any(not i.host.ssh.none for i in self._deployment.instances):
+            return None
+        return NoteJobMarker(lambda: directories(self._deployment))
+
+    def ticket(self) -> Ticket | None:
+        return connections.kerberos_ticket(self._settings, timeout_s=CALL_TIMEOUT_S)
+
+    def close(self) -> None:
+        self._opened.close()
+
+    # -- DataNodes that leave, and even ones ---------------------------------------------------------------
+
+    def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
+        gates: GateTable = {
+            balancer.BALANCE: lambda: self.balancer().obstacles(step),
+            balance.EVEN: lambda: self.evener().obstacles(step),
+            **dict.fromkeys(reconfigure.ACTS, lambda: self.changer().obstacles(step)),
+            empty_trash.EMPTY_TRASH: lambda: self._against_emptying(step),
+            **dict.fromkeys(leaving.TAKEN_OUT, lambda: self._leaver().obstacles(step_arguments(step, leaving.Leaving))),
+        }
+        gate = find_gate(step, gates)
+        return gate() if gate else ()
+
+    def _against_emptying(self, step: Step) -> tuple[Reason, ...]:
+        namenodes = read_exactly(self._deployment, frozenset({"namenodes"}), timeout_s=request_timeout(READ_LIMIT_S))
+        return trash_rules.obstacles(namenodes) or empty_trash.obstacles(self._deployment, step)
+
+    def outdated(self, state: HdfsState, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
+        return empty_trash.changes(self._deployment, [s for s in steps if empty_trash.EMPTY_TRASH in s.acts])
+
+    def reversal(self, state: HdfsState, steps: Sequence[Step]) -> tuple[Target, ...]:
+        return (*leaving.way_back(state, steps), *reconfigure.way_back(steps))
+
+    def restore(self, override: Override) -> str | None:
+        if override.key == streams.KEY:
+            return self._leaver().streams.restore(override)
+        if override.key == replication.KEY:
+            replication.set_copies(self._deployment, json.loads(override.previous or "{}"))
+            return None
+        if override.key == balance.KEY:
+            return self.evener().cancel(override)
+        if override.key == balancer.KEY:
+            return self.balancer().end(override)
+        if override.key == bandwidth.KEY:
+            return bandwidth.Bandwidth(self._deployment).restore(override)
+        return self._leaver().files.restore(override)
+
+    def why_no_service(self, instance: str) -> str | None:
+        """Why the service of an instance cannot be asked about; None when it can."""
+        return why_not_readable(self._pool, self._instances[instance])
+
+    def fewer(self, state: HdfsState, instances: Collection[str], copies: int) -> replication.Fewer | None:
+        """The files that must get so many `copies` for these DataNodes to leave. Raises as `read_fewer`."""
+        stay = [d for d in staying(state, ()) if name_of(state, d) not in instances]
+        return None if state.datanodes is None else replication.read_fewer(self._deployment, len(stay), copies)
+
+    def balancer(self) -> balancer.Balancer:
+        """HDFS's balancer for this nameservice."""
+        return balancer.Balancer(self._pool, self._deployment, self._datanodes)
+
+    def evener(self) -> balance.Evener:
+        """What evens out the volumes of DataNodes."""
+        return balance.Evener(self._instances, self._datanodes)
+
+    def changer(self) -> reconfigure.Changer:
+        """What adds volumes to DataNodes, and removes them."""
+        whole = partial(self.read, timeout_s=request_timeout(READ_LIMIT_S))
+        return reconfigure.Changer(self._pool, self._deployment, self._datanodes, whole)
+
+    def _datanodes(self) -> HdfsState:
+        return read_exactly(self._deployment, balancer.READINGS, timeout_s=request_timeout(READ_LIMIT_S))
+
+    def _leaver(self) -> leaving.Leaver:
+        # Only a walk shows the replication factors of all files.
+        whole = partial(self._read_all, request_timeout(READ_LIMIT_S), HdfsActor._surveyed)
+        return leaving.Leaver.of(self._deployment, self._pool, whole)
+
+    # -- snapshots -------------------------------------------------------------------------------------------
+
+    def vault(self, destination: str | None) -> Repository:
+        """The snapshots of a directory: the one that is named, else the inventory's first, else the only one.
+
+        Of `image` or `file:FOLDER` the images of the NameNode in a folder of this machine.
+        """
+        if destination == "image":
+            return ImageVault.of(self._settings.image_dir, self._deployment)
+        if destination and destination.startswith(SCHEME):
+            return ImageVault.of(destination.removeprefix(SCHEME), self._deployment)
+        return self._snapshots(destination or self._default_directory())
+
+    def _snapshots(self, directory: str) -> HdfsVault:
+        web = WebFiles.of(self._deployment)
+        return HdfsVault(directory, self.service(), web, self._settings.snapshot_catalogue)
+
+    def service(self) -> Nameservice:
+        """A client of the active NameNode, kept open."""
+        with self._lock:
+            if self._service is None:
+                client = nameservice(self._deployment, timeout_s=SNAPSHOT_CALL_S)
+                self._service = self._opened.enter_context(client)
+            return self._service
+
+    def restore_plan(
+        self, record: SnapshotRecord, wish: Wish, asked: RequestInfo, *, checksums: int | None
+    ) -> RestorePlan:
+        """How a path of a snapshot is restored. Raises what `snapshots.planning.plan_restore` does."""
+        return plan_restore(self.service(), self._deployment, self._pool, record, wish, asked, checksums=checksums)
+
+    def _default_directory(self) -> str:
+        if self._settings.snapshot_dirs:
+            return self._settings.snapshot_dirs[0]
+        roots = [r.path for r in self.service().on_active(snapshot_roots)]
+        if len(roots) == 1:
+            return roots[0]
+        raise ConfigError(
+            f"which directory? {', '.join(roots) or 'snapshots may be made of none'}",
+            where=self._deployment.name,
+            hint="--destination DIR, or snapshot_dirs of hdfs in the inventory; bdops hdfs snapshot allow DIR",
+        )
+
+    def _copying(self, args: copying.Copy) -> copying.Copying:
+        vault = self._snapshots(args.destination)
+        return copying.Copying(vault.service, vault.web, self._pool, self._deployment, args, vault.require_planned)
+
+    def _allow(self, directory: str, step: Step) -> None:
+        self.service().on_active(lambda n: allow_snapshots(n, directory))
+        self.service().on_active(lambda n: trash_root.provision(n, directory))
+
+    def _disallow(self, directory: str, step: Step) -> None:
+        if not self.service().on_active(lambda n: n.exists(directory)):
+            return
+        self.service().on_active(lambda n: trash_root.require_empty(n, directory))
+        self.service().on_active(lambda n: disallow_snapshots(n, directory))
+
+    def _rename(self, directory: str, step: Step) -> None:
+        snapshot = step_arguments(step, Renaming)
+        self._snapshots(directory).renamed(snapshot.id, snapshot.to)
+
+    def _fail_over(self, step: Step, context: ActionContext) -> None:
+        """Have the failover controller of a standby make it the active one. Waits for one that is ready."""
+        while True:
+            state = read_exactly(self._deployment, FAILOVER_READINGS, timeout_s=request_timeout(READ_LIMIT_S))
+            view = self.view(state)
+            if verify.failed_over(view, step).done:
+                return
+            target, why = restart.heir(view, step_arguments(step, verify.Failover).to)
+            if target is not None:
+                try:
+                    self._ask_controller(target, context)
+                    return
+                except RemoteError as e:
+                    if UNHEALTHY not in e.text:
+                        raise OperationFailed(
+                            f"the failover controller of {target} refuses: {e.message}",
+                            where=e.where,
+                            hint="bdops hdfs status",
+                            code="HDFS_FAILOVER_FAILED",
+                        ) from None
+                    why = f"{target}'s failover controller has not seen it healthy yet"
+            if context.timeout_s <= self.rules.interval_s:
+                raise OperationFailed(
+                    f"no NameNode can take over: {why}", hint="bdops hdfs status", code="HDFS_NO_STANDBY"
+                )
+            time.sleep(self.rules.interval_s)
+
+    def _ask_controller(self, namenode: str, context: ActionContext) -> None:
+        view_of = {(i.host.name, r): i for i in self._deployment.instances for r in i.roles}
+        zkfc = view_of[self._instances[namenode].host.name, "zkfc"]
+        timeout_s = max(1.0, min(context.timeout_s, FAILOVER_TIMEOUT_S))
+        context.say(f"failover to {namenode}")
+        with connections.rpc(zkfc, zkfc.settings.rpc_port, timeout_s=timeout_s) as connection:
+            FailoverController(connection).graceful_failover(timeout_s=timeout_s)
+
+    def _shut_down(self, step: Step, context: ActionContext) -> None:
+        """Tell a DataNode to end, and its writers that it comes back. One that will not is left to its manager."""
+        assert step.instance is not None
+        instance = self._instances[step.instance]
+        self._await_heartbeat(step.instance)
+        try:
+            with connections.rpc(instance, instance.settings.ipc_port, timeout_s=CALL_TIMEOUT_S) as connection:
+                DataNodeServer(connection).shutdown(for_upgrade=True)
+        except NotListening:
+            return
+        except (RemoteError, NotAuthorised, Unreachable) as e:
+            if isinstance(e, RemoteError) and "already in progress" in e.text:
+                return
+            context.say(f"{step.instance} is not told to end, its service manager does that alone: {e.message}")
+            self._not_obeyed.add(step.instance)
+
+    def _await_heartbeat(self, datanode: str) -> None:
+        """Where DataNodes are few; among many, one wrong load hardly moves the average. The act goes on without it."""
+        if sum("datanode" in i.roles for i in self._deployment.instances) > restart.FEW_DATANODES:
+            return
+        with suppress(BdopsError):
+            record = self.view(self._datanodes()).datanodes.get(datanode)
+            if record and record.uuid:
+                await_heartbeat(self._deployment, record.uuid, timeout_s=HEARTBEAT_WAIT_S)
+
+
+_Surveyor = Callable[[HdfsActor, HdfsState], BlockSurvey]
+
+
+def _of_directory(change: Callable[[str, Step], None]) -> Action:
+    """An act that changes the snapshots of its step's directory."""
+
+    def perform(step: Step, context: ActionContext) -> None:
+        """Allow snapshots of a directory, or no more, or rename one. To ask for what is so already has no effect."""
+        directory = step_arguments(step, OfDirectory).destination
+        try:
+            change(directory, step)
+        except RemoteError as e:
+            raise OperationFailed(e.message, where=directory, code="HDFS_SNAPSHOT_REFUSED") from None
+
+    return Action(perform)

@@ -1,0 +1,59 @@
+"""The board of a nameservice whose hosts take no logins: a directory among the notes of bdops says who is at work."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+
+from bdops.components.hdfs.client.connect import nameservice
+from bdops.components.hdfs.client.namenode import NameNode
+from bdops.components.hdfs.snapshots import calls
+from bdops.components.hdfs.snapshots.catalogue import PRIVATE
+from bdops.core.model import Deployment
+from bdops.core.shell import command
+from bdops.transport.hadoop.globs import literal
+
+ATTRIBUTE = "bdops.lease"
+CALL_S = 8.0
+
+
+@dataclass(frozen=True, slots=True)
+class Directories:
+    """net.notices.Notices: `FOLDER/N`, each with an attribute, which only one can create."""
+
+    namenode: NameNode
+    folder: str
+
+    def now_ms(self) -> int:
+        """When the NameNode has last changed the folder, which it does now."""
+        calls.make_directory(self.namenode, f"{self.folder}/clock", mode=PRIVATE)
+        calls.delete_path(self.namenode, f"{self.folder}/clock")
+        parent, _, name = self.folder.rpartition("/")
+        return next(e.modified_ms for n, e in calls.entries_of(self.namenode, parent) if n.decode() == name)
+
+    def read(self) -> dict[int, str]:
+        found = {}
+        for entry in self.namenode.listing(self.folder):
+            noted = calls.attributes_of(self.namenode, f"{self.folder}/{entry.name}").get(ATTRIBUTE)
+            if noted and entry.name.isdecimal():
+                found[int(entry.name)] = noted.decode(errors="replace")
+        return found
+
+    def write(self, number: int, note: str, *, new: bool) -> None:
+        path = f"{self.folder}/{number}"
+        calls.make_directory(self.namenode, path, mode=PRIVATE)
+        calls.set_attribute(self.namenode, path, ATTRIBUTE, note.encode(), new=new)
+
+    def delete(self, number: int) -> None:
+        calls.delete_path(self.namenode, f"{self.folder}/{number}")
+
+    def removal(self, number: int) -> str:
+        return command("hdfs dfs -rm -r -skipTrash", literal(f"{self.folder}/{number}"))
+
+
+@contextmanager
+def directories(deployment: Deployment) -> Iterator[Directories]:
+    """On the NameNode that is active now. Raises StateUnknown when none is."""
+    with nameservice(deployment, timeout_s=CALL_S) as service:
+        yield Directories(service.namenodes[service.active()], f"{deployment.settings.snapshot_catalogue}/lease")

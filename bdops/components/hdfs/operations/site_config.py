@@ -1,0 +1,164 @@
+"""A server's hdfs-site.xml: changed over SSH, and taken by the server while it runs (`hdfs dfsadmin -reconfig`)."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+from xml.sax.saxutils import escape
+
+from bdops.components.hdfs.client.servers import Reconfiguration, Reconfigured
+from bdops.components.hdfs.operations.decommission.feasibility import PENDING_RULE
+from bdops.core.gate import Permission, Reason
+from bdops.core.model import Instance
+from bdops.core.shell import command
+from bdops.core.units import format_duration, format_list
+from bdops.errors import OperationFailed, Refused
+from bdops.transport.hadoop import connections
+from bdops.transport.hadoop.rpc import RemoteError
+from bdops.transport.hadoop.site_xml import parse_site_xml
+from bdops.transport.remote_text import change_text, read_text
+from bdops.transport.ssh.pool import SshPool
+
+CALL_S = 20.0
+TAKE_S = 600.0
+"""A DataNode reads all blocks of a volume that is added, and waits for the readers of one that is removed."""
+_COMMENT = re.compile(r"<!--.*?-->", re.DOTALL)
+_PROPERTY = re.compile(r"[ \t]*<property\b.*?</property>[ \t]*\n?", re.DOTALL)
+_VALUE = re.compile(r"<value\s*/>|<value\b[^>]*>.*?</value>", re.DOTALL)
+
+
+def with_values(text: str, values: Mapping[str, str | None]) -> str:
+    """The file with these values; None takes a key out. Comments and all else stay as they are. Pure.
+
+    Raises ValueError where the result would not say just that.
+    """
+    wanted = {key: value for key, value in {**parse_site_xml(text), **values}.items() if value is not None}
+    for key, value in values.items():
+        if parse_site_xml(text).get(key) != value:
+            text = _with_value(text, key, value)
+    if parse_site_xml(text) != wanted:
+        raise ValueError(
+            f"{format_list(values)} cannot be changed there by a program: is one of them in the file twice?"
+        )
+    return text
+
+
+def _with_value(text: str, key: str, value: str | None) -> str:
+    bare = _COMMENT.sub(lambda comment: "#" * len(comment[0]), text)
+    found = [p for p in _PROPERTY.finditer(bare) if re.search(rf"<name>\s*{re.escape(key)}\s*</name>", p[0])]
+    if value is None:
+        return text[: found[-1].start()] + text[found[-1].end() :] if found else text
+    new = f"<value>{escape(value)}</value>"
+    if found and (old := _VALUE.search(bare, found[-1].start(), found[-1].end())):
+        return text[: old.start()] + new + text[old.end() :]
+    end = max(0, bare.rfind("</configuration>"))
+    return f"{text[:end]}  <property><name>{key}</name>{new}</property>\n{text[end:]}"
+
+
+@dataclass(frozen=True, slots=True)
+class SiteFile:
+    """That of one NameNode or DataNode. The methods raise what its host and its ports raise."""
+
+    pool: SshPool
+    server: Instance
+
+    @property
+    def path(self) -> str:
+        return str(self.server.settings.site_file)
+
+    def values(self) -> Mapping[str, str]:
+        with self._told():
+            return parse_site_xml(read_text(self.pool, self.server, self.path, timeout_s=CALL_S))
+
+    def change(self, change: Callable[[Mapping[str, str]], Mapping[str, str | None]]) -> None:
+        """Write what `change` makes of the file's values. The server does not take it yet."""
+        with self._told():
+            change_text(
+                self.pool, self.server, self.path, lambda t: with_values(t, change(parse_site_xml(t))), timeout_s=CALL_S
+            )
+
+    def obstacles(self, keys: Collection[str]) -> Iterator[Reason]:
+        """What else the server would take with these keys. Raises Refused when it cannot take them while it runs."""
+        try:
+            with self._client() as client:
+                live = client.keys()
+        except RemoteError as e:
+            if not e.is_unknown_method and "NoSuchProtocol" not in e.exception:
+                raise
+            live = frozenset()
+        if fixed := sorted(set(keys) - live):
+            raise Refused(
+                f"this Hadoop cannot change {format_list(fixed)} while it runs",
+                where=self.server.name,
+                hint=f"change it in {self.path}, then `{command('bdops hdfs restart', self.server.name)}`",
+                code="HDFS_TOO_OLD",
+            )
+        running = self.running()
+        pending = [
+            key
+            for key, value in self.values().items()
+            if key in live and key not in keys and "${" not in value and running.get(key, "").strip() != value
+        ]
+        if pending:
+            harm = f"{self.path} of {self.server.name} has other values than the server runs with: it would take them"
+            yield Reason(
+                rule=PENDING_RULE, verdict=Permission.REFUSE, objects=tuple(pending), harm=harm, acceptable=True
+            )
+
+    def running(self) -> Mapping[str, str]:
+        """What the server runs with."""
+        with connections.web(self.server, timeout_s=CALL_S) as web:
+            return web.configuration()
+
+    def reconfigure(self, keys: Collection[str]) -> None:
+        """Have the server read the file, and wait for that. Raises OperationFailed when it refuses one of the keys."""
+        with self._client() as client:
+            before = self._ended(client)
+            client.start()
+            errors = self._ended(client, after_ms=before.began_ms).errors
+        if refused := [f"{key}: {why}" for key, why in errors.items() if key in keys]:
+            raise OperationFailed(
+                f"the server refuses {'; '.join(refused)}",
+                where=self.server.name,
+                hint="its log says more",
+                code="HDFS_RECONFIG_FAILED",
+            )
+
+    def _ended(self, client: Reconfiguration, after_ms: int = -1) -> Reconfigured:
+        until = time.monotonic() + TAKE_S
+        while not ((last := client.last()).ended and last.began_ms != after_ms):
+            if time.monotonic() > until:
+                why = f"it has not taken its new configuration after {format_duration(TAKE_S)}"
+                raise OperationFailed(why, where=self.server.name, hint="see its log", code="HDFS_RECONFIG_FAILED")
+            time.sleep(0.2)
+        return last
+
+    @contextmanager
+    def _client(self) -> Iterator[Reconfiguration]:
+        settings = self.server.settings
+        port = settings.ipc_port if "datanode" in self.server.roles else settings.rpc_port
+        with connections.rpc(self.server, port, timeout_s=CALL_S) as connection:
+            yield Reconfiguration(connection)
+
+    def not_its_file(self, sign: str) -> Refused:
+        """The error where a `sign` shows that the server reads another file."""
+        return Refused(
+            f"{self.path} is not the file that the server reads: {sign}",
+            where=self.server.name,
+            hint="set site_file of hdfs in the inventory. With Cloudera Manager or Ambari, make the change there",
+            code="HDFS_SITE_FILE",
+        )
+
+    @contextmanager
+    def _told(self) -> Iterator[None]:
+        try:
+            yield
+        except ValueError as e:
+            raise OperationFailed(f"{self.path}: {e}", where=self.server.host.name, code="HDFS_SITE_FILE") from None
+        except OperationFailed as e:
+            if "No such file" in e.message:
+                raise self.not_its_file("it is not there") from None
+            raise

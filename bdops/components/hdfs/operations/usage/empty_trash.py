@@ -1,0 +1,210 @@
+"""The steps that empty the trash, one for each user and place, and their act."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta
+
+from bdops.components.hdfs.client.connect import nameservice
+from bdops.components.hdfs.operations.usage.throttle import CALL_S, Gentle
+from bdops.components.hdfs.operations.usage.trash import (
+    CURRENT,
+    NAME_FORMAT,
+    TRASH,
+    Heap,
+    Trash,
+    TrashSettings,
+    amount,
+    clock_readings,
+    counted,
+    read_settings,
+    remarks,
+)
+from bdops.components.hdfs.snapshots.calls import NO_SUCH_FILE, Entry, delete_path, rename_path
+from bdops.components.hdfs.state import QuotaUse
+from bdops.core.gate import Permission, Reason
+from bdops.core.model import Deployment
+from bdops.core.plan import GATE, INDEPENDENT, PAUSES, Step, Target
+from bdops.core.step_arguments import as_json, step_arguments
+from bdops.core.units import format_list, plural
+from bdops.errors import BdopsError, NotAuthorised, OperationFailed
+from bdops.plugin.driver import ActionContext
+from bdops.transport.hadoop.rpc import RemoteError
+
+EMPTY_TRASH = "empty-trash"
+PIECE = 20_000
+"""So many names are deleted by one call at the most: all clients wait while the NameNode does it (HDFS-13671)."""
+LATE_AFTER = timedelta(hours=1)
+"""After this time any change of `Current` stops the step. The job engine stops it for growth at any time."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Emptying:
+    """What a step is told. `delete`: the inode of each directory in the trash at `path` that goes, by its name.
+
+    `checkpoint`: `Current` becomes a checkpoint. `current`: what the plan found in it at `seen_at`, where it goes.
+    `names`: the number of files and directories that the plan counted in each directory.
+    """
+
+    path: str
+    delete: Mapping[str, int] = field(default_factory=dict)
+    checkpoint: bool = False
+    current: Heap | None = None
+    seen_at: datetime | None = None
+    names: Mapping[str, int | None] = field(default_factory=dict)
+
+    def is_late(self, now: datetime) -> bool:
+        """Whether `Current` is to go, and was looked at too long ago to go unseen."""
+        return CURRENT in self.delete and (self.seen_at is None or now - self.seen_at > LATE_AFTER)
+
+
+def due(trash: Trash, now: datetime, *, older_than_s: float, current: bool) -> Trash:
+    """With those heaps alone that are to go. Pure."""
+    before = now - timedelta(seconds=older_than_s)
+    return replace(trash, heaps=tuple(h for h in trash.heaps if (h.made_at <= before if h.made_at else current)))
+
+
+def targets(found: Sequence[Trash], going: Sequence[Trash], now: datetime, *, checkpoint: bool) -> list[Target]:
+    """A step for each trash of which something is `going`, or whose `Current` becomes a checkpoint. Pure."""
+    renamed = _undated(found) if checkpoint else set()
+    return [target(t, now, checkpoint=t.path in renamed) for t in going if t.heaps or t.path in renamed]
+
+
+def notes(
+    found: Sequence[Trash], going: Sequence[Trash], settings: TrashSettings, *, leaves_current: bool
+) -> Iterator[str]:
+    """What is said before the plan: what stays and why, and how much goes. Pure."""
+    yield from (f"{title}: {text}" for title, text in remarks(going))
+    if leaves_current and (undated := _undated(found)):
+        yield f"Current stays in {len(undated)} of them, as its age is not known: --checkpoint, --current"
+    if settings.zone is None:
+        yield "the NameNode's time zone is not known: checkpoints count as up to a day younger than they are"
+    yield f"to delete: {amount([heap for t in going for heap in t.heaps])}"
+
+
+def _undated(found: Sequence[Trash]) -> set[str]:
+    return {t.path for t in found if any(heap.made_at is None for heap in t.heaps)}
+
+
+def target(going: Trash, now: datetime, *, checkpoint: bool) -> Target:
+    """The step of one trash, of which `due` has left what goes. Pure."""
+    names = {heap.path.rpartition("/")[2]: heap.inode for heap in going.heaps}
+    old = len(names.keys() - {CURRENT})
+    what = " and ".join([*([plural(old, "checkpoint")] if old else []), *(names.keys() & {CURRENT})])
+    note = [f"deletes {what} for good: {amount(going.heaps)}"] if names else []
+    note += [f"{CURRENT} becomes a checkpoint"] if checkpoint else []
+    current = next((heap for heap in going.heaps if heap.path == f"{going.path}/{CURRENT}"), None)
+    counts = {heap.path.rpartition("/")[2]: heap.names for heap in going.heaps}
+    emptying = Emptying(
+        path=going.path, delete=names, checkpoint=checkpoint, current=current, seen_at=now, names=counts
+    )
+    args = {**as_json(emptying), PAUSES: True, INDEPENDENT: going.path}
+    return Target(name=going.path, acts=(GATE, EMPTY_TRASH), role="trash", note="; ".join(note), args=args)
+
+
+def change(args: Emptying, now: Heap | None) -> str | None:
+    """How `Current` differs from what the plan found; None: it does not, or is another directory, which stays. Pure."""
+    then = args.current
+    if now is None or now.inode != args.delete.get(CURRENT):
+        return None
+    if then is None or then.names is None or now.names is None:
+        return f"{now.path} could not be counted, and may have more than the plan found"
+    if (now.names, now.space_bytes) != (then.names, then.space_bytes):
+        return f"{now.path} had {amount([then])}, and has {amount([now])}"
+    return None
+
+
+def changes(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[str]]:
+    """By a step's id, the `change` of the `Current` that it deletes. Raises what the NameNode's calls raise."""
+    going = {step.id: args for step in steps if CURRENT in (args := step_arguments(step, Emptying)).delete}
+    return {id: list(filter(None, [change(args, count_current(deployment, args))])) for id, args in going.items()}
+
+
+def count_current(deployment: Deployment, args: Emptying) -> Heap | None:
+    """Count the `Current` that a step deletes. Return None if it is gone, or is another directory than planned."""
+    path = f"{args.path}/{CURRENT}"
+    with nameservice(deployment, timeout_s=CALL_S) as client:
+        gentle = Gentle(client.namenodes[client.active()])
+        entry = gentle.entry(path)
+        if entry is None or entry.inode != args.delete[CURRENT]:
+            return None
+        trash = Trash(user="", path=args.path, heaps=(Heap(path=path, inode=entry.inode),))
+        return next(iter(counted(gentle, trash).heaps), None)
+
+
+def obstacles(deployment: Deployment, step: Step) -> tuple[Reason, ...]:
+    """For a job that is resumed, or has run for long: what was deleted since must not go for good unseen."""
+    if not step_arguments(step, Emptying).is_late(datetime.now(UTC)):
+        return ()
+    return tuple(
+        Reason(rule="HDFS_TRASH_CHANGED", verdict=Permission.REFUSE, objects=(step.name,), harm=text, acceptable=True)
+        for text in changes(deployment, [step])[step.id]
+    )
+
+
+def empty(deployment: Deployment, step: Step, context: ActionContext) -> None:
+    """The act. A directory that is another one by now stays. Raises what the NameNode's calls raise."""
+    args = step_arguments(step, Emptying)
+    assert TRASH in args.path.split("/"), args.path
+    denied: dict[str, BdopsError] = {}
+    with nameservice(deployment, timeout_s=CALL_S) as client:
+        gentle = Gentle(client.namenodes[client.active()], wait=context.wait)
+        for name, inode in args.delete.items():
+            path = f"{args.path}/{name}"
+            entry = gentle.entry(path)
+            if entry is None or entry.inode != inode:
+                context.say(f"{path} is gone already" + ("; the new one of that name stays" if entry else ""))
+            else:
+                with _unless_denied(path, denied):
+                    delete_in_pieces(gentle, path, entry, context)
+        if args.checkpoint and gentle.entry(f"{args.path}/{CURRENT}"):
+            zone = read_settings(deployment, timeout_s=CALL_S).zone
+            # Without the zone a name as late as any clock shows: the NameNode must not take it for older than it is.
+            latest = max(clock_readings(gentle))
+            now = latest.astimezone(zone) if zone else latest + timedelta(hours=14)
+            with _unless_denied(current := f"{args.path}/{CURRENT}", denied):
+                gentle.call(lambda n: rename_path(n, current, f"{args.path}/{now:{NAME_FORMAT}}"))
+    if first := next(iter(denied.values()), None):
+        why = f"could not delete or rename {format_list(denied, 3)}: {first.message}"
+        raise OperationFailed(why, where=args.path, hint=first.hint, code="HDFS_TRASH_KEPT")
+
+
+@contextmanager
+def _unless_denied(path: str, denied: dict[str, BdopsError]) -> Iterator[None]:
+    """Record a refusal that concerns only this path: its permissions, or a snapshot in it. Ignore a deleted path."""
+    try:
+        yield
+    except (NotAuthorised, RemoteError) as e:
+        if isinstance(e, RemoteError) and e.exception.endswith(NO_SUCH_FILE):
+            return
+        if "Permission denied" not in e.message and "snapshot" not in e.message:
+            raise
+        denied[path] = e
+
+
+def delete_in_pieces(gentle: Gentle, path: str, entry: Entry, context: ActionContext, piece: int = PIECE) -> int:
+    """Delete a file or directory; of a large one what is in it first, until `piece` names are left.
+
+    One that the NameNode cannot count within a call counts as large. Returns how many names it had, at least.
+    """
+    context.pause_if_due()
+    names = 1
+    if entry.kind == "dir":
+        use = gentle.count(path)
+        gentle.until = math.inf
+        if use is None:
+            return 0
+        names = use.names if isinstance(use, QuotaUse) else 1
+        left = names if isinstance(use, QuotaUse) else math.inf
+        if left > piece:
+            context.waiting(f"{path} to be deleted, piece by piece")
+            for inner, found in gentle.entries(path):
+                left -= delete_in_pieces(gentle, inner, found, context, piece)
+                if left <= piece:
+                    break
+    if not gentle.call(lambda n: delete_path(n, path)) and gentle.entry(path):
+        raise OperationFailed(f"the NameNode did not delete {path}", code="HDFS_TRASH_KEPT")
+    return names

@@ -1,0 +1,118 @@
+"""Which folders have many small files. Each file costs the NameNode the same memory, whatever its size."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+
+from bdops.components.hdfs.operations.usage.throttle import Gentle, below
+from bdops.core.report import Column, Report, Table
+from bdops.core.units import format_list, format_size, plural
+from bdops.errors import NotAuthorised
+
+_COLUMNS = (
+    Column("path"),
+    Column("small", "small files"),
+    Column("files"),
+    Column("empty_directories", "empty directories"),
+    Column("average_bytes", "average", "bytes"),
+    Column("size_bytes", "size", "bytes", wide=True),
+    Column("directories", wide=True),
+    Column("complete", "all counted", "bool"),
+)
+
+
+@dataclass
+class Folder:
+    """What was counted in a folder so far, but for the folders in it that have a row of their own.
+
+    `left`: the directories that are still to be listed, each with the name behind which that goes on.
+    An empty directory has no row: it counts for `above`, the folder that it is in.
+    """
+
+    path: str
+    depth: int
+    above: Folder | None = None
+    empty_directories: int = 0
+    small: int = 0
+    files: int = 0
+    size_bytes: int = 0
+    directories: int = 0
+    left: list[tuple[str, bytes]] = field(default_factory=list)
+    forbidden: list[str] = field(default_factory=list)
+
+
+def count_files(
+    gentle: Gentle, path: str, *, depth: int, small_bytes: int, tell: Callable[[int], None]
+) -> list[Folder]:
+    """The folders down to `depth` below a directory, until the time is over. `tell` hears how many files were seen.
+
+    They take turns, a page each. So the small ones are soon done, and where the time does not do for all, those that
+    are not done are the largest: a walk from A to Z would tell nothing of the last letters.
+    """
+    folders = [Folder(path, 0, left=[(path, b"")])]
+    turns, seen = deque(folders), 0
+    while turns and not gentle.is_over:
+        folder = turns.popleft()
+        directory, after = folder.left.pop()
+        try:
+            page, more = gentle.page(directory, after)
+        except NotAuthorised:
+            folder.forbidden.append(directory)
+            page, more = {}, False
+        else:
+            if not page and not after and directory != path:
+                (folder.above if folder.above and directory == folder.path else folder).empty_directories += 1
+        if more:
+            folder.left.append((directory, next(reversed(page))))
+        for name, entry in page.items():
+            if entry.kind == "file":
+                seen += 1
+                folder.files += 1
+                folder.small += entry.size_bytes < small_bytes
+                folder.size_bytes += entry.size_bytes
+            elif entry.kind == "dir" and folder.depth < depth:
+                inner = below(directory, name)
+                folders.append(Folder(inner, folder.depth + 1, above=folder, left=[(inner, b"")]))
+                turns.append(folders[-1])
+            elif entry.kind == "dir":
+                folder.directories += 1
+                folder.left.append((below(directory, name), b""))
+        if folder.left:
+            turns.append(folder)
+        tell(seen)
+    return folders
+
+
+def small_files(folders: Sequence[Folder], *, small_bytes: int, top: int) -> Report:
+    """The folders with the most small files and empty directories, which cost the NameNode as much. Pure."""
+    rows = [
+        {
+            "path": f.path,
+            "small": f.small,
+            "files": f.files,
+            "empty_directories": f.empty_directories,
+            "average_bytes": f.size_bytes // f.files if f.files else None,
+            "size_bytes": f.size_bytes,
+            "directories": f.directories,
+            "complete": not f.left and not f.forbidden,
+        }
+        for f in sorted(folders, key=lambda f: (-f.small - f.empty_directories, f.path))[:top]
+        if f.small or f.empty_directories
+    ]
+    facts: dict[str, object] = {}
+    if cut := sorted((f for f in folders if f.left), key=lambda f: -f.files - f.directories):
+        facts["time was over"] = (
+            f"{plural(len(cut), 'folder')} may have more: {format_list((f.path for f in cut), 3)}. "
+            "Name one of them, or give it longer: --for 30m"
+        )
+    if forbidden := [path for f in folders for path in f.forbidden]:
+        facts["may not be read"] = format_list(forbidden, 4)
+    small, files = sum(f.small for f in folders), sum(f.files for f in folders)
+    return Report(
+        status="warning" if facts else "ok",
+        summary=f"{small:,} of {files:,} files{' seen' if facts else ''} are smaller than {format_size(small_bytes)}",
+        facts={**facts, "_complete": not facts},
+        tables=(Table(name="folders", columns=_COLUMNS, rows=rows, empty=""),),
+    )

@@ -1,0 +1,209 @@
+"""The trash: where it is, whose, how large and how old.
+
+A client moves what it deletes to `Current` in its user's trash. From time to time the NameNode renames that to the time
+of day, a checkpoint, and deletes old checkpoints (TrashPolicyDefault). Files keep their own dates, so only the name of
+a checkpoint tells since when they are deleted.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime, timedelta, timezone, tzinfo
+from typing import Any
+
+from bdops.components.hdfs.operations.usage.throttle import NO_TIME, Gentle
+from bdops.components.hdfs.snapshots.calls import SnapshotRoot, snapshot_roots
+from bdops.components.hdfs.state import QuotaUse
+from bdops.core.model import Deployment
+from bdops.core.report import Column, Report, Table
+from bdops.core.times import java_zone
+from bdops.core.units import format_duration, format_list, format_size, plural
+from bdops.errors import BdopsError, NotAuthorised
+from bdops.transport.hadoop import connections
+
+TRASH, CURRENT = ".Trash", "Current"
+NAME_FORMAT = "%y%m%d%H%M%S"
+_CHECKPOINT = re.compile(r"(\d{10})(\d\d)?(?:-\d+)?")
+"""Old versions wrote no seconds. A second one in the same second gets a number."""
+LATEST_ZONE = timezone(timedelta(hours=-12))
+"""Taken where the NameNode's zone is not known: then no checkpoint seems older than it is."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TrashSettings:
+    """The NameNode's own. `interval_s`: how long it keeps checkpoints, 0: it empties no trash. None: not told."""
+
+    homes: str = "/user"
+    interval_s: float | None = None
+    zone: tzinfo | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Heap:
+    """`Current`, or a checkpoint with the moment when it was made. `names` and `space_bytes` None: not counted."""
+
+    path: str
+    inode: int
+    made_at: datetime | None = None
+    names: int | None = None
+    space_bytes: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Trash:
+    """One user's trash in one place. `in_snapshots`: a directory above it has snapshots, which may keep its blocks.
+
+    `strange`: what is in it and is neither `Current` nor a checkpoint. `unknown`: why not all of it is known.
+    """
+
+    user: str
+    path: str
+    heaps: tuple[Heap, ...] = ()
+    in_snapshots: bool = False
+    strange: tuple[str, ...] = ()
+    unknown: str | None = None
+
+
+def read_settings(deployment: Deployment, *, timeout_s: float) -> TrashSettings:
+    """From the first NameNode whose web server tells."""
+    found = TrashSettings()
+    for instance in (i for i in deployment.instances if "namenode" in i.roles):
+        with suppress(BdopsError, ValueError), connections.web(instance, timeout_s=timeout_s) as server:
+            values = server.configuration()
+            interval_s = 60 * float(values.get("fs.trash.interval", 0))
+            found = TrashSettings(homes=values.get("dfs.user.home.dir.prefix", "/user"), interval_s=interval_s)
+            java = server.bean("java.lang:type=Runtime")[0].get("SystemProperties", ())
+            return replace(found, zone=java_zone(next((p["value"] for p in java if p["key"] == "user.timezone"), "")))
+    return found
+
+
+def clock_readings(gentle: Gentle) -> tuple[datetime, ...]:
+    """Return this machine's time, and the NameNode's time of the latest heartbeat if a DataNode is live.
+
+    Ages count from the earlier one, so that one clock that is ahead cannot make a checkpoint due.
+    """
+    heard_ms = max((r.last_contact_ms for r in gentle.call(lambda n: n.datanode_reports("live"))), default=0)
+    return (datetime.now(UTC), *([datetime.fromtimestamp(heard_ms / 1000, UTC)] if heard_ms else ()))
+
+
+def made_at(name: str, zone: tzinfo | None) -> datetime | None:
+    """When the checkpoint of this name was made; None for a name that is none. Pure."""
+    if found := _CHECKPOINT.fullmatch(name):
+        with suppress(ValueError):
+            return datetime.strptime(found[1] + (found[2] or "00"), NAME_FORMAT).replace(tzinfo=zone or LATEST_ZONE)
+    return None
+
+
+def read_trash(gentle: Gentle, settings: TrashSettings, users: Sequence[str], zones: Sequence[str]) -> list[Trash]:
+    """The trash of these users (default: all) that has something in it, not counted yet.
+
+    It is in their homes, and in `.Trash/USER` of directories with snapshots (Hadoop 3.4) and of encryption `zones`.
+    """
+    roots = gentle.call(snapshot_roots)
+    homes = [f"{settings.homes}/{user}" for user in users] or gentle.directories(f"{settings.homes}/*")
+    places = {f"{home}/{TRASH}": home.rpartition("/")[2] for home in homes}
+    found = []
+    for shared in dict.fromkeys(f"{top.rstrip('/')}/{TRASH}" for top in (*zones, *(r.path for r in roots))):
+        try:
+            inside = [path for path, entry in gentle.entries(shared) if entry.kind == "dir"]
+        except NotAuthorised as e:
+            found.append(Trash(user="?", path=shared, unknown=e.message))
+            continue
+        # In a home, checkpoints lie beside the folders of users.
+        names = {path: path.rpartition("/")[2] for path in inside}
+        places |= {p: n for p, n in names.items() if n != CURRENT and not made_at(n, UTC) and (n in users or not users)}
+    found += [_trash(gentle, user, path, settings.zone, roots) for path, user in places.items()]
+    others = set(places)
+    found = [replace(t, strange=tuple(p for p in t.strange if p not in others)) for t in found]
+    return [trash for trash in found if trash.heaps or trash.strange or trash.unknown]
+
+
+def _trash(gentle: Gentle, user: str, path: str, zone: tzinfo | None, roots: Iterable[SnapshotRoot]) -> Trash:
+    if gentle.is_over:
+        return Trash(user=user, path=path, unknown=NO_TIME)
+    heaps, strange = [], []
+    try:
+        for inner, entry in gentle.entries(path):
+            name = inner.rpartition("/")[2]
+            if entry.kind == "dir" and (name == CURRENT or made_at(name, zone)):
+                heaps.append(Heap(path=inner, inode=entry.inode, made_at=made_at(name, zone)))
+            else:
+                strange.append(inner)
+    except NotAuthorised as e:
+        return Trash(user=user, path=path, unknown=e.message)
+    held = any(r.snapshots and path.startswith(f"{r.path.rstrip('/')}/") for r in roots)
+    return Trash(user=user, path=path, heaps=tuple(heaps), in_snapshots=held, strange=tuple(strange))
+
+
+def counted(gentle: Gentle, trash: Trash) -> Trash:
+    """With the names and bytes of its heaps, as far as there is time. One that is gone by now is left out."""
+    heaps, unknown = [], trash.unknown
+    for heap in trash.heaps:
+        use = gentle.count(heap.path)
+        if isinstance(use, QuotaUse):
+            heaps.append(replace(heap, names=use.names, space_bytes=use.space_bytes))
+        elif use is not None:
+            heaps.append(heap)
+            unknown = use
+    return replace(trash, heaps=tuple(heaps), unknown=unknown)
+
+
+def amount(heaps: Sequence[Heap]) -> str:
+    """`1.5 GiB with all copies, 1,200 names`. Pure."""
+    least = "at least " if any(heap.names is None for heap in heaps) else ""
+    space = format_size(sum(heap.space_bytes or 0 for heap in heaps))
+    return f"{least}{space} with all copies, {sum(heap.names or 0 for heap in heaps):,} names"
+
+
+_COLUMNS = (
+    Column("user"),
+    Column("space_bytes", "space", "bytes"),
+    Column("names"),
+    Column("current_bytes", "in Current", "bytes"),
+    Column("checkpoints"),
+    Column("oldest_s", "oldest", "s"),
+    Column("path"),
+)
+
+
+def trash_list(found: Sequence[Trash], settings: TrashSettings, now: datetime) -> Report:
+    """Each trash, the largest first, and whether the NameNode empties them. Pure."""
+    rows = sorted((_row(trash, now) for trash in found), key=lambda row: -(row["space_bytes"] or 0))
+    emptied = "not known"
+    if settings.interval_s is not None:
+        emptied = f"after {format_duration(settings.interval_s)}" if settings.interval_s else "never"
+    return Report(
+        status="unknown" if any(trash.unknown for trash in found) else "ok",
+        summary=f"{plural(len(found), 'trash folder')}: {amount([heap for trash in found for heap in trash.heaps])}",
+        facts={"the NameNode empties it": f"{emptied} (fs.trash.interval)", **dict(remarks(found))},
+        tables=(Table(name="trash", columns=_COLUMNS, rows=rows, empty=""),),
+    )
+
+
+def remarks(found: Sequence[Trash]) -> Iterator[tuple[str, str]]:
+    """What the numbers do not say, each with a title. Pure."""
+    if unknown := [trash for trash in found if trash.unknown]:
+        yield "not known", f"{format_list((trash.path for trash in unknown), 3)}: {unknown[0].unknown}"
+    if strange := [path for trash in found for path in trash.strange]:
+        yield "not counted, never deleted", f"{format_list(strange, 3)}: no checkpoint"
+    if held := [trash.path for trash in found if trash.in_snapshots and trash.heaps]:
+        yield "snapshots may keep the space", format_list(held, 3)
+
+
+def _row(trash: Trash, now: datetime) -> dict[str, Any]:
+    dates = [heap.made_at for heap in trash.heaps if heap.made_at]
+    row = {
+        "user": trash.user,
+        "path": trash.path,
+        "checkpoints": len(dates) if trash.heaps or not trash.unknown else None,
+    }
+    known = not trash.unknown
+    return row | {
+        "space_bytes": sum(h.space_bytes or 0 for h in trash.heaps) if known else None,
+        "names": sum(h.names or 0 for h in trash.heaps) if known else None,
+        "current_bytes": sum(h.space_bytes or 0 for h in trash.heaps if h.made_at is None) if known else None,
+        "oldest_s": max(0, round((now - min(dates)).total_seconds())) if dates else None,
+    }

@@ -1,0 +1,50 @@
+"""What `bdops watch` lists of HDFS, and what `bdops changes` compares. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from bdops.components.hdfs.state import HdfsState, name_of
+from bdops.components.hdfs.views import lists
+from bdops.core.report import Report
+from bdops.plugin.changes import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
+from bdops.plugin.listing import Listing, Values
+
+
+def _bad_blocks(state: HdfsState) -> Report:
+    from bdops.components.hdfs.client.connect import saved_blocks
+
+    return lists.blocks(saved_blocks(state, "/"), lists.BlockFilter())
+
+
+def _namenode(state: HdfsState, row: Values) -> list[str]:
+    return [e.name for e in state.expected_of("namenode") if e.host == row["namenode"]]
+
+
+LISTS: tuple[Listing[HdfsState], ...] = (
+    Listing("namenodes", lists.status, servers=_namenode),
+    Listing("datanodes", lists.datanodes, servers=lambda state, row: [row["instance"]]),
+    Listing("bad-blocks", _bad_blocks),
+)
+
+
+def _traits(state: HdfsState) -> Iterator[Attributes]:
+    for namenode in state.namenodes or ():
+        if namenode.state:
+            yield Attributes("failover", namenode.instance, {"state": namenode.state})
+    for datanode in state.datanodes or ():
+        yield Attributes(SETTING, name_of(state, datanode), {"admin state": datanode.admin_state.replace("_", " ")})
+    for quota in state.quotas or ():
+        limits = {"quota of names": quota.names_quota, "quota of bytes": quota.space_quota_bytes}
+        yield Attributes(SETTING, quota.path, {name: str(limit) for name, limit in limits.items() if limit is not None})
+
+
+def _dated(state: HdfsState) -> Iterator[StartTime]:
+    return (StartTime(PROCESS, n.instance, n.started_at) for n in state.namenodes or () if n.started_at)
+
+
+TRACES: ChangeTracking[HdfsState] = ChangeTracking(
+    traits=_traits,
+    dated=_dated,
+    blind="bdops does not compare files or hdfs-site.xml. The NameNode's audit log has who changed which file",
+)

@@ -1,0 +1,121 @@
+"""Queries that grow so much in Hive's compiler that even their EXPLAIN can jam or end a HiveServer2. Pure.
+
+Hive writes out each use of a WITH or a view, and of a column that a subquery computes. Nested, that multiplies
+(HIVE-28264). SQL that sqlglot cannot parse is not seen here.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, field
+from functools import partial
+
+from sqlglot import exp
+
+from bdops.components.hive.advisor.sql import Query, tree_of
+
+MOST_TERMS, MOST_SCANS = 20_000, 500
+"""Hive 3.1.3 compiles 16,000 terms in 4 s. Hive 4.0.1 takes 4 s for 128 scans, and 16 s for 256."""
+_STEPS = "Cut it into steps with temporary tables, STORED AS ORC"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Size:
+    """A query when all is written out. `terms`: by each column that it gives, how many columns of tables stand in it.
+
+    `tested`: the terms that one of its conditions gains so, at the most.
+    """
+
+    scans: int = 1
+    terms: Counter[str] = field(default_factory=Counter)
+    tested: int = 0
+
+
+_Named = Callable[[exp.Table], _Size]
+
+
+def why_not_sent(query: Query, view_text: Callable[[str], str]) -> str | None:
+    """What is too large once it is written out, and what to do. `view_text` is as that of `examine.Hive`."""
+    known: dict[str, _Size] = {}
+
+    def named(database: str, table: exp.Table) -> _Size:
+        if (name := f"{table.db or database}.{table.name}") not in known:
+            known[name] = _Size()  # Views that another program made may name each other.
+            if tree := tree_of(view_text(name)):
+                known[name] = _size(tree, {}, partial(named, table.db or database))
+        return known[name]
+
+    size = _size(query.tree, {}, partial(named, query.statement.database))
+    if (most := max((size.tested, *size.terms.values()))) >= MOST_TERMS:
+        return (
+            f"its subqueries or views repeat their columns, so that Hive writes out {most:,} terms for one expression. "
+            f"That can fill HiveServer2's heap, above all before Hive 4.0.1 (HIVE-28264). {_STEPS}"
+        )
+    if size.scans >= MOST_SCANS:
+        counted = f"it has {size.scans:,} scans, with each use of a WITH or a view"
+        return f"{counted}. That would hold the compiler for long. {_STEPS}"
+    return None
+
+
+def _size(node: exp.Expr, withs: Mapping[str, _Size], named: _Named) -> _Size:
+    withs = dict(withs)
+    for one in getattr(node, "ctes", ()):
+        size = _size(one.this, withs, named)
+        renamed = zip(one.alias_column_names, getattr(one.this, "named_selects", ()), strict=False)
+        terms = Counter({**size.terms, **{new: size.terms[old] for new, old in renamed}})
+        withs[one.alias] = _Size(scans=size.scans, terms=terms, tested=size.tested)
+    if isinstance(node, exp.Subquery):
+        # Joins in brackets hang on their first table.
+        joins = () if isinstance(node.this, exp.Select) else node.this.args.get("joins") or ()
+        return _together([_size(one.this, withs, named) for one in (node, *joins)])
+    if isinstance(node, exp.SetOperation):
+        return _together([_size(side, withs, named) for side in _sides(node)])
+    if isinstance(node, exp.Select):
+        return _of_select(node, withs, named)
+    if not isinstance(node, exp.Table):
+        return _Size()
+    return withs[node.name] if not node.db and node.name in withs else named(node)
+
+
+def _sides(union: exp.Expr) -> Iterator[exp.Expr]:
+    """Without recursion: a union may have hundreds."""
+    while isinstance(union, exp.SetOperation):
+        yield union.right
+        union = union.left
+    yield union
+
+
+def _together(sizes: list[_Size]) -> _Size:
+    terms = Counter[str]()
+    for one in sizes:
+        terms |= one.terms
+    return _Size(scans=sum(one.scans for one in sizes), terms=terms, tested=max((s.tested for s in sizes), default=0))
+
+
+def _own(node: exp.Expr) -> Iterator[exp.Expr]:
+    """Its parts, down to its subqueries and not into them."""
+    return node.walk(prune=lambda one: isinstance(one, exp.Query))
+
+
+def _of_select(select: exp.Select, withs: Mapping[str, _Size], named: _Named) -> _Size:
+    joins = select.args.get("joins") or ()
+    sources = [one.this for one in (select.args.get("from_"), *joins) if one]
+    below = [(one.alias_or_name, _size(one, withs, named)) for one in sources]
+    conditions = [one for one in (select.args.get("where"), *(join.args.get("on") for join in joins)) if one]
+    parts = (part for one in (*select.selects, *conditions) for part in _own(one))
+    subqueries = (_size(part, withs, named) for part in parts if isinstance(part, exp.Query))
+    inner = _together([*(size for _, size in below), *subqueries])
+
+    def terms_in(expression: exp.Expr) -> list[int]:
+        columns = (one for one in _own(expression) if isinstance(one, exp.Column))
+        return [max((1, *(size.terms[c.name] for name, size in below if c.table in ("", name)))) for c in columns]
+
+    terms = Counter[str]()
+    for one in select.selects:
+        if one.is_star:
+            terms |= _together([size for _, size in below]).terms
+        elif not any(isinstance(part, exp.AggFunc | exp.Window) for part in _own(one)):  # These are steps apart.
+            terms[one.alias_or_name] = sum(terms_in(one))
+    gained = (sum(n - 1 for n in terms_in(one)) for one in conditions)
+    return _Size(scans=inner.scans, terms=terms, tested=max((inner.tested, *gained)))

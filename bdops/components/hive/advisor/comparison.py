@@ -1,0 +1,85 @@
+"""Runs two queries on the same part of the data, where that part can tell whether they give the same rows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import chain
+
+from sqlglot import exp
+
+from bdops.components.hive.advisor import hazards, prove, sql
+from bdops.components.hive.advisor.examine import Hive
+from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.prove import MOST_PARTITIONS, NotRun, Proof, Prover
+from bdops.components.hive.tables.facts import Table
+
+
+def compared(hive: Hive, old: Explained, new: Explained, most_bytes: int) -> Proof:
+    """Two queries on the same part of the data. Raises NotRun and StatementFailed."""
+    # Beside the other one's partitions, a join would not seem to multiply its rows.
+    prove.refuse_unbounded(old)
+    prove.refuse_unbounded(new)
+    tables = tables_of_both(old, new)
+    before = Prover(hive, replace(old, tables=tables), most_bytes)
+    after = Prover(hive, replace(new, tables=tables), most_bytes, like=before)
+    if before.cut and old.tables.keys() != new.tables.keys():
+        raise NotRun(
+            f"the two read different tables, and only a part of {min(before.cut)} fits into --read-at-most and "
+            f"{MOST_PARTITIONS} partitions. Hold both to fewer partitions by a WHERE"
+        )
+    for name, table in before.cut.items():
+        kept, then, now = ({part.name for part in one.parts} for one in (table, old.tables[name], new.tables[name]))
+        if any(some and not some & kept for some in (then, now, then - now, now - then)):
+            raise NotRun(
+                f"the two read different partitions of {name}, and those that fit into --read-at-most and "
+                f"{MOST_PARTITIONS} partitions would not show it. Hold both to fewer partitions by a WHERE"
+            )
+        if _fixes_a_key(tables[name], table) and any((*hazards.of_query(old), *hazards.of_query(new))):
+            raise NotRun(
+                f"in the part of {name} that fits into --read-at-most and {MOST_PARTITIONS} partitions, a key has only "
+                "one value. With totals or an anti join, Hive can then get both wrong. Compare them on a small copy"
+            )
+        if total := next(chain(lone_totals(old, new, table), lone_totals(new, old, table)), None):
+            raise NotRun(
+                f"only one of the two asks for {total}, and that has another value in the part of {name} that fits "
+                f"into --read-at-most and {MOST_PARTITIONS} partitions. Compare them on a small copy"
+            )
+    proof = before.proof_of(before.answer(old.query, {}), after.answer(new.query, {}))
+    if proof.equal is False and (why := prove.by_chance(old)):
+        raise NotRun(f"the rows differ, as they may between two runs of the old one: compare both without {why}")
+    return replace(proof, partitions=prove.hidden_gain(*map(prove.by_table, (old.tables, new.tables, before.cut))))
+
+
+def tables_of_both(old: Explained, new: Explained) -> dict[str, Table]:
+    """With the partitions that either reads. The newest come last."""
+    tables = {**old.tables, **new.tables}
+    for name in old.tables.keys() & new.tables.keys():
+        parts = {part.name: part for seen in (old, new) for part in seen.tables[name].parts}
+        tables[name] = replace(tables[name], parts=tuple(sorted(parts.values(), key=lambda part: part.order)))
+    return tables
+
+
+def _fixes_a_key(whole: Table, cut: Table) -> bool:
+    def count(table: Table, place: int) -> int:
+        return len({part.values[place] for part in table.parts})
+
+    return any(count(cut, place) == 1 < count(whole, place) for place in range(len(whole.keys)))
+
+
+def lone_totals(seen: Explained, other: Explained, table: Table) -> Iterator[str]:
+    """The totals of a table that a subquery compares rows with, and for which `other` may have a constant.
+
+    The newest partitions have the largest value of the first key.
+    """
+
+    def key(total: exp.Expr) -> tuple[type, frozenset[str]]:
+        return type(total), frozenset(one.name for one in total.find_all(exp.Column))
+
+    known = {(exp.Max, frozenset(list(table.keys)[:1])), *map(key, other.query.tree.find_all(exp.AggFunc))}
+    for total in seen.query.tree.find_all(exp.AggFunc):
+        select = total.parent_select
+        if not select or not select.find_ancestor(exp.Predicate) or select.args.get("group") or key(total) in known:
+            continue
+        if any(sql.table_named(seen.query, one, {table.full_name: table}) for one in select.find_all(exp.Table)):
+            yield total.sql("hive")

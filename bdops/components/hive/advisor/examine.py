@@ -1,0 +1,372 @@
+"""Asks Hive about a query without running it."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, replace
+from typing import Protocol
+
+from sqlglot import exp
+
+from bdops.components.hive.advisor import (
+    bloat,
+    hazards,
+    old_plan,
+    one_task,
+    plan_hazards,
+    reading,
+    rewrites,
+    rules,
+    switches,
+    text_plan,
+)
+from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained, Flaw
+from bdops.components.hive.advisor.optimizer import CBO, passed_over
+from bdops.components.hive.advisor.plan import Plan, inputs_in, plan_of, without_cbo
+from bdops.components.hive.advisor.rules import BROADCAST_LIMIT, has_guessed_sizes
+from bdops.components.hive.advisor.sql import Origin, Query, edited, only_limits, placed, unplaced
+from bdops.components.hive.advisor.text_plan import AS_TEXT
+from bdops.components.hive.client.metastore import CallFailed, Metastore, any_metastore
+from bdops.components.hive.client.server import Answer, Server, StatementFailed
+from bdops.components.hive.client.sessions import free_server
+from bdops.components.hive.settings import METASTORE, SERVER, with_role
+from bdops.components.hive.tables import catalog, collect, statements
+from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.tables.problems import MIB, is_outgrown
+from bdops.components.hive.tables.serde_options import BY_POSITION
+from bdops.core.model import Deployment
+from bdops.errors import Unreachable, UsageError
+
+EMPTY_PARTITIONS = 3
+"""So many of the newest partitions may be empty before bdops gives up."""
+_NO_COLUMN = "[Error 10004]"
+MOST_FORMS = 40
+CACHE = "hive.query.results.cache.enabled"
+ENGINE = "hive.execution.engine"
+HIGHER_LIMIT = 4
+MAY_BE_THE_CAUSE = (
+    "Hive was compiling this statement, which may have filled its heap or jammed it. Run `bdops why` before you try "
+    "it again"
+)
+FEWER_SENT = 3
+"""By Hive's guess. Where that was 2, on two sides of one size, the counters said 1.8."""
+
+
+class Hive(Protocol):
+    """What the advice asks of Hive. All raise BdopsError."""
+
+    def run(self, sql: str, conf: Mapping[str, str], *, log: bool = False, most_rows: int | None = None) -> Answer: ...
+
+    def table(self, name: str, partitions: tuple[str, ...]) -> Table:
+        """`database.table` with the numbers of these partitions. It may leave the session in that database."""
+        ...
+
+    def view_text(self, name: str) -> str:
+        """The SELECT of the view `database.name`; "" for a table, and where the metastore does not tell."""
+        ...
+
+
+@dataclass(frozen=True, slots=True)
+class Servers:
+    """The real Hive. A statement is cancelled after `deadline_s`."""
+
+    server: Server
+    metastore: Metastore
+    deadline_s: float
+
+    def run(self, sql: str, conf: Mapping[str, str], *, log: bool = False, most_rows: int | None = None) -> Answer:
+        try:
+            return self.server.execute(sql, conf=conf, log=log, most_rows=most_rows, deadline_s=self.deadline_s)
+        except StatementFailed as e:
+            # Hive 3's authorization forbids this setting. A plan can do without it, and a proof cannot.
+            if not (CACHE in conf and sql.startswith("EXPLAIN ") and "statement specific settings" in e.message):
+                raise
+        return self.run(sql, {key: value for key, value in conf.items() if key != CACHE})
+
+    def table(self, name: str, partitions: tuple[str, ...]) -> Table:
+        database, _, short = name.partition(".")
+        table = next(
+            catalog.tables(self.metastore, database, [short]), Table(database=database, name=short, format="other")
+        )
+        return collect.with_read_files(
+            self.server, catalog.with_parts(self.metastore, table, partitions, catalog.COMPARED_FOR_A_QUERY)
+        )
+
+    def view_text(self, name: str) -> str:
+        database, _, short = name.partition(".")
+        try:
+            told = self.metastore.tables(database, [short])
+        except CallFailed:
+            return ""  # Hive itself says what is wrong with the name.
+        return next((one.viewExpandedText or "" for one in told if one.tableType == "VIRTUAL_VIEW"), "")
+
+
+@contextmanager
+def opened(deployment: Deployment, *, timeout_s: float, deadline_s: float) -> Iterator[Hive]:
+    """A session and a metastore. Raises Unreachable, NotAuthorised and ConfigError."""
+    timeout_s = max(timeout_s, collect.ANSWER_S)
+    with (
+        free_server(with_role(deployment, SERVER), timeout_s=timeout_s) as server,
+        any_metastore(with_role(deployment, METASTORE), timeout_s=timeout_s) as metastore,
+    ):
+        yield Servers(server, metastore, deadline_s)
+
+
+def settings_of(query: Query) -> dict[str, str]:
+    # An answer from the cache has no plan and no counters.
+    scanning = {switches.BY_STATISTICS: "false"} if query.must_scan else {}
+    return {**query.statement.settings, CACHE: "false", **scanning}
+
+
+def _said(hive: Hive, how: str, text: str, conf: Mapping[str, str]) -> list[str]:
+    before = " ".join(("EXPLAIN", *how.split(), ""))
+    try:
+        return [row[0] or "" for row in hive.run(before + text, conf).rows]
+    except StatementFailed as e:
+        e.message = placed(e.message, text, len(before))
+        raise
+    except Unreachable as e:
+        e.hint = f"{MAY_BE_THE_CAUSE}. {e.hint}" if e.hint else MAY_BE_THE_CAUSE
+        raise
+
+
+def _formatted(hive: Hive, how: str, text: str, conf: Mapping[str, str]) -> str | None:
+    """The answer to EXPLAIN FORMATTED; None where only the plain EXPLAIN has the plan that runs (see `text_plan`)."""
+    try:
+        said = "".join(_said(hive, f"FORMATTED {how}", text, conf))
+    except StatementFailed as e:
+        if e.code == "HIVE_STATEMENT_LATE":
+            raise
+        return None  # Some forms need the optimizer. If the query is at fault, the plain EXPLAIN says that.
+    if '"cboInfo":"Plan not optimized by CBO."' in said:  # So too where it has found that no row is left.
+        with suppress(StatementFailed):
+            if "Plan optimized by CBO." in _said(hive, "", text, {**conf, "hive.explain.user": "true"}):
+                return None
+    return None if '"cboInfo":"Plan not optimized by CBO due to missing statistics' in said else said
+
+
+def _odd(error: Exception) -> StatementFailed:
+    return StatementFailed(f"bdops does not understand this answer to EXPLAIN: {error!r}", code="HIVE_PLAN_UNKNOWN")
+
+
+def inputs(hive: Hive, text: str, conf: Mapping[str, str]) -> dict[str, tuple[str, ...]]:
+    """The tables and partitions that a SELECT would read. Raises StatementFailed."""
+    try:
+        return inputs_in("".join(_said(hive, "DEPENDENCY", text, conf)))
+    except (ValueError, KeyError) as e:
+        raise _odd(e) from None
+
+
+def plan(hive: Hive, text: str, conf: Mapping[str, str], of: tuple[Query, Mapping[str, Table]] | None = None) -> Plan:
+    """The plan of a SELECT. Its scans may name tables only with `of`. Raises StatementFailed."""
+    try:
+        said = json.loads(_formatted(hive, "", text, conf) or "{}")
+        stages = said["STAGE PLANS"] if said else text_plan.stages(_said(hive, "", text, {**conf, **AS_TEXT}))
+        told = old_plan.completed(stages, *of) if of and old_plan.is_old(stages) else plan_of(stages)
+        return replace(told, without_cbo=without_cbo(said.get("cboInfo", "")))
+    except (ValueError, KeyError) as e:
+        raise _odd(e) from None
+
+
+def explained(hive: Hive, query: Query) -> Explained:
+    """Raises StatementFailed where Hive does not take the query."""
+    hive.run(statements.use(query.statement.database), {})
+    conf = settings_of(query)
+    query, read = taken(hive, query, conf)
+    query = reading.with_tables_made_anew(query, read)
+    tables = {name: hive.table(name, parts) for name, parts in read.items()}
+    if conf.get(BY_POSITION, "").lower() == "true":
+        tables = {name: replace(one, options={**one.options, BY_POSITION: "true"}) for name, one in tables.items()}
+    target = _target(hive, query)
+    hive.run(statements.use(query.statement.database), {})
+    is_old = any(table.before_4 for table in tables.values())
+    indexes = setting(hive, conf, INDEX_FILTER) if is_old else conf.get(INDEX_FILTER, "")
+    told = _sorted_apart(query, plan(hive, query.text, conf, (query, tables)))
+    if query.fills_a_table and not query.must_scan and Explained(query=query, plan=told, tables=tables).from_statistics:
+        return explained(hive, replace(query, must_scan=True))
+    if query.written and told.without_tasks:  # An INSERT has tasks, also where its SELECT alone has none.
+        told = replace(told, map_reduce=setting(hive, conf, ENGINE).lower() == "mr")
+    if told.stops_early and only_limits(query.tree) and _is_within(told.limit, tables):
+        told = replace(told, stops_early=False)
+    seen = Explained(query=query, plan=told, tables=tables, target=target, uses_indexes=indexes.lower() != "false")
+    if passed_over(seen):
+        seen = replace(seen, uses_cbo=False)
+    elif hazards.depends_on_cbo(seen):
+        seen = replace(seen, uses_cbo=setting(hive, conf, CBO).lower() != "false")
+    return replace(seen, plan=replace(told, wrong_decimals=_wrong_decimals(hive, seen, query.text, conf)))
+
+
+def _is_within(limit: int, tables: Mapping[str, Table]) -> bool:
+    """Whether a large LIMIT is never reached, as one that a program adds for safety."""
+    parts = ((table, part) for table in tables.values() for part in table.parts)
+    is_counted = not any(table.uncounted(part) or is_outgrown(table, part) for table, part in parts)
+    is_counted = is_counted and not any(table.doubted or table.format == "view" for table in tables.values())
+    return is_counted and rules.MANY_ROWS <= sum(table.rows for table in tables.values()) <= limit
+
+
+def _wrong_decimals(hive: Hive, seen: Explained, text: str, conf: Mapping[str, str]) -> bool | None:
+    if not plan_hazards.uses_decimals(seen) or any(table.before_3 for table in seen.tables.values()):
+        return False  # Hive 2 has no short decimals.
+    if seen.query.written:  # An INSERT has tasks, also where its SELECT alone has none.
+        conf = {**conf, "hive.fetch.task.conversion": "none"}
+    try:
+        asked = ("VECTORIZATION EXPRESSION", reading.with_values(seen.query, text))
+        said = _formatted(hive, *asked, conf) or "\n".join(_said(hive, *asked, {**conf, **AS_TEXT}))
+    except (StatementFailed, UsageError):
+        return None
+    return plan_hazards.wrong_decimals(said)
+
+
+def _other_plan(hive: Hive, seen: Explained, text: str, settings: Mapping[str, str]) -> Plan:
+    """Of another form of the query."""
+    conf = {**settings_of(seen.query), **settings}
+    told = _sorted_apart(seen.query, plan(hive, text, conf, (seen.query, seen.tables)))
+    return replace(told, wrong_decimals=_wrong_decimals(hive, seen, text, conf))
+
+
+def setting(hive: Hive, conf: Mapping[str, str], key: str) -> str:
+    """The script's value, else the server's."""
+    return conf.get(key) or "".join(row[0] for row in hive.run(f"SET {key}", {}).rows).partition("=")[2]
+
+
+def _sorted_apart(query: Query, told: Plan) -> Plan:
+    """EXPLAIN shows a lone SORT BY as it shows an ORDER BY, though Hive spreads its rows over the reducers."""
+    clauses = query.tree.find_all(exp.Order, exp.Limit, exp.Distribute, exp.Cluster)
+    if {type(one) for one in clauses if not isinstance(one.parent, exp.Window)} != {exp.Sort}:
+        return told
+    flows = (replace(f, kind="shuffle") if (f.kind, f.work) == ("one task", "sort") else f for f in told.flows)
+    return replace(told, flows=tuple(flows))
+
+
+def _target(hive: Hive, query: Query) -> Table | None:
+    try:
+        return hive.table(name, ()) if (name := reading.target_of(query)) else None
+    except CallFailed:
+        return None  # The script may make its database first.
+
+
+def taken(hive: Hive, query: Query, conf: Mapping[str, str]) -> tuple[Query, dict[str, tuple[str, ...]]]:
+    """The query in a form that Hive takes, with its inputs.
+
+    Raises Hive's error for the query itself, and UsageError for one that could end the server.
+    """
+    forms = [query]
+    errors: list[StatementFailed] = []
+    while forms and len(errors) < MOST_FORMS:
+        form = forms.pop(0)
+        if why := bloat.why_not_sent(form, hive.view_text):
+            raise UsageError(f"bdops does not ask Hive for its plan: {why}", where=query.statement.name)
+        try:
+            return form, inputs(hive, form.text, conf)
+        except StatementFailed as e:
+            if reading.foreign_function(query.statement, e.message):
+                raise
+            errors.append(e)
+            forms[:0] = reading.stand_ins(form, e.message)
+            if _NO_COLUMN in e.message:
+                break  # No other stand-in mends that, and each failed EXPLAIN is an aborted transaction.
+    last = unplaced(errors[-1].message) if errors[1:] else errors[0].message
+    if name := reading.made_by_script(query, errors[0].message):
+        raise StatementFailed(f"it reads {name}, which the script makes, and bdops makes nothing: {last}")
+    if errors[1:] and _NO_COLUMN in errors[-1].message:
+        raise StatementFailed(f"{errors[0].message}. With a stand-in for that: {last}", where=errors[0].where)
+    raise errors[0]
+
+
+def findings(hive: Hive, seen: Explained) -> list[Flaw]:
+    """All that can be found without running the query."""
+    changed = seen.query.statement.changed  # What is newest in these is not known yet.
+    newest = (
+        rules.newest_finding(
+            one, None if one.is_narrowed or one.asked.table.name in changed else _largest(hive, one.asked)
+        )
+        for one in rules.newest_subqueries(seen)
+    )
+    found = (
+        *(_with_implied_keys(hive, seen, one) for one in rules.findings(seen)),
+        *one_task.findings(seen),
+        *newest,
+        *_broadcast(hive, seen),
+        *_switched_off(hive, seen),
+    )
+    return [rules.with_text(seen.query, _checked(hive, seen, one)) for one in hazards.guarded(seen, list(found))]
+
+
+def _with_implied_keys(hive: Hive, seen: Explained, found: Flaw) -> Flaw:
+    """ALL_PARTITIONS becomes OR_OVER_JOIN where Hive itself says that the new form reads half of them, or fewer."""
+    if found.problem.rule != "ALL_PARTITIONS" or seen.query.stands_for:
+        return found
+    name = found.problem.table
+    for one in (one for one in rewrites.implied_keys(seen.query, seen.tables) if one.origin.table.full_name == name):
+        with suppress(StatementFailed):
+            left = inputs(hive, edited(seen.query.text, (one.edit,)), settings_of(seen.query)).get(name, ())
+            if 2 * len(left) <= len(one.origin.table.parts):
+                remedy = f"Each side of the OR names partitions. Repeat that alone, and Hive reads {len(left)}."
+                return Flaw(replace(found.problem, rule="OR_OVER_JOIN", remedy=remedy), (one.edit,))
+    return found
+
+
+def _checked(hive: Hive, seen: Explained, found: Flaw) -> Flaw:
+    """The finding without its new form, if the plan of that can give wrong rows."""
+    if not found.has_new_form or not plan_hazards.are_possible(seen):
+        return found
+    try:
+        other = _other_plan(hive, seen, edited(seen.query.text, found.edits), found.settings)
+    except StatementFailed as e:
+        return hazards.held(found, f"Hive gave no plan of the new form: {e.message}. Compare the rows of both")
+    why = ". ".join(f"In the new form, {one}" for one in plan_hazards.of_other(seen, other))
+    return hazards.held(found, why) if why else found
+
+
+def _switched_off(hive: Hive, seen: Explained) -> Iterator[Flaw]:
+    """Hive itself is asked whether its plan is better with the switch on."""
+    for key in switches.switched_off(seen) if any(map(rules.is_large, seen.scanned)) else ():
+        other = _other_plan(hive, seen, seen.query.text, {key: "true"})
+        is_better = any(then * 2 <= now > 0 for now, then in zip(_costs(seen.plan), _costs(other), strict=True))
+        if key.startswith("hive.auto.convert.join") and has_guessed_sizes(seen):
+            continue
+        if is_better and not hazards.needs_off(seen, key, other) and not any(plan_hazards.of_other(seen, other)):
+            yield switches.finding(seen, key)
+
+
+def _costs(one: Plan) -> tuple[int, ...]:
+    return (
+        one.sent_bytes,
+        one.shuffle_joins,
+        sum(flow.rows for flow in one.flows if flow.kind == "one task"),
+        sum(scan.rows for scan in one.scans if not scan.pruned_late),
+    )
+
+
+def _largest(hive: Hive, key: Origin) -> str | None:
+    """What `max(key)` is now. A partition may be empty whatever its statistics say, so one row of it is read."""
+    for value in rewrites.values_downwards(key)[:EMPTY_PARTITIONS] if key.table.has_files else ():
+        where = f"{statements.quoted(key.column)} = {value}"
+        if hive.run(f"SELECT 1 FROM {statements.name_of(key.table)} WHERE {where} LIMIT 1", {}).rows:
+            return value
+    return None
+
+
+def _broadcast(hive: Hive, seen: Explained) -> Iterator[Flaw]:
+    """Hive itself is asked whether a higher limit changes the plan. The usual ceiling is a third of a container."""
+    is_product = seen.plan.cross_rows >= rules.CROSS_ROWS  # A broadcast saves none of its pairs.
+    is_large = any(map(rules.is_large, seen.scanned))
+    if is_product or not seen.plan.shuffle_joins or not is_large or has_guessed_sizes(seen):
+        return
+    conf = settings_of(seen.query)
+
+    def number(key: str) -> int:
+        value = setting(hive, conf, key)
+        return int(value) if value.isdecimal() else 0
+
+    limit, container_mb = (
+        number(BROADCAST_LIMIT),
+        number("hive.tez.container.size") or number("mapreduce.map.memory.mb"),
+    )
+    higher = min(limit * HIGHER_LIMIT, container_mb * MIB // 3)
+    if higher > limit:
+        other = plan(hive, seen.query.text, {**conf, BROADCAST_LIMIT: str(higher)}, (seen.query, seen.tables))
+        if other.shuffle_joins < seen.plan.shuffle_joins and other.sent_bytes * FEWER_SENT <= seen.plan.sent_bytes:
+            yield rules.broadcast_finding(seen, limit, higher)

@@ -1,0 +1,158 @@
+"""How much more a script reads than its older version: `--against`. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+
+from bdops.components.hive.advisor import sql, unplanned
+from bdops.components.hive.advisor.advise import Advice
+from bdops.components.hive.advisor.script import INCLUDE
+from bdops.components.hive.advisor.sql import Statement
+
+MORE = 2
+"""So many times the bytes of the old queries count as a finding."""
+_ALIKE = 0.4
+"""Two statements with less likeness are no versions of each other."""
+_MATTERS = 0.05
+_NAME = r" (?:if not exists )?(?:\S+ \. )?`?(\w+)"
+_TARGET = re.compile(rf"(?:\binto(?: table)?|\btable|(?<!lateral) view|^update|^delete from){_NAME}")
+_READS = re.compile(rf"\b(?:from|join){_NAME}")
+_UNMEASURED = re.compile(r"analyze |update (?:(?! where ).)* select ")
+_REPLACES_VIEW = re.compile(r"(?:alter|create or replace) view .* select ")
+
+
+@dataclass(frozen=True, slots=True)
+class Growth:
+    old_bytes: int
+    new_bytes: int
+
+    @property
+    def times(self) -> float | None:
+        """None where nothing was read before."""
+        return round(self.new_bytes / self.old_bytes, 2) if self.old_bytes else None
+
+    @property
+    def is_much(self) -> bool:
+        return self.new_bytes >= max(1, MORE * self.old_bytes)
+
+
+@dataclass(frozen=True, slots=True)
+class Pair:
+    """Two versions of one statement."""
+
+    old: Advice
+    new: Advice
+
+    @property
+    def growth(self) -> Growth:
+        return Growth(self.old.scanned_bytes.total(), self.new.scanned_bytes.total())
+
+    def has_grown(self, whole: Growth) -> bool:
+        """Anything is many times more than nothing, so that must also matter for the `whole` script."""
+        own = self.growth
+        return own.is_much and (own.old_bytes > 0 or own.new_bytes >= _MATTERS * whole.old_bytes)
+
+
+def counted_once(advices: Iterable[Advice]) -> list[Advice]:
+    """Without the bytes of stand-ins for the script's tables: these are read where the table is made."""
+    paid: dict[str, Counter[str]] = {}
+    found = []
+    for one in advices:
+        own = one.scanned_bytes - sum((paid[text] for text in one.inlined if text in paid), Counter[str]())
+        if not is_view(one.statement):
+            paid[one.statement.text] = own
+        found.append(replace(one, scanned_bytes=own))
+    return found
+
+
+def total(old: Sequence[Advice], new: Sequence[Advice]) -> Growth:
+    """Without the definitions of views, which read nothing themselves."""
+    return Growth(*(sum(a.scanned_bytes.total() for a in some if not is_view(a.statement)) for some in (old, new)))
+
+
+def old_findings(new: Sequence[Advice], paired: Iterable[Pair]) -> int:
+    """How many findings the old version of a statement had too, or that of a statement that it has inlined."""
+    had = {pair.new.statement.text: {(t.problem.rule, t.problem.table) for t in pair.old.tips} for pair in paired}
+    return sum(
+        any((tip.problem.rule, tip.problem.table) in had.get(text, ()) for text in (one.statement.text, *one.inlined))
+        for one in new
+        for tip in one.tips
+        if tip.stands
+    )
+
+
+def pairs(old: Sequence[Advice], new: Sequence[Advice]) -> list[Pair]:
+    """Each new statement with the old one that is most like it. One that is like none was added."""
+    before, after = ([_Marks.of(one) for one in some] for some in (old, new))
+    ranked = sorted(
+        (-likeness, old[o].scanned_bytes != new[n].scanned_bytes, n, o)
+        for n, now in enumerate(after)
+        for o, was in enumerate(before)
+        if (likeness := now.likeness(was)) >= _ALIKE
+    )
+    partners: dict[int, int] = {}
+    free = set(range(len(old)))
+    for *_, n, o in ranked:
+        if n not in partners and o in free:
+            partners[n] = o
+            free.remove(o)
+    return [Pair(old[o], new[n]) for n, o in sorted(partners.items())]
+
+
+@dataclass(frozen=True, slots=True)
+class _Marks:
+    """What a statement is recognised by."""
+
+    words: set[str]
+    reads: set[str]
+    writes: set[str]
+    is_view: bool
+
+    @classmethod
+    def of(cls, advice: Advice) -> _Marks:
+        one = advice.statement
+        return cls(set(_wording(one).split()), set(advice.scanned_bytes), _targets(one), is_view(one))
+
+    def likeness(self, other: _Marks) -> float:
+        """The share of common words, and more for a common source. A common target outweighs both."""
+        if self.is_view != other.is_view:
+            return 0
+        common = len(self.words & other.words) / len(self.words | other.words)
+        return common + _ALIKE / 2 * bool(self.reads & other.reads) + 2 * bool(self.writes & other.writes)
+
+
+def unmeasured(old: Sequence[Statement], new: Sequence[Statement], advices: Sequence[Advice]) -> list[str]:
+    """The names of new statements that may read more than is counted. An included file can change under one name."""
+    changed = only_in(new, old)
+    inlined = {text for one in advices for text in one.inlined}
+    views = [one for one in changed if is_view(one) and one.text not in inlined]
+    names, known = ({name for one in some for name in _targets(one)} for some in (views, old))
+    found = [
+        *(one.statement for one in advices if not one.is_sized),
+        *(one for one in new if INCLUDE.match(one.text)),
+        *(one for one in changed if _UNMEASURED.match(_wording(one))),
+        *(one for one in views if _REPLACES_VIEW.match(_wording(one)) and not _targets(one) & known),
+        *(one for one in new if names.intersection(_READS.findall(_wording(one)))),
+    ]
+    return list(dict.fromkeys(one.name for one in found))
+
+
+def _targets(statement: Statement) -> set[str]:
+    return set(_TARGET.findall(_wording(statement)))
+
+
+def only_in(some: Sequence[Statement], others: Sequence[Statement]) -> list[Statement]:
+    """Those that differ from all the others. A comment counts, as it may be a hint."""
+    known = [(one.text, one.database, one.settings) for one in others]
+    return [one for one in some if (one.text, one.database, one.settings) not in known]
+
+
+def _wording(statement: Statement) -> str:
+    return " ".join(word.lower() for word in sql.WORD.findall(statement.text) if word)
+
+
+def is_view(statement: Statement) -> bool:
+    return bool(unplanned.VIEW.match(statement.text))

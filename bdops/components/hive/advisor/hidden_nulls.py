@@ -1,0 +1,136 @@
+"""NULLs that Hive's optimizer overlooks. Seen on Hive 4.0.1. Pure.
+
+It turns `a / b IS NULL` into `a IS NULL OR b IS NULL`, also inside a COALESCE. But a division by 0 is NULL too.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from textwrap import shorten
+
+from sqlglot import exp
+
+from bdops.components.hive.advisor import lineage, sql
+from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.lineage import Selects
+
+_ARITHMETIC = (exp.Add, exp.Sub, exp.Mul, exp.Div, exp.Neg, exp.Floor, exp.Ceil)
+_COMPARISONS = (exp.EQ, exp.NEQ, exp.GT, exp.GTE, exp.LT, exp.LTE, exp.Not)
+_MAY_BE_0 = (exp.Sub, exp.Sum, exp.Avg, exp.Min, exp.Max, exp.Count, exp.DateDiff, exp.Length)
+
+
+def notes(seen: Explained) -> Iterator[str]:
+    """They hold only while the optimizer is on."""
+    tested = [value for tree in lineage.trees(seen.query, seen.tables) for value in _tested(tree)]
+    if not tested or any(table.before_4 for table in seen.tables.values()):
+        return
+    selects = lineage.by_tree(seen.query, seen.tables)
+    for step in lineage.followed(tested, selects, lambda value: _passed_on(value, selects)):
+        if isinstance(step, exp.Div) and _may_be_0(step.right, selects, seen.query.tree):
+            divisor = shorten(step.right.unnest().sql("hive"), 60)
+            where = "" if step.root() is seen.query.tree.root() else " in the view"
+            yield (
+                "Hive 4.0 overlooks that a division by 0 is NULL: IS NULL is false for it, and coalesce leaves it "
+                f"NULL. Can {divisor} be 0? Then divide by nullif({divisor}, 0){where}"
+            )
+        elif isinstance(step, exp.Neg | exp.Floor | exp.Ceil) and _is_text(step.this, selects):
+            yield (
+                "floor, ceil or a minus before a text that is no number gives NULL. IS NULL and coalesce of "
+                "Hive 4.0 overlook that. Cast the text to a number first"
+            )
+
+
+def _tested(tree: exp.Expr) -> Iterator[exp.Expr]:
+    """The values that are asked whether they are NULL. The optimizer does not look into nvl."""
+    for one in tree.find_all(exp.Is, exp.Coalesce):
+        if isinstance(one, exp.Is):
+            yield from (one.this,) if isinstance(one.expression, exp.Null) else ()
+        # sqlglot parses nvl as a Coalesce too. Only the length of the written name tells them apart.
+        elif one.meta.get("end", 0) - one.meta.get("start", 0) + 1 == len("coalesce"):
+            yield from (one.this, *one.expressions)[:-1]
+
+
+def _passed_on(value: exp.Expr, selects: Selects) -> Iterable[exp.Expr]:
+    """The parts of a value that the optimizer asks instead of it. It drops a cast of a double to DOUBLE."""
+    if isinstance(value, exp.Case):
+        return filter(None, (*value.args["ifs"], value.args.get("default")))
+    if isinstance(value, exp.If):
+        return filter(None, (value.args.get("true"), value.args.get("false")))
+    if isinstance(value, exp.Cast) and value.is_type("double"):
+        is_decimal = any(_type(one, selects).startswith("decimal") for one in value.find_all(exp.Column))
+        return () if is_decimal else (value.this,)
+    return value.iter_expressions() if isinstance(value, (*_ARITHMETIC, *_COMPARISONS)) else ()
+
+
+def _may_be_0(divisor: exp.Expr, selects: Selects, query: exp.Expr) -> bool:
+    def factors(value: exp.Expr) -> Iterable[exp.Expr]:
+        if isinstance(value, exp.Coalesce):
+            return value.expressions[-1:]
+        return value.iter_expressions() if isinstance(value, exp.Cast | exp.Mul) else ()
+
+    def is_open(value: exp.Expr) -> bool:
+        if isinstance(value, exp.Literal):
+            return not value.name.strip("0.")
+        if isinstance(value, exp.Count) and _counts_each_row(value, selects):
+            return not (value.parent_select or value).args.get("group")
+        if isinstance(value, exp.Add):  # Who adds a constant has thought of 0.
+            return all(one.find(exp.Column, exp.Star) for one in value.flatten())
+        return isinstance(value, _MAY_BE_0) or bool(_type(value, selects) and not lineage.selected(value, selects))
+
+    steps = list(lineage.followed([divisor], selects, factors))
+    if not any(map(is_open, steps)):
+        return False
+    guarded = _guarded(divisor, query)
+    return not any(names in guarded for names in map(_names, steps) if names)
+
+
+def _counts_each_row(count: exp.Count, selects: Selects) -> bool:
+    """Whether it is at least 1 for a group."""
+    select = selects.get(id(count.parent_select))
+
+    def has_value(one: exp.Expr) -> bool:
+        origin = select and select.alias_of(one) not in select.optional and select.origin(one)
+        return isinstance(one, exp.Star | exp.Literal) or bool(origin and origin.is_key)
+
+    return all(map(has_value, count.this.expressions if isinstance(count.this, exp.Distinct) else [count.this]))
+
+
+def _guarded(divisor: exp.Expr, query: exp.Expr) -> list[set[str]]:
+    """The columns of each condition that a row passes first. Who asks there about a divisor alone has thought of 0."""
+    trees = (query, divisor.root())
+    clauses = [one.this for tree in trees for one in tree.find_all(exp.Where, exp.Having)]
+    tests = [one for clause in clauses for one in sql.conditions(clause)]
+    for join in (one for tree in trees for one in tree.find_all(exp.Join)):
+        tests += (one for one in sql.conditions(join.args.get("on")) if not _is_on_kept_side(one, join))
+    choice = divisor.find_ancestor(exp.Case, exp.If)
+    while choice:
+        for asked in filter(None, (choice.this, *(one.this for one in choice.args.get("ifs") or ()))):
+            then = asked.parent.args.get("true") if asked.parent else None
+            is_true = then and any(one is divisor for one in then.walk())  # One side of an OR is then no guard.
+            tests += sql.conditions(asked) if is_true else (asked, *asked.find_all(exp.Predicate))
+        choice = choice.find_ancestor(exp.Case, exp.If)
+    return [_names(one) for one in tests if not one.find(exp.Is)]
+
+
+def _is_on_kept_side(condition: exp.Expr, join: exp.Join) -> bool:
+    """Such a condition drops no row of its own table."""
+    sides = {one.table == join.alias_or_name for one in condition.find_all(exp.Column) if one.table}
+    return sql.kept_side(join) == "FULL" or (sql.kept_side(join), sides) in (("LEFT", {False}), ("RIGHT", {True}))
+
+
+def _names(value: exp.Expr) -> set[str]:
+    return {one.name for one in value.find_all(exp.Column)}
+
+
+def _type(value: exp.Expr, selects: Selects) -> str:
+    """Of a column that comes unchanged from a table or a view; else ""."""
+    select = selects.get(id(value.parent_select))
+    origin = select.origin(value) if select else None
+    return origin.type if origin else ""
+
+
+def _is_text(value: exp.Expr, selects: Selects) -> bool:
+    return any(
+        isinstance(one, exp.DPipe | exp.Concat) or _type(one, selects).startswith(("string", "varchar", "char"))
+        for one in lineage.followed([value], selects)
+    )

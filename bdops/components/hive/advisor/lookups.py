@@ -1,0 +1,75 @@
+"""Conditions that find few rows, and whether the indexes of the files skip the others. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from sqlglot import exp
+from sqlglot.optimizer.scope import Scope
+
+from bdops.components.hive.advisor import rules, sql
+from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained, Flaw
+from bdops.components.hive.advisor.sql import Origin
+from bdops.components.hive.tables import statements
+from bdops.components.hive.tables.problems import Problem, with_reason
+
+NARROW_RANGE = 0.01
+"""Sorted, its rows lie together. So it may keep more of them than a bloom filter could make use of."""
+FEW_MATCHES = 0.001
+
+
+def _of_large_table(seen: Explained, scope: Scope, node: exp.Expr) -> Origin | None:
+    origin = sql.origin(seen.query, scope, node, seen.tables)
+    return origin if origin and not origin.is_key and rules.is_large(origin.table) and origin.table.has_files else None
+
+
+def conditions(seen: Explained) -> Iterator[tuple[Origin, str, bool]]:
+    """The conditions `column = value` (True), IN (True) and BETWEEN (False) on files with indexes, with their text."""
+    for scope in () if seen.unsafe_for_indexes else sql.scopes(seen.query):
+        for one in sql.conditions(scope.expression.args.get("where")):
+            if not isinstance(one, exp.EQ | exp.In | exp.Between):
+                continue
+            origin = _of_large_table(seen, scope, one.this)
+            plain = all(isinstance(value, exp.Literal) for value in one.iter_expressions() if value is not one.this)
+            if not origin or not origin.column.isidentifier():  # Hive 4.0.1 uses no index of `my col`.
+                continue
+            if plain and origin.table.format == "orc" and (place := sql.span(seen.query, one)):
+                yield origin, seen.query.text[slice(*place)], not isinstance(one, exp.Between)
+
+
+def unused_indexes(seen: Explained) -> Iterator[Flaw]:
+    """One guess, where a lookup might skip rows and Hive does not let it. Only a proof makes it a finding."""
+    for origin, _, _ in () if seen.uses_indexes else list(conditions(seen))[:1]:
+        problem = Problem(
+            rule="SWITCHED_OFF",
+            table=origin.table.full_name,
+            what=f"with {INDEX_FILTER}=false, the files' indexes skip no rows for {origin.column}",
+            remedy="Turn it on, as Hive 4 does by default. It helps where the files are ordered by the column, "
+            "or have a bloom filter on it.",
+            cost_bytes=origin.table.size_bytes // 2,
+        )
+        yield rules.with_text(seen.query, Flaw(problem, settings=seen.for_indexes))
+
+
+def scattered(origin: Origin, equality: bool, matches: int, rows_read: int) -> Problem | None:
+    """Where a condition keeps few rows, and the files' indexes still skip little."""
+    if rows_read < rules.MANY_ROWS or matches > rows_read * (FEW_MATCHES if equality else NARROW_RANGE):
+        return None
+    table, column = origin.table, origin.column
+    by_bloom = equality and origin.type not in ("date", "timestamp")
+    remedy = (
+        f"If this is a usual condition, write a copy with a bloom filter on {column}."
+        if by_bloom
+        else f"If this is the usual condition, write a copy that is sorted by {column}. The present order is lost."
+    )
+    if equality and not by_bloom:
+        remedy += " With a bloom filter in place of that, lookups miss dates before 1583, such as 0001-01-01."
+    bloom = {"orc.bloom.filter.columns": column, "orc.bloom.filter.fpp": "0.01"}
+    return Problem(
+        rule="NO_BLOOM_FILTER" if by_bloom else "NOT_SORTED",
+        table=table.full_name,
+        what=f"the condition on {column} reads {rows_read:,} rows to find {matches:,}",
+        remedy=with_reason(remedy, table),
+        cost_bytes=table.size_bytes * 9 // 10,
+        statements=statements.copy(table, properties=bloom) if by_bloom else statements.copy(table, sort_by=column),
+    )

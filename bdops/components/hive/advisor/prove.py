@@ -1,0 +1,371 @@
+"""Runs a query in its old and its new form, on a part of the data that is known to be small.
+
+Nothing runs before Hive's own plan shows that it writes nothing and reads only files whose size was just counted.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Any, Literal
+
+from sqlglot import exp
+
+from bdops.components.hive.advisor import examine, indexes, keys, lineage, lookups, reading, rules, sql
+from bdops.components.hive.advisor.examine import Hive
+from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained, Flaw
+from bdops.components.hive.advisor.plan import Counters, counters_in
+from bdops.components.hive.advisor.sql import Edit, Origin, Query
+from bdops.components.hive.client.server import Answer, StatementFailed, runs_tez_itself
+from bdops.components.hive.tables import statements
+from bdops.components.hive.tables.extended import on_disk_in
+from bdops.components.hive.tables.facts import NULL_PARTITION, Part, Table
+from bdops.components.hive.tables.problems import Problem
+from bdops.core.units import format_size
+from bdops.errors import Refused
+
+MOST_PARTITIONS, MOST_ROWS = 32, 100_000
+GAIN = 2
+MEASURING = {
+    "hive.tez.exec.print.summary": "true",
+    "hive.server2.logging.operation.level": "PERFORMANCE",
+    # HiveServer2 counts nothing when it reads the files itself.
+    "hive.fetch.task.conversion": "none",
+    # It would write a temporary table.
+    "hive.optimize.cte.materialize.threshold": "-1",
+}
+RUNS_CODE = ("transform", "reflect", "reflect2", "java_method", "get_splits", "get_llap_splits", "get_sql_schema")
+ALL_DATA = "all of its data"
+_CHANCE = re.compile(r"\b(?:current_timestamp\b|unix_timestamp \( \)|(?:rand|uuid|collect_list|collect_set) \()")
+
+Verdict = Literal["proved", "no gain", "results differ", "not compared"]
+Partitions = Mapping[str, Collection[str]]
+"""Their names, by table."""
+
+
+class NotRun(Refused):
+    """The query is not safe to run, or too large."""
+
+    default_code = "HIVE_PROOF_REFUSED"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Proof:
+    """`equal`: None where a result has too many rows to compare. `on` says which data were read.
+
+    `partitions`: how many the old and the new form read on all the data. Set where the part that ran hides a gain.
+    `is_blank`: the old result has no value but NULL and 0, as that of a total over no rows.
+    """
+
+    old: Counters
+    new: Counters
+    equal: bool | None
+    result_rows: int
+    on: str
+    partitions: tuple[int, int] | None = None
+    is_blank: bool = False
+
+    @property
+    def is_telling(self) -> bool:
+        """False where the rows that would differ may all lie in the partitions that were left out."""
+        return self.on == ALL_DATA or bool(self.result_rows and not self.is_blank)
+
+    @property
+    def gain(self) -> float | None:
+        """How many times fewer rows, bytes or tasks, whichever is most; None where the log told none."""
+        pairs = ((getattr(self.old, n), getattr(self.new, n)) for n in ("rows", "bytes", "shuffled_bytes", "tasks"))
+        return max((old / max(new, 1) for old, new in pairs if old is not None and new is not None), default=None)
+
+    @property
+    def verdict(self) -> Verdict:
+        if self.equal is False:
+            return "results differ"
+        if self.gain is not None and self.gain < GAIN:
+            return "not compared" if self.partitions else "no gain"
+        return "proved" if self.equal and self.gain and self.is_telling else "not compared"
+
+
+def same_rows(old: Sequence[tuple[Any, ...]], new: Sequence[tuple[Any, ...]]) -> bool | None:
+    """In any order: ties may come either way. Floats to 12 digits: their sum depends on the order of the rows."""
+    if max(len(old), len(new)) > MOST_ROWS:
+        return None if min(len(old), len(new)) > MOST_ROWS else False
+
+    def key(value: Any) -> Any:
+        # For Python, True is 1.
+        return (f"{value:.12g}",) if isinstance(value, float) else (str(value),) if isinstance(value, bool) else value
+
+    def counted(rows: Iterable[tuple[Any, ...]]) -> Counter[tuple[Any, ...]]:
+        return Counter(tuple(map(key, row)) for row in rows)
+
+    return counted(old) == counted(new)
+
+
+def hidden_gain(old: Partitions, new: Partitions, run: Partitions) -> tuple[int, int] | None:
+    """How many partitions of a table each form reads, where the new one skips most, and too few of those were `run`."""
+    for name, part in run.items():
+        before, after = ({*form.get(name, ())} for form in (old, new))
+        if len(before) >= GAIN * len(after) and len(before.intersection(part)) < GAIN * len(after.intersection(part)):
+            return len(before), len(after)
+    return None
+
+
+def _names(table: Table) -> set[str]:
+    return {part.name for part in table.parts}
+
+
+def by_table(tables: Mapping[str, Table]) -> Partitions:
+    """The names of their `parts`."""
+    return {name: _names(table) for name, table in tables.items()}
+
+
+def only_these(table: Table) -> str:
+    """A condition that is true in the `parts` of a table alone."""
+    each = (statements.condition(table, part) for part in table.parts)
+    return " OR ".join(f"({one})" for one in each) if table.keys else "true"
+
+
+def narrowing(query: Query, tables: Mapping[str, Table]) -> list[Edit]:
+    """Edits that put a subquery of its `parts` in the place of each of these tables."""
+    edits = {}
+    for source in (source for scope in sql.scopes(query) for source in scope.sources.values()):
+        if isinstance(source, exp.Table) and (table := sql.table_named(query, source, tables)):
+            start, end = source.parts[0].meta["start"], source.this.meta["end"] + 1
+            alias = "" if source.alias else f" {statements.quoted(table.name)}"
+            edits[start] = Edit(
+                start, end, f"(SELECT * FROM {statements.name_of(table)} WHERE {only_these(table)}){alias}"
+            )
+    return list(edits.values())
+
+
+def needs_a_run(seen: Explained, findings: Iterable[Flaw]) -> bool:
+    return any(one.has_new_form for one in findings) or any(lookups.conditions(seen)) or any(keys.shuffled(seen))
+
+
+def refuse_local_mode(hive: Hive) -> None:
+    """Raises NotRun where tasks may run inside HiveServer2: a bound on what they read is none on its heap."""
+    hint = "Leave out --prove. If nobody depends on this Hive, set `prove_in_local_mode: true` for it in the inventory"
+    try:
+        rows = hive.run("SET -v", {}).rows
+    except StatementFailed as e:
+        raise NotRun(
+            f"HiveServer2 does not tell whether it runs queries in its own heap: {e.message}", hint=hint
+        ) from e
+    if runs_tez_itself(rows):
+        raise NotRun(
+            "Tez runs inside HiveServer2 (`tez.local.mode`), so a proof could fill its heap and end it", hint=hint
+        )
+
+
+def refuse_unbounded(seen: Explained) -> None:
+    """Raises NotRun for a query whose work is not bounded by what it reads."""
+    if seen.query.unsure:
+        raise NotRun(seen.query.unsure)
+    if seen.plan.cross_rows >= rules.CROSS_ROWS:
+        raise NotRun("a join without a key has no bound on its work")
+    if seen.multiplied_rows >= rules.CROSS_ROWS:
+        raise NotRun("a join that multiplies its rows has no bound on its work")
+    if any(makes_rows_unbounded(tree, seen.most_rows) for tree in lineage.trees(seen.query, seen.tables)):
+        raise NotRun("it makes rows with `space` or `repeat`, and they may be too many")
+
+
+def makes_rows_unbounded(tree: exp.Expr, rows: int) -> bool:
+    """Whether `explode(split(space(n), ''))` may make too many rows out of `rows`, as when `n` is in the data.
+
+    One range that ends on 9999-12-31 has three million days.
+    """
+    for split in tree.find_all(exp.RegexpSplit) if tree.find(exp.Explode) else ():
+        for text in split.this.find_all(exp.Space, exp.Repeat):
+            count = text.args.get("times") or text.this
+            has_source = text.parent_select and text.parent_select.args.get("from_")
+            if not count.is_int or int(count.to_py()) * (max(rows, 1) if has_source else 1) >= rules.CROSS_ROWS:
+                return True
+    return False
+
+
+class Prover:
+    """Measures one query. Making one, and its methods, raise NotRun and StatementFailed.
+
+    `like` is a prover of the same tables, whose part of the data it takes.
+    """
+
+    def __init__(self, hive: Hive, seen: Explained, most_bytes: int, like: Prover | None = None) -> None:
+        self._hive, self._seen = hive, seen
+        self._conf = {**examine.settings_of(seen.query), **MEASURING}
+        refuse_unbounded(seen)
+        self._tables: dict[str, Table] = like._tables if like else self._bounded(most_bytes)
+        self.cut = {name: t for name, t in self._tables.items() if len(t.parts) < len(seen.tables[name].parts)}
+        """The tables of which only some partitions are read."""
+
+    @cached_property
+    def _own_code(self) -> str | None:
+        """A script or somebody's own function can do anything, also in a view."""
+        own = {row[0].rpartition(".")[2].lower() for row in self._hive.run("SHOW FUNCTIONS", {}).rows if "." in row[0]}
+        text = " ".join((self._seen.query.text, *(table.view_text for table in self._seen.tables.values())))
+        return min(sql.calls(text) & {*RUNS_CODE, *own}, default=None)
+
+    def _bounded(self, most_bytes: int) -> dict[str, Table]:
+        """The tables with their newest parts that fit. The small tables come first, and leave what they do not need."""
+        stored = sorted((t for t in self._seen.tables.values() if t.format != "view"), key=lambda t: t.size_bytes)
+        bounded, left = {}, most_bytes
+        for n, table in enumerate(stored):
+            if not table.has_files:
+                raise NotRun(f"bdops cannot tell how large {table.full_name} is")
+            parts = tuple(self._fitting(table, left // (len(stored) - n)))
+            if table.parts and not parts:
+                what = f"the newest partition of {table.full_name}" if table.keys else table.full_name
+                raise NotRun(f"{what} does not fit into {format_size(most_bytes)} (--read-at-most)")
+            bounded[table.full_name] = replace(table, parts=parts)
+            left -= bounded[table.full_name].size_bytes
+        return bounded
+
+    def _fitting(self, table: Table, left: int) -> Iterator[Part]:
+        for part in [part for part in reversed(table.parts) if NULL_PARTITION not in part.values][:MOST_PARTITIONS]:
+            # Statistics may be old: only the file system knows.
+            if not (counted := part.on_disk or self._files_of(table, part)):
+                raise NotRun(f"HiveServer2 does not tell the size of the files of {table.full_name}")
+            left -= max(counted[1], part.size_bytes or 0)
+            if left < 0:
+                return
+            yield replace(part, on_disk=counted)
+
+    def _files_of(self, table: Table, part: Part) -> tuple[int, int] | None:
+        if table.before_3:  # It takes more than one statement there.
+            counted = self._hive.table(table.full_name, (part.name,)).parts[-1].on_disk
+        else:
+            self._hive.run(statements.use(table.database), {})
+            counted = on_disk_in(self._hive.run(statements.show_files(table, part), {}).rows, table.name)
+        self._hive.run(statements.use(self._seen.query.statement.database), {})
+        return counted
+
+    def _run(self, text: str, settings: Mapping[str, str]) -> Answer:
+        """The only place where a query runs."""
+        conf = {**self._conf, **settings}
+        for name, partitions in examine.inputs(self._hive, text, conf).items():
+            if name in self._seen.tables and self._seen.tables[name].format == "view":
+                continue
+            if name not in self._tables or not set(partitions) <= _names(self._tables[name]):
+                raise NotRun(f"bdops cannot hold it to a part of {name}; is that read through a view?")
+        if (plan := examine.plan(self._hive, text, conf)).map_reduce:
+            raise NotRun("it runs on MapReduce, and bdops measures only Tez")
+        if plan.does_more:
+            raise NotRun("its plan has steps that are not known to only read")
+        return self._hive.run(text, conf, log=True, most_rows=MOST_ROWS + 1)
+
+    def proof(self, finding: Flaw) -> Proof:
+        """Old against new, of a finding that has a new form."""
+        query = self._seen.query
+        if finding.problem.rule == "NEWEST_BY_SUBQUERY" and any(len(t.parts) <= GAIN for t in self.cut.values()):
+            raise NotRun("too few partitions fit into --read-at-most to show what skipping them saves")
+        (rewritten,) = reading.queries_of(replace(query.statement, text=sql.edited(query.text, finding.edits)))
+        proof = self.proof_of(self.answer(query, {}), self.answer(rewritten, finding.settings))
+        if not self.cut or proof.verdict != "no gain":
+            return proof
+        read = examine.inputs(self._hive, rewritten.text, {**self._conf, **finding.settings})
+        return replace(proof, partitions=hidden_gain(by_table(self._seen.tables), read, by_table(self.cut)))
+
+    def answer(self, query: Query, settings: Mapping[str, str]) -> Answer:
+        """Runs its query, or a form that bdops has made of that, on the part of the data."""
+        if self._own_code:
+            raise NotRun(f"it runs code of its own ({self._own_code}), which could write")
+        self._hive.run(statements.use(query.statement.database), {})
+        return self._run(sql.edited(query.text, narrowing(query, self.cut)), settings)
+
+    def proof_of(self, old: Answer, new: Answer) -> Proof:
+        whole = self._seen.tables
+        parts = (f"{len(t.parts)} of {len(whole[name].parts):,} partitions of {name}" for name, t in self.cut.items())
+        return Proof(
+            old=counters_in(old.log, old.seconds),
+            new=counters_in(new.log, new.seconds),
+            equal=same_rows(old.rows, new.rows),
+            result_rows=len(old.rows),
+            on=", ".join(parts) or ALL_DATA,
+            is_blank=all(value in (None, 0) for row in old.rows for value in row),
+        )
+
+    def findings(self) -> Iterator[Problem | str]:
+        """What only the data tell: how the files are ordered, and how often a key comes. A text is a note.
+
+        These only count plain columns of tables, and call no function of the query.
+        """
+        for origin, condition, equality in lookups.conditions(self._seen):
+            table = self._tables[origin.table.full_name]
+            answer = self._run(f"SELECT count(*) {_source(table, origin)} AND {condition}", self._seen.for_indexes)
+            if problem := lookups.scattered(origin, equality, answer.rows[0][0], counters_in(answer.log, 0).rows or 0):
+                also = (
+                    ""
+                    if self._seen.uses_indexes
+                    else f" Its readers need `SET {INDEX_FILTER}=true`. {indexes.ONLY_HERE}"
+                )
+                yield replace(problem, remedy=problem.remedy + also)
+        yield from filter(None, self._of_keys())
+
+    def first_rows(self, origin: Origin, values: str, count: int) -> Sequence[tuple[Any, ...]]:
+        """These values, of rows in which a text column is not empty."""
+        source = _source(self._tables[origin.table.full_name], origin)
+        return self._run(
+            f"SELECT {values} {source} AND {statements.quoted(origin.column)} <> '' LIMIT {count}", {}
+        ).rows
+
+    def _of_keys(self) -> Iterator[Problem | str | None]:
+        counted = [(key, self.counted(key)) for key in keys.shuffled(self._seen)]
+        paired = []
+        for key, (most, rows, values) in counted:
+            yield (skewed := keys.skewed(key, most, rows, values)) or keys.spread(key, most, rows, values)
+            if skewed or not key.meets or most < keys.FREQUENT_ROWS or (key.meets, key) in paired:
+                continue
+            paired.append((key, key.meets))
+            other = next((counts for one, counts in counted if one == key.meets), None) or self.counted(key.meets)
+            is_told = any(one == key.meets and keys.skewed(one, *counts) for one, counts in counted)
+            if most * other[0] >= rules.MULTIPLIED_ROWS and not is_told:
+                yield keys.multiplied(key, *self._pairs(key, key.meets))
+
+    def counted(self, key: keys.Key) -> tuple[int, int, int]:
+        """The rows of the most frequent value, all rows, and the number of values."""
+        counts = self._counts(key, with_values=False)
+        ((most, rows, values),) = self._run(f"SELECT max(n), sum(n), count(*) FROM ({counts}) counts", {}).rows
+        return most or 0, rows or 0, values
+
+    def _pairs(self, key: keys.Key, other: keys.Key) -> tuple[int, int]:
+        """The rows that their join makes of its worst value, and of all. Only the counts are joined."""
+        a, b = (self._counts(one, with_values=True) for one in (key, other))
+        on = " AND ".join(f"a.k{n} = b.k{n}" for n in range(len(key.columns)))
+        ((most, pairs),) = self._run(
+            f"SELECT max(a.n * b.n), sum(a.n * b.n) FROM ({a}) a JOIN ({b}) b ON {on}", {}
+        ).rows
+        return most or 0, pairs or 0
+
+    def _counts(self, key: keys.Key, *, with_values: bool) -> str:
+        names = [statements.quoted(one.column) for one in key.columns]
+        names = [f"cast({name} AS double)" for name in names] if key.as_double else names
+        known = () if key.with_nulls else (f"{name} IS NOT NULL" for name in names)
+        source = _source(self._tables[key.table.full_name], key.columns[0])
+        source = " AND ".join((source, *known, *(f"({one})" for one in key.conditions)))
+        values = "".join(f", {name} k{n}" for n, name in enumerate(names) if with_values)
+        return f"SELECT count(*) n{values} {source} GROUP BY {', '.join(names)}"
+
+
+def by_chance(seen: Explained) -> str | None:
+    """What in a query or its views can give other rows at each run."""
+    texts = (seen.query.text, *(table.view_text for table in seen.tables.values()))
+    words = (word.strip("`") for text in texts for word in sql.words_of(text) if word[0] not in "'\"")
+    if found := _CHANCE.search(" ".join(words)):
+        return found[0].split()[0]
+    trees = lineage.trees(seen.query, seen.tables)
+    limited = (one for tree in trees for one in tree.find_all(exp.Query) if one.args.get("limit"))
+    return "a LIMIT that has no ORDER BY" if any(not one.args.get("order") for one in limited) else None
+
+
+def _source(table: Table, origin: Origin) -> str:
+    return f"FROM {statements.name_of(table)} {statements.quoted(origin.alias)} WHERE ({only_these(table)})"
+
+
+def repeated_keys(hive: Hive, seen: Explained, most_bytes: int) -> Iterator[str]:
+    """Notes. Only the table that is counted has to fit; one that does not is passed over."""
+    for key in keys.looked_up(seen):
+        with suppress(NotRun, StatementFailed):
+            prover = Prover(hive, replace(seen, tables={key.table.full_name: key.table}), most_bytes)
+            yield from keys.repeated(key, *prover.counted(key))

@@ -1,0 +1,204 @@
+"""Advice as rows for programs, and as lines for people. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict
+from textwrap import shorten
+from typing import Any
+
+from bdops.components.hive.advisor.advise import Advice, Tip
+from bdops.components.hive.advisor.batch import Advised
+from bdops.components.hive.advisor.growth import MORE, Growth, Pair, old_findings, total
+from bdops.components.hive.advisor.prove import GAIN, Proof
+from bdops.components.hive.advisor.versions import Change
+from bdops.core.report import Column, Report, Status, Table
+from bdops.core.units import format_list, format_size, plural
+
+_MEASURES = (
+    ("rows", "rows", "{:,}".format),
+    ("bytes", "size of the files", format_size),
+    ("files", "files", str),
+    ("shuffled_bytes", "shuffled", format_size),
+    ("tasks", "tasks", str),
+    ("seconds", "time", "{:.1f}s".format),
+)
+_RESULTS = {True: "equal", False: "NOT equal", None: "too long to compare"}
+NOT_PROVED = "Advice in words is not proved. After a change, compare the rows: --file NEW --against OLD --prove"
+
+
+def report(found: Advised) -> Report:
+    """A warning for a new finding, other rows, a refusal, or much more to read. Its last table has what `failed`."""
+    advices, failed = found.advices, found.failed
+    count = sum(tip.stands for one in advices for tip in one.tips)
+    on_what = " on speed" if any(one.is_doubted or one.has_other_rows or one.is_refused for one in advices) else ""
+    said = [f"{plural(count, 'finding')}{on_what} in {plural(len(advices), 'query', 'queries')}"]
+    wrong = [one.statement.name for one in advices if one.has_other_rows]
+    doubted = [one.statement.name for one in advices if one.is_doubted and not one.has_other_rows]
+    facts: dict[str, Any] = {}
+    grown = False
+    if found.old is not None:
+        whole = None if failed else total(found.old, advices)
+        grown = whole is not None and (whole.is_much or any(pair.has_grown(whole) for pair in found.pairs))
+        if known := old_findings(advices, found.pairs):
+            count -= known
+            said[0] += f" ({known} as before)"
+        said += _compared(found, whole) if whole else ["the two versions were not compared"]
+        facts["_times_as_much"] = whole and whole.times
+        facts["_pairs"] = [_pair(one) for one in found.pairs]
+        facts["_unmeasured"] = list(found.unmeasured)
+        facts["_changes"] = [{**asdict(one), "proof": _as_data(one.proof)} for one in found.changes]
+    if differ := [one.new for one in found.changes if one.proof and one.proof.equal is False]:
+        said.append(f"other rows than before come from {format_list(differ)}")
+    if moved := [one.new for one in found.changes if one.writes_otherwise]:
+        said.append(f"the rows of {format_list(moved)} are written to another place, or in another way")
+    if doubted:
+        said.insert(0, f"the rows of {format_list(doubted, 3)} may be wrong: read the notes")
+    if wrong:
+        said.insert(0, f"a setting of Hive changes the rows of {format_list(wrong, 3)}: read the notes")
+    if refused := [one.statement.name for one in advices if one.is_refused]:
+        said.insert(0, f"Hive will refuse {format_list(refused, 3)}")
+    if failed:
+        said.append(f"{len(failed)} could not be looked at")
+    rows = [{"query": name, "why": why} for name, why in failed.items()]
+    last = Table(name="failed", columns=(Column("query"), Column("why")), rows=rows)
+    unknown = failed or any(one.not_proved for one in advices) or any(one.not_proved for one in found.changes)
+    status: Status = "unknown" if unknown else "warning" if any((count, grown, differ, moved, wrong, refused)) else "ok"
+    return Report(status=status, summary="; ".join(said), facts=facts, tables=(*tables(advices), last))
+
+
+def _compared(found: Advised, whole: Growth) -> Iterator[str]:
+    yield f"this {_reads(whole)}"
+    odd = (p for p in found.pairs if p.growth != whole and (p.has_grown(whole) or p.growth.times == 0))
+    yield from (f"{pair.new.statement.name} {_reads(pair.growth)}" for pair in odd)
+    if found.unmeasured:
+        yield f"not counted: what {format_list(found.unmeasured)} may read"
+
+
+def _reads(growth: Growth) -> str:
+    if growth.times == 1:
+        return "reads as much as before"
+    if growth.times:
+        return f"reads {growth.times:g} times as much as before"
+    return f"reads {format_size(growth.new_bytes)}, and read {format_size(growth.old_bytes)} before"
+
+
+def _pair(one: Pair) -> dict[str, Any]:
+    names = {"new": one.new.statement.name, "old": one.old.statement.name}
+    return {**names, **asdict(one.growth), "times_as_much": one.growth.times}
+
+
+def _as_data(proof: Proof | None) -> dict[str, Any] | None:
+    return {**asdict(proof), "gain": proof.gain, "verdict": proof.verdict} if proof else None
+
+
+def _statements(tip: Tip) -> tuple[str, ...]:
+    return tip.problem.statements if tip.stands else ()
+
+
+def tables(advices: Sequence[Advice]) -> tuple[Table, ...]:
+    """`findings`, those that a run has spoken against (`withdrawn`), and `queries`."""
+
+    def row(one: Advice, tip: Tip) -> dict[str, Any]:
+        problem, proof = tip.problem, tip.proof
+        return {
+            "rule": problem.rule,
+            "query": one.statement.name,
+            "table": problem.table,
+            "what": problem.what,
+            "remedy": problem.remedy,
+            "statements": list(_statements(tip)),
+            "commands": list(problem.commands),
+            "cost_bytes": problem.cost_bytes,
+            "usual_gain": problem.gain,
+            "proof": _as_data(proof),
+        }
+
+    columns = tuple(map(Column, ("rule", "query", "table", "what")))
+    rows = [(tip.stands, row(one, tip)) for one in advices for tip in one.tips]
+    queries = [
+        {
+            "query": one.statement.name,
+            "partitions": one.partitions,
+            "files": one.files,
+            "bytes": one.size_bytes,
+            "notes": list(one.notes),
+            "rows_may_be_wrong": one.is_doubted or one.has_other_rows,
+            "not_proved": one.not_proved,
+        }
+        for one in advices
+    ]
+    return (
+        Table(name="findings", columns=columns, rows=[one for stands, one in rows if stands]),
+        Table(name="withdrawn", columns=columns, rows=[one for stands, one in rows if not stands]),
+        Table(name="queries", columns=(Column("query"), Column("bytes", unit="bytes")), rows=queries),
+    )
+
+
+def lines(*advices: Advice) -> Iterator[tuple[str, bool]]:
+    """Each with whether it is SQL, which must not be wrapped. A note that comes again is not written out again."""
+    first: dict[str, str] = {}
+    for one in advices:
+        yield from _findings(one)
+        yield from ((f"  note: {note}", False) for note in one.notes if note not in first)
+        if again := [note for note in one.notes if note in first]:
+            names = format_list(dict.fromkeys(first[note] for note in again))
+            starts = "; ".join(shorten(note, 50, placeholder=" ...") for note in again)
+            yield f"  as noted for {names}: {starts}", False
+        first = dict.fromkeys(one.notes, one.statement.name) | first
+
+
+def change_lines(changes: Sequence[Change]) -> Iterator[tuple[str, bool]]:
+    """As `lines`."""
+    for one in changes:
+        yield f"{one.new} against {one.old or 'the old version'}:", False
+        told = [*(_proof(one.proof) if one.proof else ()), *one.notes]
+        told += [f"not proved: {one.not_proved}"] if one.not_proved else []
+        yield from ((f"  {line}", False) for line in told)
+        if one.writes_otherwise:
+            yield "  Only their SELECTs were compared. They differ in where or how the rows are written", False
+
+
+def _findings(one: Advice) -> Iterator[tuple[str, bool]]:
+    partitions = (
+        f" in {one.partitions:,} of {plural(max(one.all_partitions, one.partitions), 'partition')}"
+        if one.partitions
+        else ""
+    )
+    verb = "reads" if one.is_sized else "reads at least"
+    reads = f"{verb} {plural(one.files, 'file')}{partitions}, {format_size(one.size_bytes)}"
+    uncounted = "reads no file" if one.is_sized else "how much it reads is not known"
+    uncounted = f"stops at its LIMIT of {one.stops_at:,}" if one.stops_at else uncounted
+    yield f"{one.statement.name}: {reads if one.files else uncounted}", False
+    for tip in one.tips:
+        problem = tip.problem
+        yield f"  {problem.rule} {problem.table}: {problem.what}", False
+        yield f"    {problem.remedy if tip.stands else 'Withdrawn: the run speaks against the new form.'}", False
+        for statement in _statements(tip):
+            # A comment at its end would swallow the semicolon.
+            yield f"      {statement}" + ("\n      ;" if "--" in statement.rpartition("\n")[2] else ";"), True
+        if sum(one.startswith("SET ") for one in _statements(tip)) > 1:
+            yield "    Run these in a session of their own: what they SET stays until it ends.", False
+        yield from ((f"      {command}", True) for command in problem.commands)
+        told = _proof(tip.proof) if tip.proof else [f"gain: {problem.gain}"]
+        yield from ((f"    {line}", False) for line in told)
+    if one.not_proved:
+        yield f"  not proved: {one.not_proved}", False
+
+
+def _proof(proof: Proof) -> Iterator[str]:
+    gain = f"{proof.gain:,.1f} times less work" if proof.gain else "Hive's log has no counters"
+    if proof.gain and proof.gain < GAIN <= round(proof.gain, 1):
+        gain = f"{GAIN - 0.1} times less work ({GAIN} are needed)"
+    if proof.old.rows and (more := (proof.new.rows or 0) / proof.old.rows) >= MORE:
+        worse = f"{more:,.1f} times more rows read"
+        gain = f"{gain} by one counter, and {worse}" if (proof.gain or 0) >= GAIN else worse
+    result = f"results {_RESULTS[proof.equal]}" + (f" ({plural(proof.result_rows, 'row')})" if proof.equal else "")
+    verdict = "not proved by a run" if proof.verdict == "not compared" else proof.verdict
+    yield f"{verdict} on {proof.on}: {gain}, {result}"
+    if proof.partitions:
+        yield "  partitions, on all the data: {:,} -> {:,}".format(*proof.partitions)
+    for name, title, shown in _MEASURES:
+        old, new = getattr(proof.old, name), getattr(proof.new, name)
+        if old is not None and new is not None:
+            yield f"  {title}: {shown(old)} -> {shown(new)}"

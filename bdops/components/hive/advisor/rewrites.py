@@ -1,0 +1,280 @@
+"""Conditions that can be written so that Hive skips data, and that keep the very same rows. Pure.
+
+Left out on purpose, because some rows would change: `<` and `>` with arithmetic (integers overflow), all that has
+floats or decimals (rounding), timestamps (time zones), CHAR and VARCHAR (padding, cutting), and casts from strings
+('007' is 7 too).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+
+from sqlglot import exp
+from sqlglot.optimizer.scope import Scope
+
+from bdops.components.hive.advisor import indexes, lineage, sql
+from bdops.components.hive.advisor.plan import Scan
+from bdops.components.hive.advisor.sql import Edit, Origin, Query
+from bdops.components.hive.tables import statements
+from bdops.components.hive.tables.facts import BITS, NULL_PARTITION, Table, values_of
+
+_SAFE_BELOW = {"tinyint": 2**30, "smallint": 2**30, "int": 2**30, "bigint": 2**62}
+"""The sum of two numbers below this does not overflow in the type that Hive computes it in."""
+_INTEGER = re.compile(r"0|-?[1-9][0-9]{0,17}")
+_DATE = re.compile(r"'\d{4}-\d\d-\d\d'|CAST\('\d{4}-\d\d-\d\d' AS DATE\)")
+"""As sqlglot writes one."""
+_AS_STRING = re.compile(r"\bas\s+string\s*\)", re.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class Hidden:
+    """A condition that hides its column from the files' indexes, and the edit that shows it.
+
+    `is_above`: a subquery or a view lies between it and the table, so Hive may not take it down to the files.
+    """
+
+    origin: Origin
+    edit: Edit
+    is_above: bool
+
+    def reaches(self, scans: Iterable[Scan]) -> bool:
+        """Whether Hive applies it where it reads the table."""
+        column = re.escape(self.origin.column)
+        computed = re.compile(rf"(?i)\b{column}(?: AS STRING|\)? [+-] )|(?:substr|substring|UDFToString)\({column}\b")
+        own = (scan.filter for scan in scans if scan.table == self.origin.table.full_name)
+        return not self.is_above or any(map(computed.search, own))
+
+
+@dataclass(frozen=True, slots=True)
+class Newest:
+    """`key = (SELECT max(key) FROM table)`: the table that is filtered, the key that is asked for, and where.
+
+    `is_list`: it has IN for `=`. `is_narrowed`: the subquery has a WHERE on keys, so the largest of all may not fit.
+    """
+
+    filtered: Table
+    asked: Origin
+    start: int
+    end: int
+    is_list: bool = False
+    is_narrowed: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Split:
+    """An OR that keeps Hive from skipping partitions, the edit that ends that, and the column that it is about."""
+
+    origin: Origin
+    edit: Edit
+
+
+def _equations(query: Query) -> Iterator[tuple[Scope, exp.EQ, exp.Expr, exp.Expr]]:
+    """Each `a = b` that a WHERE demands, both ways round."""
+    for scope in sql.scopes(query):
+        for one in sql.conditions(scope.expression.args.get("where")):
+            if isinstance(one, exp.EQ):
+                yield scope, one, one.this, one.expression
+                yield scope, one, one.expression, one.this
+
+
+def hidden_filters(query: Query, tables: Mapping[str, Table]) -> Iterator[Hidden]:
+    selects = {id(select.tree): select for _, select in lineage.selects(query, tables)}
+    for scope, equation, computed, value in _equations(query):
+        if not isinstance(computed, exp.Cast | exp.Add | exp.Sub | exp.Substring) or not isinstance(value, exp.Literal):
+            continue
+        origin = selects[id(scope.expression)].origin(computed.this)
+        if not origin or origin.is_key or not (place := sql.span(query, equation)):
+            continue
+        if indexes.may_miss(origin.table, origin.column, ""):
+            continue
+        column = query.text[computed.this.parts[0].meta["start"] : computed.this.this.meta["end"] + 1]
+        if plain := _plain(column, origin.type, computed, value, query.text[slice(*place)]):
+            yield Hidden(origin, Edit(*place, plain), origin != sql.origin(query, scope, computed.this, tables))
+
+
+def _plain(column: str, kind: str, computed: exp.Expr, value: exp.Literal, text: str) -> str | None:
+    if isinstance(computed, exp.Substring):
+        prefix = value.name
+        bounds = (_integer(computed.args.get("start")), _integer(computed.args.get("length")))
+        # Not with an escape in the text: Hive and sqlglot read some of them differently.
+        simple = value.is_string and re.fullmatch(r"[A-Za-z0-9-]+", prefix) and "\\" not in text
+        if kind == "string" and simple and bounds == (1, len(prefix)):
+            return f"({column} >= '{prefix}' AND {column} < '{prefix[:-1]}{chr(ord(prefix[-1]) + 1)}')"
+    elif kind not in _SAFE_BELOW:
+        return None
+    elif isinstance(computed, exp.Cast):
+        # The text decides: sqlglot makes STRING of VARCHAR(3) too, which cuts.
+        plainly = _AS_STRING.search(text) and "--" not in text and "/*" not in text and "\\" not in text
+        if plainly and value.is_string and _INTEGER.fullmatch(value.name):
+            return f"{column} = {value.name}"
+    else:
+        step, result = _integer(computed.expression), _integer(value)
+        if step is not None and result is not None and max(step, result) < _SAFE_BELOW[kind]:
+            return f"{column} = {result - step if isinstance(computed, exp.Add) else result + step}"
+    return None
+
+
+def _integer(node: exp.Expr | None) -> int | None:
+    plain = isinstance(node, exp.Literal) and not node.is_string and _INTEGER.fullmatch(node.name)
+    return int(plain[0]) if plain else None
+
+
+def newest_by_subquery(query: Query, tables: Mapping[str, Table]) -> Iterator[Newest]:
+    inner = {id(scope.expression): scope for scope in sql.scopes(query)}
+    lists = (
+        (scope, one, one.this, one.args.get("query"))
+        for scope in inner.values()
+        for one in sql.conditions(scope.expression.args.get("where"))
+        if isinstance(one, exp.In)
+    )
+    for scope, test, column, subquery in (*_equations(query), *lists):
+        select = subquery.this if isinstance(subquery, exp.Subquery) else None
+        if not subquery or not isinstance(select, exp.Select) or id(select) not in inner:
+            continue
+        where = select.args.get("where")
+        used = (
+            [sql.origin(query, inner[id(select)], one, tables) for one in where.find_all(exp.Column)] if where else []
+        )
+        if _given(select) - {"where"} != {"expressions", "from_"} or not all(one and one.is_key for one in used):
+            continue
+        largest, source = select.expressions[0].unalias(), select.args["from_"].this
+        if not isinstance(largest, exp.Max) or not _given(source) <= {"this", "db", "alias"}:
+            continue
+        key = sql.origin(query, scope, column, tables)
+        asked = sql.origin(query, inner[id(select)], largest.this, tables)
+        same = key and asked and key.is_key and asked.is_key and key.type == asked.type
+        if key and asked and same and (place := sql.span(query, subquery)):
+            yield Newest(key.table, asked, *place, is_list=isinstance(test, exp.In), is_narrowed=bool(where))
+
+
+def split_ors(query: Query, tables: Mapping[str, Table]) -> Iterator[Split]:
+    """`key = a OR column = b`: the edit reads the table twice, once for each side. `origin` is of the column.
+
+    The WHERE stays as it is. Only rows that it would drop are left out, and no side of the OR is true of NULLs.
+    """
+    for scope in sql.scopes(query):
+        for one in sql.conditions(scope.expression.args.get("where")):
+            sides = [side.unnest() for side in (one.this, one.expression)] if isinstance(one, exp.Or) else []
+            told = [(origin, side) for side in sides if (origin := _looked_up(query, scope, side, tables))]
+            if len(told) != 2:
+                continue
+            (column, by_column), (key, by_key) = sorted(told, key=lambda pair: pair[0].is_key)
+            source, places = scope.sources[key.alias], [sql.span(query, side) for side in (by_key, by_column)]
+            if column.is_key or not key.is_key or column.alias != key.alias or not _is_plain(query, source):
+                continue
+            texts = [query.text[slice(*place)] for place in places if place]
+            if indexes.may_miss(key.table, column.column, by_column.sql("hive")) or _has_capitals(query, key.table):
+                continue
+            if len(texts) == 2 and isinstance(source, exp.Table) and _true_or_false(key, by_key):
+                start, end = source.parts[0].meta["start"], source.this.meta["end"] + 1
+                alias = statements.quoted(key.alias)
+                rows = f"SELECT * FROM {query.text[start:end]} {alias} WHERE"
+                # Not by IS NOT TRUE: with that, Hive 4.0.1 picks the wrong partitions and loses rows.
+                others = f"(NOT ({texts[0]}) OR {statements.quoted(key.column)} IS NULL)"
+                both = f"({rows} {texts[0]} UNION ALL {rows} {texts[1]} AND {others})"
+                yield Split(column, Edit(start, end, both if source.alias else f"{both} {alias}"))
+
+
+def _has_capitals(query: Query, table: Table) -> bool:
+    """Whether it may read a struct with such a field. A UNION ALL gives it small letters, and clients see those."""
+    names = {one.name.lower() for one in query.tree.find_all(exp.Identifier)}
+    has_star = any(not isinstance(one.parent, exp.Count) for one in query.tree.find_all(exp.Star))
+    return any(has_star or name in names for name in statements.cased_columns(table))
+
+
+def implied_keys(query: Query, tables: Mapping[str, Table]) -> Iterator[Split]:
+    """`(a.key = 1 AND a.x < b.x) OR (a.key = 2 AND ...)`: Hive applies it only after the join, to all partitions.
+
+    The edit adds `AND (a.key = 1 OR a.key = 2)`, which is true wherever the OR is. `origin` is of the key.
+    """
+    if query.tree.find(exp.Lateral):
+        return  # Hive 4.0 may drop the OR there (HIVE-29084), and would keep what is added.
+    for scope in sql.scopes(query):
+        for one in sql.conditions(scope.expression.args.get("where")):
+            if not isinstance(one, exp.Or) or one.find(exp.Select) or not (place := sql.span(query, one)):
+                continue
+            origins = (sql.origin(query, scope, column, tables) for column in one.find_all(exp.Column))
+            if len({origin and origin.alias for origin in origins}) < 2:
+                continue  # Of one table alone, Hive picks the partitions itself.
+            sides = [list(_pinned_keys(query, scope, side, tables)) for side in _sides(one)]
+            for key in {key.alias: key for key, _ in sides[0]}.values():
+                pins = [" AND ".join(text for its, text in side if its.alias == key.alias) for side in sides]
+                if all(pins):
+                    implied = " OR ".join(dict.fromkeys(pins))
+                    yield Split(key, Edit(*place, f"({query.text[slice(*place)]}) AND ({implied})"))
+
+
+def _sides(condition: exp.Expr) -> list[exp.Expr]:
+    """What OR joins, through brackets too."""
+    bare = condition.unnest()
+    return [*_sides(bare.left), *_sides(bare.right)] if isinstance(bare, exp.Or) else [bare]
+
+
+def _pinned_keys(
+    query: Query, scope: Scope, side: exp.Expr, tables: Mapping[str, Table]
+) -> Iterator[tuple[Origin, str]]:
+    """The keys that this side of an OR holds to some values, each with the text of that."""
+    for one in sql.conditions(side):
+        key = sql.origin(query, scope, one.this, tables) if isinstance(one, exp.EQ | exp.In | exp.Between) else None
+        if not key or not key.is_key or not (place := sql.span(query, one)):
+            continue
+        if _has_dates(key, one) or (_looked_up(query, scope, one, tables) and _true_or_false(key, one)):
+            yield key, query.text[slice(*place)]
+
+
+def _has_dates(key: Origin, condition: exp.Expr) -> bool:
+    """Whether it compares a key of sound dates with nothing but dates."""
+    values = (value.sql("hive") for value in condition.iter_expressions() if value is not condition.this)
+    return key.type == "date" and bool(values_downwards(key)) and all(map(_DATE.fullmatch, values))
+
+
+def _looked_up(query: Query, scope: Scope, node: exp.Expr, tables: Mapping[str, Table]) -> Origin | None:
+    """The column of `column = value`, IN or BETWEEN."""
+    if not isinstance(node, exp.EQ | exp.In | exp.Between):
+        return None
+    plain = all(isinstance(value, exp.Literal) for value in node.iter_expressions() if value is not node.this)
+    return sql.origin(query, scope, node.this, tables) if plain else None
+
+
+def _true_or_false(key: Origin, condition: exp.Expr) -> bool:
+    """Whether a condition is NULL in no partition. A cast can make it so, and the partition of NULLs is unsure."""
+    values = [value for value in condition.iter_expressions() if value is not condition.this]
+    if any(NULL_PARTITION in values_of(name) for name in key.table.partitions):
+        return False
+    if key.type == "string":
+        return all(value.is_string for value in values)
+    # Hive may make NULL of a number that does not fit the type.
+    place = list(key.table.keys).index(key.column)
+    numbers = [value.name for value in values] + [values_of(name)[place] for name in key.table.partitions]
+    fit = (re.fullmatch(r"-?[0-9]+", one) and abs(int(one)) < 2 ** BITS.get(key.type, 0) for one in numbers)
+    return key.type in BITS and all(_integer(value) is not None for value in values) and all(fit)
+
+
+def _is_plain(query: Query, source: object) -> bool:
+    """Whether a subquery can stand for this table: that has no sample, no database and no INPUT__FILE__NAME."""
+    own = any(one.args.get("db") or "__" in one.name for one in query.tree.find_all(exp.Column))
+    return isinstance(source, exp.Table) and _given(source) <= {"this", "db", "alias"} and not own
+
+
+def _given(node: exp.Expr) -> set[str]:
+    return {name for name, value in node.args.items() if value}
+
+
+def values_downwards(key: Origin) -> list[str]:
+    """The values of a partition key as literals, the largest first as Hive orders them; none where that is unsure.
+
+    Unsure is the partition of NULLs: for a string, Hive reads it as NULL in some plans and as its name in others.
+    """
+    place = list(key.table.keys).index(key.column)
+    values = {values_of(name)[place] for name in key.table.partitions}
+    if NULL_PARTITION in values:
+        return []
+    if key.type == "string":
+        return [statements.literal(value) for value in sorted(values, reverse=True)]
+    if key.type == "date" and all(re.fullmatch(r"[0-9]{4}-[0-9]{2}-[0-9]{2}", value) for value in values):
+        return [f"DATE '{value}'" for value in sorted(values, reverse=True)]
+    if key.type in _SAFE_BELOW and all(_INTEGER.fullmatch(value) for value in values):
+        return sorted(values, key=int, reverse=True)
+    return []

@@ -1,0 +1,373 @@
+"""What makes a query slow, by its plan and by the tables that it reads. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from sqlglot import exp
+
+from bdops.components.hive.advisor import indexes, partitions, rewrites, sql
+from bdops.components.hive.advisor.explained import INDEX_FILTER, Explained, Flaw
+from bdops.components.hive.advisor.plan import Flow
+from bdops.components.hive.advisor.rewrites import Newest
+from bdops.components.hive.advisor.sql import Edit, Query
+from bdops.components.hive.tables import problems, statements
+from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.tables.problems import MIB, Problem, is_outgrown
+from bdops.core.units import format_size
+
+BUCKETS_MAY_DIFFER = (
+    "Skipping buckets misses rows if their number or the column's type was altered, or another program wrote the files"
+)
+MANY_ROWS, MANY_BYTES = 100_000, 64 * MIB
+"""Below both, a query takes no longer than its start."""
+UNCOUNTED_BYTES = 4 * MIB
+"""So many bytes usually hold MANY_ROWS."""
+SEVERAL_PARTITIONS, SLOW_TO_PLAN = 10, 1000
+CROSS_ROWS, MULTIPLIED_ROWS = 100_000_000, 10_000_000
+SEVERAL_DISTINCTS = 3
+ROW_BYTES = 8
+"""The least that a row costs which is made or sorted."""
+INDEXED = ("orc", "parquet")
+BROADCAST_LIMIT = "hive.auto.convert.join.noconditionaltask.size"
+_NO_UNION = (
+    " That takes a UNION ALL, which changes how the rows are written, and Hive refuses it in some INSERTs. So bdops "
+    "does not write it here. Ask about the SELECT alone, and write from a temporary table of its rows, STORED AS ORC."
+)
+
+
+def is_large(table: Table) -> bool:
+    return table.rows >= MANY_ROWS or table.size_bytes >= (MANY_BYTES if table.rows else UNCOUNTED_BYTES)
+
+
+def is_export(seen: Explained) -> bool:
+    """Whether HiveServer2 itself hands a large table to the client, with all its rows and columns."""
+    tree = seen.query.tree
+    if not seen.plan.without_tasks or seen.query.written or not isinstance(tree, exp.Select) or not tree.is_star:
+        return False
+    # A view or a subquery may pick rows and columns.
+    if tree.find(exp.Where, exp.Limit, exp.TableSample, exp.Subquery, exp.With):
+        return False
+    named = {table.name.lower() for table in tree.find_all(exp.Table)}
+    return any(table.name in named and is_large(table) for table in seen.scanned)
+
+
+def findings(seen: Explained) -> Iterator[Flaw]:
+    """Of the rules that need no further question to Hive."""
+    yield from _hidden_filters(seen)
+    yield from _all_partitions(seen)
+    for rule in (_storage, _statistics, _count_by_scan, _cross_product, _multiplied, _distincts, _map_reduce):
+        yield from map(Flaw, rule(seen))
+
+
+def _storage(seen: Explained) -> Iterator[Problem]:
+    for table in seen.scanned:
+        yield from problems.small_files(table)
+        yield from problems.not_compacted(table)
+        if not is_export(seen):  # In any format it reads all columns, and sends all rows.
+            yield from problems.text_format(table, is_json=_parses_json(seen, table))
+        if len(table.parts) >= SLOW_TO_PLAN:
+            yield from problems.many_partitions(table)
+
+
+def _parses_json(seen: Explained, table: Table) -> bool:
+    """Whether the query takes fields out of documents that are all the table has."""
+    parsed = sql.calls(seen.query.statement.text) & {"get_json_object", "json_tuple"}
+    return bool(parsed) and len(table.columns) == 1 == len(seen.scanned) and not seen.query.written
+
+
+def reads_all(seen: Explained, table: Table) -> bool:
+    """The plan decides, not the text: Hive skips partitions through almost any function of their key."""
+    pruned = all(scan.pruned_late for scan in seen.plan.scans if scan.table == table.full_name)
+    listed_only = seen.query.statement.settings.get("hive.optimize.metadataonly", "").lower() == "true" and not any(
+        scan.columns for scan in seen.plan.scans
+    )
+    return not pruned and not listed_only and len(table.parts) == len(table.partitions) > 1
+
+
+def has_much(table: Table) -> bool:
+    """Whether reading all of its partitions is worth a finding."""
+    return len(table.parts) >= SEVERAL_PARTITIONS and is_large(table)
+
+
+def _all_partitions(seen: Explained) -> Iterator[Flaw]:
+    if seen.query.statement.settings.get("hive.optimize.ppd") == "false" and seen.query.tree.find(exp.Where):
+        return  # No condition skips any then, and SWITCHED_OFF says so.
+    told = {newest.filtered.full_name for newest in newest_subqueries(seen)}
+    # No subquery can stand for the table of an UPDATE, nor for a FROM that other INSERTs read too.
+    ors = () if seen.query.stands_for else rewrites.split_ors(seen.query, seen.tables)
+    splits = {one.origin.table.full_name: one for one in ors if not one.origin.is_bucket}
+    for table in seen.scanned:
+        if not reads_all(seen, table) or not has_much(table) or table.full_name in told:
+            continue
+        cause = partitions.why_all(seen.query, seen.tables, table)
+        why = f": {cause.why}" if cause else ""
+        where = " to the ON" if seen.query.head == "merge" else ""
+        problem = Problem(
+            rule="ALL_PARTITIONS",
+            table=table.full_name,
+            what=f"it reads all {len(table.parts):,} partitions, {format_size(table.size_bytes)}{why}",
+            remedy=cause.remedy
+            if cause
+            else f"If it needs only some, add a condition on {' or '.join(table.keys)}{where} with AND. "
+            "That can change the result, so bdops does not write it.",
+            cost_bytes=table.size_bytes // 2,
+        )
+        if table.format in INDEXED and not seen.unsafe_for_indexes and (split := splits.get(table.full_name)):
+            remedy = f"Read each side of the OR by itself: the files' indexes then see {split.origin.column}."
+            remedy += _NO_UNION if seen.query.writes_ungathered else ""
+            edits = () if seen.query.writes_ungathered else (split.edit,)
+            yield Flaw(
+                replace(problem, rule="OR_OVER_PARTITIONS", remedy=remedy), edits, seen.for_indexes if edits else {}
+            )
+        else:
+            yield Flaw(problem)
+
+
+def newest_subqueries(seen: Explained) -> list[Newest]:
+    if re.search(r"(?i)\b(?:materialized\s+view|scheduled\s+query)\b", seen.query.head):
+        return []  # Hive keeps their text and runs it again, so a value in it would grow old.
+    found = rewrites.newest_by_subquery(seen.query, seen.tables)
+    large = (one for one in found if len(one.filtered.parts) > 1 and is_large(one.filtered))
+    return [one for one in large if not partitions.uses_of_all(seen.query, seen.tables, one.filtered)]
+
+
+def newest_finding(newest: Newest, value: str | None) -> Flaw:
+    """`value`: the largest key that has rows, as a literal; None where that is not known."""
+    table, which = newest.filtered, "bdops could not tell which that is."
+    if newest.is_narrowed:
+        which = "It must fit the subquery's WHERE. SHOW PARTITIONS lists the values, also those without rows."
+    elif value:
+        which = f"That is {value} until the next one comes."
+    problem = Problem(
+        rule="NEWEST_BY_SUBQUERY",
+        table=table.full_name,
+        what=f"it reads {len(table.parts):,} partitions, {format_size(table.size_bytes)}, to use the newest",
+        remedy=f"Let whoever starts the query put in the newest {newest.asked.column} that has rows. {which}",
+        cost_bytes=table.size_bytes - table.size_bytes // len(table.parts),
+    )
+    if newest.is_narrowed or not value:
+        return Flaw(problem)
+    return Flaw(problem, (Edit(newest.start, newest.end, f"({value})" if newest.is_list else value),))
+
+
+def _hidden_filters(seen: Explained) -> Iterator[Flaw]:
+    for hidden in rewrites.hidden_filters(seen.query, seen.tables):
+        table, edit = hidden.origin.table, hidden.edit
+        may_skip = table.format in INDEXED and not seen.unsafe_for_indexes
+        if may_skip and is_large(table) and hidden.reaches(seen.plan.scans):
+            problem = Problem(
+                rule="HIDDEN_FILTER",
+                table=table.full_name,
+                what=f"{seen.query.text[edit.start : edit.end]} hides {hidden.origin.column} from the files' indexes",
+                remedy=f"Write {edit.text}.",
+                cost_bytes=table.size_bytes * 9 // 10,
+            )
+            if hidden.origin.is_bucket:
+                yield Flaw(
+                    replace(
+                        problem,
+                        remedy=f"Try {edit.text}, and compare by `--against` with `--prove`. {BUCKETS_MAY_DIFFER}.",
+                    )
+                )
+            else:
+                yield Flaw(problem, (edit,), seen.for_indexes)
+
+
+def _statistics(seen: Explained) -> Iterator[Problem]:
+    """Only a join has a choice that statistics could change. A table that stays where it is has the best already."""
+    if seen.from_statistics:
+        yield from (one for table in seen.tables.values() for one in problems.stale_statistics(table))
+    broadcast = {scan.table for scan in seen.plan.scans if scan.broadcast and seen.plan.joins}
+    for table in (table for table in seen.scanned if seen.plan.shuffle_joins or table.full_name in broadcast):
+        told = [*problems.stale_statistics(table), *problems.no_statistics(table)]
+        if told and table.size_bytes >= MIB:
+            yield told[0]
+        elif (
+            is_large(table)
+            and not table.before_4  # Its plans show none by default (`hive.stats.fetch.column.stats`).
+            and (parts := list(problems.analyzable(table)))
+            # It may read only columns that our ANALYZE has left out.
+            and not (statements.unshared_columns(table) and all(part.columns_counted for part in parts))
+            and any(s.column_statistics is False for s in seen.plan.scans if s.table == table.full_name)
+        ):
+            yield problems.to_analyze(table, parts, "NO_STATISTICS", "its columns have no statistics")
+
+
+def counted_whole(seen: Explained) -> Table | None:
+    """The table of a plain `SELECT count(*) FROM table`, if its files are read for that."""
+    tree = seen.query.tree
+    if not isinstance(tree, exp.Select) or any(
+        tree.args.get(clause) for clause in ("where", "group", "joins", "laterals")
+    ):
+        return None
+    counts = bool(tree.expressions) and all(
+        isinstance(c := one.unalias(), exp.Count) and isinstance(c.this, exp.Star | exp.Literal)
+        for one in tree.expressions
+    )
+    table = sql.table_named(seen.query, tree.args["from_"].this, seen.tables) if tree.args.get("from_") else None
+    return table if counts and table and table in seen.scanned and table.has_files else None
+
+
+def _count_by_scan(seen: Explained) -> Iterator[Problem]:
+    if (table := counted_whole(seen)) and is_large(table) and not (table.transactional or seen.query.fills_a_table):
+        if table.counts_by_statistics:
+            yield from (*problems.no_statistics(table), *problems.stale_statistics(table))
+            return
+        managed = "If only Hive writes to it, make it a managed table: Hive then answers from its statistics."
+        shared = any(problems.is_outgrown(table, part) for part in table.parts)
+        yield Problem(
+            rule="COUNT_BY_SCAN",
+            table=table.full_name,
+            what="it goes through all rows to count them: Hive does not trust the statistics of an external table",
+            remedy="Another program seems to write its files, so it must stay external. Let that one keep the count."
+            if shared
+            else problems.with_reason(managed, table),
+            cost_bytes=table.size_bytes // 10,
+            statements=() if shared else statements.copy(table, managed=True),
+        )
+
+
+def distincts_of(select: exp.Expr) -> int:
+    """How many different DISTINCT aggregates this very SELECT has."""
+    found = (one for column in select.expressions for one in column.find_all(exp.Distinct))
+    return len({one.sql().lower() for one in found if _is_of_a_group(one) and one.parent_select is select})
+
+
+def _is_of_a_group(distinct: exp.Distinct) -> bool:
+    return isinstance(call := distinct.parent, exp.AggFunc) and not isinstance(call.parent, exp.Window)
+
+
+def are_few(flows: Sequence[Flow]) -> bool:
+    """Whether statistics tell that none of them has many rows."""
+    return bool(flows) and all(flow.counted and flow.rows < MANY_ROWS for flow in flows)
+
+
+def _distincts(seen: Explained) -> Iterator[Problem]:
+    kinds = max(map(distincts_of, seen.query.tree.find_all(exp.Select)), default=0)
+    asked = {one.name for where in seen.query.tree.find_all(exp.Where) for one in where.find_all(exp.Column)}
+    is_narrow = any(asked & table.columns.keys() for table in seen.scanned) and are_few(seen.plan.flows)
+    if kinds >= SEVERAL_DISTINCTS and not is_narrow and any(map(is_large, seen.scanned)):
+        yield Problem(
+            rule="MANY_DISTINCTS",
+            table=names_of(seen.scanned),
+            what=f"it has {kinds} different DISTINCT aggregates: each row may be shuffled once for each of them",
+            remedy="If they are about one column, GROUP BY it in a subquery, with a flag for each condition, and count "
+            "the flags outside.",
+            cost_bytes=seen.size_bytes // 2,
+        )
+
+
+def _cross_product(seen: Explained) -> Iterator[Problem]:
+    rows = seen.plan.cross_rows
+    # A join with one row, such as an average, has no key either.
+    if rows >= CROSS_ROWS and rows >= 10 * max((table.rows for table in seen.scanned), default=0):
+        yield Problem(
+            rule="CROSS_PRODUCT",
+            table=names_of(seen.scanned),
+            what=f"a join has no key, so each row meets each other: Hive expects {rows:,} pairs",
+            remedy=key_for_join(seen),
+            cost_bytes=rows * ROW_BYTES,
+        )
+
+
+def key_for_join(seen: Explained) -> str:
+    """How a join without a key can get one."""
+    clauses = (*(join.args.get("on") for join in seen.query.tree.find_all(exp.Join)), seen.query.tree.args.get("where"))
+    every = (one for clause in clauses for one in sql.conditions(clause))
+    across = [one for one in every if len({column.table for column in one.find_all(exp.Column)}) > 1]
+    for one in across:
+        if isinstance(one, exp.Or):
+            return (
+                "Hive cannot join by an OR. Join once for each side of it, and take the results together by UNION ALL; "
+                "keep the pairs of the first side out of the second by `NOT coalesce(first, false)`. "
+                "Of an outer join, add the rows that meet neither."
+            )
+        if _finds_in_text(one):
+            return (
+                "Hive cannot join by a search in a text or an array. Cut that into its words, items or prefixes "
+                "(LATERAL VIEW explode), and join these by `=`. That finds only whole ones, and can give a row "
+                "several times: keep each pair once. Of an outer join, add the rows without a match afterwards."
+            )
+        if re.search(r"(?i)\bst_\w+\(", one.sql()):
+            return (
+                "Hive has no spatial index. Give each point its cell of a grid, repeat each shape for the cells that "
+                "it touches, and join by the cell AND the condition. If neither side is a point, a pair can meet in "
+                "several cells: keep each pair of ids once, before any count or sum."
+            )
+    if across and all(isinstance(one, exp.Between | exp.LT | exp.LTE | exp.GT | exp.GTE) for one in across):
+        return "Hive cannot join by `<` or BETWEEN. Add an `=` that holds for all pairs, such as the same day or slot."
+    return "Is a condition missing? Hive can join by `a.x = b.x`, but not by OR, LIKE, `<` or a key with one value."
+
+
+def _finds_in_text(condition: exp.Expr) -> bool:
+    """Not so for NOT LIKE, or `instr(...) = 0`."""
+    search = condition.find(exp.Like, exp.RegexpLike, exp.StrPosition, exp.ArrayContains)
+    is_zero = isinstance(condition, exp.EQ) and any(one.name == "0" for one in condition.iter_expressions())
+    return search is not None and not (search.args.get("negate") or condition.find(exp.Not) or is_zero)
+
+
+def _multiplied(seen: Explained) -> Iterator[Problem]:
+    if (rows := seen.multiplied_rows) >= MULTIPLIED_ROWS:
+        yield Problem(
+            rule="JOIN_MULTIPLIES",
+            table=names_of(seen.scanned),
+            what=f"the key of a join has the same values many times on both sides: Hive expects {rows:,} pairs of at "
+            f"most {seen.most_rows:,} rows",
+            remedy="Is a column of the key missing? Else make one side unique first (GROUP BY, or LEFT SEMI JOIN for "
+            "an inner join). That changes counts and sums, unless that side carries its count along. A "
+            "further condition such as `<` is tried on each pair: a window can often do that without a join. Is the "
+            "key unique after all? Then its statistics are wrong: ANALYZE both tables, since Hive 4 FOR COLUMNS.",
+            cost_bytes=rows * ROW_BYTES,
+        )
+
+
+def _map_reduce(seen: Explained) -> Iterator[Problem]:
+    if seen.plan.map_reduce:
+        yield Problem(
+            rule="MAP_REDUCE",
+            table=names_of(seen.scanned),
+            what="it runs on MapReduce, which starts a job for each step and writes the rows to disk between them",
+            remedy="Run it on Tez: `SET hive.execution.engine=tez`. bdops then sees more of its plan, too. "
+            "Without Tez, `SET hive.exec.parallel=true` runs independent steps side by side.",
+            cost_bytes=seen.size_bytes,
+        )
+
+
+def broadcast_finding(seen: Explained, limit: int, higher: int) -> Flaw:
+    """For a query whose plan has fewer shuffle joins with the `higher` limit, in bytes."""
+    problem = Problem(
+        rule="NEARLY_BROADCAST",
+        table=names_of(seen.scanned),
+        what=f"both sides of a join are shuffled: the smaller one is just over the limit of {format_size(limit)}",
+        remedy=f"Raise `{BROADCAST_LIMIT}` for this query. Each task then needs up to {format_size(higher)} for that "
+        "table. Compare the rows once: Hive gets some broadcast joins wrong.",
+        cost_bytes=seen.size_bytes // 2,
+    )
+    return Flaw(problem, settings={BROADCAST_LIMIT: str(higher)})
+
+
+def with_text(query: Query, finding: Flaw) -> Flaw:
+    """The finding with the whole statement in its new form as its `statements`; never with one that bdops made up."""
+    if not finding.has_new_form:
+        return finding
+    problem, settings = finding.problem, tuple(f"SET {key}={value}" for key, value in finding.settings.items())
+    text = () if query.stands_for else (sql.edited(query.statement.text, finding.edits),)
+    if INDEX_FILTER in finding.settings:
+        problem = replace(problem, remedy=f"{problem.remedy} {indexes.ONLY_HERE}")
+    if names := query.statement.variables:
+        named = " and ".join(f"${{{name}}}" for name in names)
+        values = f"value that {named} has" if len(names) == 1 else f"values that {named} have"
+        problem = replace(problem, remedy=f"{problem.remedy} This is written only for the {values} now.")
+    return replace(finding, problem=replace(problem, statements=(*settings, *text)))
+
+
+def names_of(tables: Sequence[Table]) -> str:
+    return ", ".join(sorted(table.full_name for table in tables))
+
+
+def has_guessed_sizes(seen: Explained) -> bool:
+    """Without a true count of its rows, Hive can take a table for a fortieth of its size. No task's heap holds that."""
+    return any(table.uncounted(part) or is_outgrown(table, part) for table in seen.scanned for part in table.parts)

@@ -1,0 +1,77 @@
+"""The queries that run now, with their whole text. A state has only the start of each, in one line."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from bdops.collect.parallel import read_all
+from bdops.components.hive.advisor.advise import Advice
+from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.client.sessions import LOOK_S
+from bdops.components.hive.collect.web import PAGES, read_web
+from bdops.components.hive.settings import SERVER, with_role
+from bdops.core.model import Deployment, Instance
+from bdops.core.units import format_duration
+
+SLOW_COMPILE_S = 10
+
+
+def running_statements(
+    deployment: Deployment, database: str, timeout_s: float
+) -> tuple[list[Statement], dict[str, str]]:
+    """Each text once, named by a query's id; and why a server did not tell, by its name."""
+    names: dict[str, str] = {}
+    unread = {}
+    for instance in with_role(deployment, SERVER):
+        told = _texts(instance, timeout_s)
+        names |= told.get("queries", {})
+        if "web_error" in told:
+            unread[instance.name] = told["web_error"]
+    return [Statement(name=name, text=text, database=database) for text, name in names.items()], unread
+
+
+def slow_compiles(deployment: Deployment) -> dict[str, str]:
+    """The statements that came long ago and are still being compiled, by their `plain` text: why to leave each."""
+    readers = {one.name: partial(_slow_compiles, one) for one in with_role(deployment, SERVER)}
+    told = read_all(readers, timeout_s=3 * LOOK_S)
+    return {text: why for each in told.values.values() for text, why in each.items()}
+
+
+def _slow_compiles(instance: Instance) -> dict[str, str]:
+    queries = read_web(instance, LOOK_S, ("queries",)).get("queries", ())
+    compiling = {q.id: q.elapsed_s or 0 for q in queries if q.runs and q.stage == "compiling"}
+    if not (slow := {id: took_s for id, took_s in compiling.items() if took_s >= SLOW_COMPILE_S}):
+        return {}
+    return {
+        plain(text): f"{instance.name} got it {format_duration(slow[id])} ago as {id}, and still compiles it. Its "
+        "EXPLAIN could hold up another server too. `jstack PID` of that one shows what it does"
+        for text, id in _texts(instance, LOOK_S).get("queries", {}).items()
+        if id in slow
+    }
+
+
+def plain(text: str) -> str:
+    """A statement without what its layout adds."""
+    return " ".join(text.split()).rstrip("; ")
+
+
+def _texts(instance: Instance, timeout_s: float) -> dict[str, Any]:
+    return read_web(instance, timeout_s, ("queries",), {"queries": (PAGES["queries"][0], texts_in)})
+
+
+def with_guess(advice: Advice) -> Advice:
+    """With a note, if a table was looked for in a database that the query does not name. Pure."""
+    database, text = advice.statement.database, advice.statement.text.lower().replace("`", "")
+    if any(name.startswith(f"{database}.") and name not in text for name in advice.scanned_bytes):
+        note = f"Hive does not tell this query's database, so bdops took {database} (--database). Is that right?"
+        return replace(advice, notes=(note, *advice.notes))
+    return advice
+
+
+def texts_in(page: Sequence[Mapping[str, Any]]) -> dict[str, str]:
+    """The id of each running query of `/api/v1/queries/active`, by its text."""
+    shown = (one.get("queryDisplay") or {} for one in page if one["state"] in ("PENDING", "RUNNING"))
+    return {one["queryString"].strip(): one.get("queryId", "a query") for one in shown if one.get("queryString")}

@@ -1,0 +1,41 @@
+"""Settings in a script that slow its queries. Pure."""
+
+from __future__ import annotations
+
+from bdops.components.hive.advisor.explained import Explained, Flaw
+from bdops.components.hive.advisor.rules import names_of
+from bdops.components.hive.tables.problems import Problem
+
+BY_STATISTICS = "hive.compute.query.using.stats"
+SWITCHES = {
+    "hive.auto.convert.join": "a join is shuffled that Hive would broadcast",
+    "hive.auto.convert.join.noconditionaltask": "a join is shuffled that Hive would broadcast",
+    "hive.map.aggr": "each row is shuffled, and not one for each group",
+    "hive.optimize.ppd": "conditions skip no partitions and no rows of files",
+    "hive.cbo.enable": "joins and conditions stay as they are written",
+    "hive.tez.dynamic.partition.pruning": "a join skips no partitions",
+    BY_STATISTICS: "rows are read for what statistics would answer",
+}
+"""What each costs when it is false. All are true by default in Hive 4."""
+
+
+def switched_off(seen: Explained) -> list[str]:
+    # Where other programs may write, that switch keeps a count right.
+    is_needed = any(table.counts_by_statistics for table in seen.tables.values())
+    needed = [BY_STATISTICS] if is_needed or seen.query.fills_a_table else []
+    return [
+        key for key in SWITCHES if key not in needed and seen.query.statement.settings.get(key, "").lower() == "false"
+    ]
+
+
+def finding(seen: Explained, key: str) -> Flaw:
+    """For a switch with which the plan is a better one."""
+    problem = Problem(
+        rule="SWITCHED_OFF",
+        table=names_of(seen.scanned),
+        what=f"with {key}=false, {SWITCHES[key]}",
+        remedy="Take that SET out: Hive's plan is better without. Ask first whether it was put in against a failure "
+        "or wrong rows.",
+        cost_bytes=seen.size_bytes // 2,
+    )
+    return Flaw(problem)

@@ -1,0 +1,88 @@
+"""Reads a plain EXPLAIN into the shape of EXPLAIN FORMATTED. Pure.
+
+Hive 4.0 fails to write its optimized plan as JSON if a partitioned table lacks the statistics of a column. It then
+shows a plan without the optimizer, which is not the one that runs. The text has no such fault, but tells no more than
+the JSON of Hive 2: `old_plan` fills in the rest.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from itertools import dropwhile
+from typing import Any
+
+from bdops.components.hive.advisor.plan import operators
+
+AS_TEXT = {"hive.explain.user": "false"}
+_FIELD = re.compile(r"([^:]+:)(?: (.*))?", re.DOTALL)
+_TYPED = re.compile(r"\(type: [^']*\)\Z")
+_END = re.compile(r"'(?:\w+ Output Operator|HashTable Sink Operator|ListSink|Dummy Store)': ")
+_EDGE = re.compile(r"(\w+ \d+) \((\w+)\)")
+
+
+@dataclass(frozen=True, slots=True)
+class _Line:
+    depth: int
+    text: str
+    below: list[_Line] = field(default_factory=list)
+
+
+def stages(lines: Iterable[str]) -> dict[str, Any]:
+    """The STAGE PLANS of an EXPLAIN that ran with AS_TEXT. Raises ValueError where they are not whole."""
+    path = [top := _Line(0, "")]
+    for line in _whole(dropwhile(lambda one: one.strip() != "STAGE PLANS:", lines)):
+        if line.strip() and (depth := len(line) - len(line.lstrip())):
+            while path[-1].depth >= depth:
+                path.pop()
+            path[-1].below.append(new := _Line(depth, line.strip()))
+            path.append(new)
+    found = {stage.text.removeprefix("Stage: "): _named(stage.below) for stage in top.below}
+    # A constant can look like a line of the plan. What follows it would be lost, a join without a key too.
+    is_cut = not all(_END.search(str(scan)) for scan in operators(found, "TableScan"))
+    if is_cut or not found or not all(stage.text.startswith("Stage: ") for stage in top.below):
+        raise ValueError("its text is cut, perhaps by a line break in a constant")
+    return found
+
+
+def _whole(lines: Iterable[str]) -> list[str]:
+    """A constant can have line breaks. Its quotes tell little: Hive escapes none, and ends a line at Ctrl-A."""
+    whole: list[str] = []
+    for line in lines:
+        if whole and "'" in whole[-1] and not _TYPED.search(whole[-1]) and not line.startswith((" " * 8, "  Stage: ")):
+            whole[-1] += f"\n{line}"
+        else:
+            whole.append(line)
+    return whole
+
+
+def _named(lines: Iterable[_Line]) -> dict[str, Any]:
+    return {line.text: _fields(line.below) for line in lines}
+
+
+def _fields(lines: Iterable[_Line]) -> dict[str, Any]:
+    """Of a vertex or an operator. A line that is no `name: value` begins an operator that gets its rows."""
+    found: dict[str, Any] = {}
+    children = []
+    for line in lines:
+        if not (said := _FIELD.fullmatch(line.text)):
+            children.append(_named([line]))
+        elif said[1].endswith(" Tree:"):  # A merge join has one for each side.
+            found.setdefault(said[1], []).extend(_named([one]) for one in line.below)
+        else:
+            found[said[1]] = _value(said[1], said[2], line.below)
+    return found | ({"children": children if children[1:] else children[0]} if children else {})
+
+
+def _value(name: str, text: str | None, below: list[_Line]) -> object:
+    if text is not None:
+        return {"outputColumnNames:": text.split(", "), "aggregations:": [text]}.get(name, text)
+    if name == "Vertices:":
+        return _named(below)
+    if name == "Edges:":
+        edges = (line.text.partition(" <- ") for line in below)
+        return {to: [{"parent": one, "type": kind} for one, kind in _EDGE.findall(some)] for to, _, some in edges}
+    if name in ("keys:", "input vertices:"):
+        return dict(line.text.partition(" ")[::2] for line in below)
+    return " ".join(line.text for line in below)

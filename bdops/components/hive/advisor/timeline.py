@@ -1,0 +1,374 @@
+"""Where the time of a statement went, by what Hive printed while it ran. Pure.
+
+It reads the progress of Tez (as lines, or as a terminal's table), of MapReduce and Spark, and the times of the summary.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import datetime
+from itertools import pairwise
+
+from bdops.core.units import format_duration, plural
+from bdops.logs.matcher import LogRule
+
+LONG_S, LARGE_SHARE = 60, 0.25
+"""A wait is told from so long on, if it is this much of the time that the progress covers."""
+STILL_S = 300
+"""For what a healthy job also does for a minute or two, such as to stay at one percent."""
+PRINTED_EVERY_S = 3
+"""Tez's progress is printed again after so long without a change (RenderStrategy.PRINT_INTERVAL)."""
+FEW_TASKS, MANY_TASKS = 4, 5000
+
+_TIME = re.compile(r"(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)")
+_THREAD = re.compile(r"\bThread-\d+")
+_BEGINS = re.compile(r"(?:Compiling|Executing) command|Query ID = ")
+_ENDS = re.compile(r"(?:^|Completed executing command.{0,200})Time taken: (\d+)")
+_NO_NUMBER = re.compile(r"\d[\d,]{30}")
+_NAME = r"(?:Map|Reducer) \d+"
+_IN_LINE = re.compile(rf"({_NAME}|Stage-\d+_\d+): (?:-/-|(\d+)(?:\((?:\+(\d+))?,?(?:-(\d+))?\))?/(\d+))")
+_IN_TABLE = re.compile(rf"({_NAME})[ .]++(?:container|llap)? *[A-Z]+ +(-?\d+) +(\d+) +(\d+) +-?\d+ +(\d+) +\d+\s*$")
+_ELAPSED = re.compile(r"ELAPSED TIME: (\d+)")
+_STAGE = re.compile(r"(Stage-\d+) map = (\d+)%, +reduce = (\d+)%")
+_TASKS = re.compile(r"(Stage-\d+): number of mappers: (\d+); number of reducers: (\d+)")
+_VERTEX_TIMES = re.compile(rf"({_NAME}) ([ \d,]++)\.\d\d +(\d[\d,]*) +(\d[\d,]*) +(\d[\d,]*) +(\d[\d,]*)\s*$")
+
+NO_ROOM = (
+    "YARN gives it few or no containers: `bdops yarn apps` and `bdops yarn queues` show the limit and who has the "
+    "room. Idle sessions keep theirs. A container that is larger than any node's free memory waits too"
+)
+SPLITS = (
+    "Tez lists the files and reads their footers: `bdops hive tables --problems` shows small files and many "
+    "partitions. For ORC, `SET hive.exec.orc.split.strategy=BI` skips the footers. Else see the NameNode or the object "
+    "store, and the heap of Tez's master"
+)
+SKEW = (
+    "Most often one key of a join, a GROUP BY, a window or a dynamic partition has most rows, such as NULL or ''. "
+    "Count the rows of each key on both sides, or run `bdops hive advise --prove`. Treat that key apart: more reducers "
+    "do not help. Is it always the same host? Then look at that"
+)
+LAST_MAPPERS = (
+    "Compare their input with the others'. A gzip file cannot be split, and a map join or a LATERAL VIEW can multiply "
+    "the rows of one task. `jstack` of the task shows a slow function or a full heap. Is it always the same host? Then "
+    "look at that. Are some rows costly? Spread them first, by DISTRIBUTE BY an id in a subquery. "
+    "`bdops hive advise` says where that can lose rows"
+)
+FEW_MAPPERS = (
+    "Hive counts these tasks by the size of the files, not by the work. Lower {setting}. That does not split a gzip "
+    "file, or one stripe of ORC: write those anew as several files. `bdops hive advise` shows a join without a key"
+)
+FEW_REDUCERS = (
+    "ORDER BY, count(DISTINCT), a window over all rows and a join without a key take one reducer, and buckets one "
+    "each: `bdops hive advise` shows these. Else Hive has guessed too few bytes: run ANALYZE, lower "
+    "`hive.exec.reducers.bytes.per.reducer`, and see that `mapreduce.job.reduces` is -1"
+)
+TOO_MANY = (
+    "Are the files small, or are too many partitions read? `bdops hive advise` tells. For fewer tasks raise "
+    "`tez.grouping.min-size`, or in MapReduce take CombineHiveInputFormat and a larger `mapred.max.split.size`"
+)
+RETRIES = "Give the output of `yarn logs -applicationId ID` to `bdops hive log`: the first failed attempt has the cause"
+COPYING = (
+    "The reducers do not run, or cannot fetch. See the queue's room (`bdops yarn queues`), then a reducer's log: it "
+    "names the host whose name or shuffle port it does not reach"
+)
+EARLY_REDUCERS = (
+    "If mappers are pending, reducers may hold their room: `SET mapreduce.job.reduce.slowstart.completedmaps=1`"
+)
+OUTSIDE = (
+    "Did it stand after `Loading data`? Then it moved files and read each for statistics: write fewer, or "
+    "`SET hive.stats.autogather=false` and ANALYZE later. On an object store, or from a staging folder on another file "
+    "system, a move is a copy. Before its first job it waits for locks, YARN and the list of its files"
+)
+_MAP_SPLIT = "`mapreduce.input.fileinputformat.split.maxsize`"
+_PHASES = (
+    (
+        r"End of local task; Time Taken: (?P<s>\d+)",
+        "loading the small side of a map join took {}",
+        (
+            "One process reads and unpacks all of it. Is it large, or in many files? Cut it down or merge it first, "
+            "or `SET hive.auto.convert.join=false` for this statement"
+        ),
+    ),
+    (
+        r"(?:Completed compiling command.{0,200}Time taken: |Compile Query +)(?P<s>\d+)",
+        "compiling took {}",
+        (
+            "Most often Hive loads very many partitions or their statistics: `bdops hive advise` counts them. "
+            "Else the statement is huge (long IN lists, nested views), or the metastore is slow: `bdops hive check`"
+        ),
+    ),
+    (
+        r"(?:Prepare Plan|Get Query Coordinator \(AM\)|Submit Plan|Start DAG) +(?P<s>\d+)",
+        "it waited {} between its plan and its first task",
+        (
+            "It waited for a lock (`bdops hive check`), for a free session of Tez "
+            "(`hive.server2.tez.sessions.per.default.queue`), or for room in YARN (`bdops yarn apps --waiting`)"
+        ),
+    ),
+    (
+        r"Time taken (?:to|for) load dynamic partitions ?: (?:(?P<s>\d+)[.\d]* seconds|(?P<ms>\d+))",
+        "moving the result into its partitions took {}",
+        (
+            "The tasks had ended. Write fewer partitions at once, and fewer files by DISTRIBUTE BY on their keys. "
+            "`bdops hive advise` says where that can lose rows. "
+            "`hive.load.dynamic.partitions.thread` and `hive.mv.files.thread` move more at a time. On an object store, "
+            "or from a staging folder on another file system, each move is a copy"
+        ),
+    ),
+)
+
+Told = tuple[LogRule, int, str]
+
+
+@dataclass(frozen=True, slots=True)
+class Vertex:
+    """The tasks of one step of Tez or Spark. `total` is -1 until they are counted."""
+
+    name: str
+    total: int
+    done: int
+    running: int
+    failed: int
+
+    @property
+    def reads(self) -> bool:
+        return self.name.startswith(("Map", "Stage-0_"))
+
+
+@dataclass(frozen=True, slots=True)
+class Wait:
+    """What holds a statement up, and what to do. It is told from `least_s` on."""
+
+    what: str
+    advice: str
+    least_s: int = LONG_S
+
+
+@dataclass(frozen=True, slots=True)
+class Moment:
+    """One report of progress. `at_s` is None where its line has no time. `job` tells apart those that run at once."""
+
+    at_s: float | None
+    wait: Wait | None
+    line: str
+    job: str = ""
+    is_done: bool = False
+
+
+def slow_steps(lines: Sequence[str]) -> list[Told]:
+    """What took a minute or more: each kind with how often, and with its newest line."""
+    lines = [line for line in lines if not _NO_NUMBER.search(line)]
+    found = [*_phases(lines), *_vertices(lines), *(one for run in _runs(lines) for one in _of_run(run))]
+    found = found or list(_longest_vertex(lines))
+    by_advice: dict[str, list[tuple[Wait, str]]] = defaultdict(list)
+    for wait, line in found:
+        by_advice[wait.advice].append((wait, line.strip()))
+    return [
+        (LogRule(marks=(), means=some[-1][0].what, advice=a), len(some), some[-1][1]) for a, some in by_advice.items()
+    ]
+
+
+def _phases(lines: Sequence[str]) -> Iterator[tuple[Wait, str]]:
+    for pattern, what, advice in _PHASES:
+        for found in filter(None, map(re.compile(pattern).search, lines)):
+            if (seconds := int(found["s"] or int(found["ms"]) / 1000)) >= LONG_S:
+                yield Wait(what.format(format_duration(seconds)), advice), found.string
+
+
+def _vertices(lines: Sequence[str]) -> Iterator[tuple[Wait, str]]:
+    for found in filter(None, map(_VERTEX_TIMES.search, lines)):
+        cpu_ms, gc_ms, rows_in, rows_out = (int(number.replace(",", "")) for number in found.groups()[2:])
+        if gc_ms >= max(LONG_S * 1000, LARGE_SHARE * cpu_ms):
+            what = f"the tasks of {found[1]} collected garbage for {format_duration(gc_ms / 1000)}"
+            advice = (
+                "Raise `hive.tez.container.size`, or broadcast less: `hive.auto.convert.join.noconditionaltask.size`"
+            )
+            yield Wait(what, advice), found.string
+        if cpu_ms >= LONG_S * 1000 and rows_out >= 10 * rows_in > 0:
+            advice = (
+                "A join whose key repeats on both sides, a LATERAL VIEW or grouping sets do that: `bdops hive advise`"
+            )
+            yield Wait(f"{found[1]} made {rows_out:,} rows of {rows_in:,}", advice), found.string
+
+
+def _longest_vertex(lines: Sequence[str]) -> Iterator[tuple[Wait, str]]:
+    """The summary of a run has no counts of tasks, so it cannot tell too few from one that is late."""
+    rows = filter(None, map(_VERTEX_TIMES.search, lines))
+    # Before Hive 2.1 the time is in seconds, and follows the counts of tasks and attempts.
+    per_s = 1 if any("DURATION_SECONDS" in line for line in lines) else 1000
+    timed = [(int(told[-1]) / per_s, row) for row in rows if (told := re.findall(r"\d+", row[2].replace(",", "")))]
+    seconds, row = max(timed, key=lambda pair: pair[0], default=(0, None))
+    if row and seconds >= LONG_S:
+        few = FEW_MAPPERS.format(setting="`tez.grouping.max-size`") if row[1].startswith("Map") else FEW_REDUCERS
+        advice = f"Were all its tasks slow? {few}.\nWas it only one? The progress of the run shows that"
+        yield Wait(f"{row[1]} took longest: {format_duration(seconds)}", advice), row.string
+
+
+def _runs(lines: Sequence[str]) -> Iterator[list[str]]:
+    """The lines of each statement. In a server's log those of several are mixed, and differ by their thread."""
+    by_thread: dict[str, list[str]] = defaultdict(list)
+    for line in lines:
+        thread = found[0] if (found := _THREAD.search(line)) else ""
+        if _BEGINS.search(line):
+            yield by_thread.pop(thread, [])
+        by_thread[thread].append(line)
+        if _ENDS.search(line):
+            yield by_thread.pop(thread)
+    yield from by_thread.values()
+
+
+def _of_run(run: Sequence[str]) -> Iterator[tuple[Wait, str]]:
+    moments = list(_moments(run))
+    jobs: dict[str, list[Moment]] = defaultdict(list)
+    for one in moments:
+        jobs[one.job].append(one)
+    for job in jobs.values():
+        yield from list(_setbacks(job)) or _waits(job)
+    times = [one.at_s for one in moments if one.at_s is not None]
+    is_whole = len(times) == len(moments) > 1 and moments[-1].is_done and _BEGINS.search(run[0])
+    if is_whole and (end := _ENDS.search(run[-1])) and not any(_phases(run)):
+        # The table of a terminal counts from 0, and a line by the clock.
+        in_jobs = max(times) - (0 if _ELAPSED.search(moments[0].line) else min(times))
+        if (rest := int(end[1]) - in_jobs) >= max(STILL_S, in_jobs):
+            yield Wait(f"{format_duration(rest)} went by before its first task or after its last", OUTSIDE), run[-1]
+
+
+def _setbacks(job: Sequence[Moment]) -> Iterator[tuple[Wait, str]]:
+    """MapReduce tells of failed tasks only by its percents. One setback is usual on a busy cluster."""
+    stages = filter(None, (_STAGE.search(one.line) for one in job))
+    back = [b for a, b in pairwise(stages) if 0 < int(b[2]) + int(b[3]) < int(a[2]) + int(a[3]) < 200]
+    if len(back) > 1:
+        what = f"the progress of {back[0][1]} fell back {len(back)} times: tasks failed or were killed, and began anew"
+        yield Wait(what, RETRIES), back[-1].string
+
+
+def _waits(moments: Sequence[Moment]) -> Iterator[tuple[Wait, str]]:
+    if len(moments) == 1 and (wait := moments[0].wait) and (elapsed := _ELAPSED.search(moments[0].line)):
+        # A terminal keeps only its last table, which does not tell since when it is so.
+        if int(elapsed[1]) >= LONG_S:
+            yield Wait(f"after {format_duration(int(elapsed[1]))}, {wait.what}", wait.advice), moments[0].line
+        return
+    seconds: dict[Wait | None, float] = defaultdict(float)
+    for one, then in pairwise(moments):
+        if one.is_done and not then.is_done:
+            continue
+        if one.at_s is not None and then.at_s is not None:
+            seconds[one.wait] += max(then.at_s - one.at_s, 0)
+        elif one.line == then.line:
+            seconds[one.wait] += PRINTED_EVERY_S
+    for wait, line in {one.wait: one.line for one in moments}.items():
+        if wait and seconds[wait] >= max(wait.least_s, LARGE_SHARE * sum(seconds.values())):
+            yield Wait(f"for {format_duration(seconds[wait])}, {wait.what}", wait.advice), line
+
+
+def _moments(run: Sequence[str]) -> Iterator[Moment]:
+    table: list[Vertex] = []
+    counts_of: dict[str, tuple[int, int]] = {}
+    starts: Counter[str] = Counter()
+    for line in run:
+        if tasks := _TASKS.search(line):
+            counts_of[tasks[1]] = int(tasks[2]), int(tasks[3])
+            starts[tasks[1]] += 1
+        elif "Status: Running" in line:
+            starts[""] += 1
+        elif stage := _STAGE.search(line):
+            name, mapped, reduced = stage[1], int(stage[2]), int(stage[3])
+            mappers, reducers = counts_of.get(name, (0, 0))
+            if mapped < 100:
+                wait = _of_mappers(name, mapped, mappers, ran=mapped > 0 or "Cumulative CPU" in line)
+            else:
+                wait = _of_reducers(name, reduced, reducers)
+            is_done = mapped == 100 and (reduced == 100 or not (reduced or reducers))
+            yield Moment(_time_of(line), wait, line, f"{name} {starts[name]}", is_done)
+        elif row := _IN_TABLE.search(line):
+            table.append(Vertex(row[1], *map(int, row.groups()[1:])))
+        elif table and (elapsed := _ELAPSED.search(line)):
+            yield Moment(int(elapsed[1]), _of_tez(table), line, f"table {starts['']}", _all_done(table))
+            table = []
+        elif told := _IN_LINE.findall(line):
+            vertices = [Vertex(name, int(total or -1), *(int(n or 0) for n in counts)) for name, *counts, total in told]
+            yield Moment(_time_of(line), _of_tez(vertices), line, f"line {starts['']}", _all_done(vertices))
+
+
+def _time_of(line: str) -> float | None:
+    with suppress(ValueError):
+        if found := _TIME.search(line):
+            return datetime.fromisoformat(f"{found[1]}T{found[2]}Z").timestamp()
+    return None
+
+
+def _all_done(vertices: Sequence[Vertex]) -> bool:
+    """A line shows a vertex without input as `-/-` to the end."""
+    counted = [one for one in vertices if one.total >= 0]
+    ended = len(counted) == len(vertices) or any(not one.reads for one in counted)
+    return ended and all(one.done == one.total for one in counted)
+
+
+def _of_tez(vertices: Sequence[Vertex]) -> Wait | None:
+    left = [] if _all_done(vertices) else [one for one in vertices if one.done != one.total]
+    # Reducers start early and wait for their input. Of vertices that work side by side, the busiest counts.
+    at_work = sorted(
+        (one for one in left if one.running), key=lambda v: (not v.reads, not (v.reads or v.done), -v.running)
+    )
+    if at_work:
+        if not any(one.done or (one.reads and one.running) for one in vertices) and any(
+            one.reads and one.total > 0 for one in left
+        ):
+            return Wait("mappers were due, and none ran", NO_ROOM)
+        return _of_vertex(at_work[0], sum(one.running for one in left))
+    if any(one.failed for one in left):
+        return Wait("tasks failed, and were tried again", RETRIES)
+    maps = [one for one in left if one.reads]
+    if maps and all(one.total < 0 for one in maps):
+        return Wait(f"the input of {maps[0].name} was not yet split into tasks", SPLITS)
+    return Wait("tasks were due, and none ran", NO_ROOM) if left else None
+
+
+def _of_vertex(one: Vertex, all_running: int) -> Wait | None:
+    reads, left = one.reads, one.total - one.done
+    if one.done and left == one.running and left <= max(1, one.total // 20):
+        return Wait(f"{one.name} waited for the last of its {one.total:,} tasks", LAST_MAPPERS if reads else SKEW)
+    if left == one.running and left * 3 <= one.done:
+        what = f"{one.name} waited for the last {left:,} of its {one.total:,} tasks"
+        return Wait(what, LAST_MAPPERS if reads else SKEW, STILL_S)
+    if one.failed >= max(one.done, 1):
+        return Wait(f"tasks of {one.name} failed, and were tried again", RETRIES)
+    if one.total <= FEW_TASKS:
+        grouping = "`tez.grouping.min-size` and `tez.grouping.max-size`"
+        few = FEW_MAPPERS.format(setting=_MAP_SPLIT if one.name.startswith("Stage") else grouping)
+        return Wait(f"{one.name} worked with only {plural(one.total, 'task')}", few if reads else FEW_REDUCERS)
+    if all_running <= FEW_TASKS and left > 3 * all_running:
+        return Wait(f"few of the {one.total:,} tasks of {one.name} ran at a time", NO_ROOM)
+    return Wait(f"{one.name} went through {one.total:,} tasks", TOO_MANY) if reads and one.total >= MANY_TASKS else None
+
+
+def _of_mappers(name: str, percent: int, mappers: int, *, ran: bool) -> Wait | None:
+    """0 mappers: not told. One that reads several files may show 0% to its end."""
+    few = FEW_MAPPERS.format(setting=_MAP_SPLIT)
+    if 0 < mappers <= FEW_TASKS:
+        advice = few if ran else f"Does none run? {NO_ROOM}. Does one? {few}"
+        return Wait(f"{name} was at its {plural(mappers, 'mapper')}", advice)
+    if percent >= 97:
+        return Wait(f"{name} waited for its last mappers", f"{LAST_MAPPERS}. {EARLY_REDUCERS}")
+    if not ran:
+        return Wait(f"no mapper of {name} got on", f"Do none run? {NO_ROOM}. Else `jstack` one")
+    if mappers >= MANY_TASKS:
+        return Wait(f"{name} went through {mappers:,} mappers", TOO_MANY)
+    if not percent:
+        return Wait(f"mappers of {name} ran, and showed no progress", few, STILL_S)
+    return Wait(f"{name} stood at map = {percent}%", f"{EARLY_REDUCERS}. Do some run? {LAST_MAPPERS}", STILL_S)
+
+
+def _of_reducers(name: str, percent: int, reducers: int) -> Wait | None:
+    """A reducer's first third is copying, and the last of hundreds is rounded away. 0 reducers: none, or not told."""
+    if not (percent or reducers):
+        return None
+    if 0 < reducers <= FEW_TASKS and percent:
+        return Wait(f"{name} worked with only {plural(reducers, 'reducer')}", FEW_REDUCERS)
+    if percent >= 95:
+        return Wait(f"{name} waited for its last reducers", SKEW)
+    return Wait(f"{name} stood at reduce = {percent}%", COPYING if percent <= 33 else SKEW, STILL_S)

@@ -1,0 +1,49 @@
+"""Tests a note on wrong rows: runs the query with and without the SET that the note advises."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from textwrap import shorten
+
+from sqlglot import exp
+
+from bdops.components.hive.advisor import comparison, examine, lineage, prove
+from bdops.components.hive.advisor.examine import Hive
+from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.prove import NotRun
+from bdops.components.hive.client.server import StatementFailed
+from bdops.core.units import plural
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    """`is_shown`: the SET has changed the rows, and nothing else can have."""
+
+    said: str
+    is_shown: bool = False
+
+
+def outcome(hive: Hive, seen: Explained, switch: str, most_bytes: int) -> Outcome:
+    """What turning the switch off does to the rows. Each run reads at most so much. Raises Unreachable."""
+    if why := prove.by_chance(seen):
+        return Outcome(f"bdops did not try that, because {why} can change the rows too")
+    statement = seen.query.statement
+    query = replace(seen.query, statement=replace(statement, settings={**statement.settings, switch: "false"}))
+    try:
+        # The other plan may multiply rows where this one does not, so it is looked at before it runs.
+        proof = comparison.compared(hive, seen, examine.explained(hive, query), most_bytes)
+        is_steady = proof.equal is False and comparison.compared(hive, seen, seen, most_bytes).equal
+    except NotRun as e:
+        return Outcome(f"bdops did not try that: {e.message}")
+    except StatementFailed as e:
+        return Outcome(f"bdops could not test that: {shorten(e.message, 200, placeholder=' ...')}")
+    if proof.equal is None:
+        return Outcome("bdops tried that, but the results are too long to compare")
+    if proof.equal:
+        rows = plural(proof.result_rows, "row")
+        return Outcome(f"On {proof.on}, that SET changed nothing ({rows}). Other data may differ")
+    if not is_steady:
+        return Outcome("bdops tried that, but the rows differ from run to run anyway")
+    if any(tree.find(exp.Window, exp.Limit) for tree in lineage.trees(seen.query, seen.tables)):
+        return Outcome(f"On {proof.on}, that SET gave other rows. Ties in a window or before a LIMIT can do that too")
+    return Outcome(f"On {proof.on}, that SET gave other rows, while two runs without it agreed", is_shown=True)

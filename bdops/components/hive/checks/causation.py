@@ -1,0 +1,81 @@
+"""What the checks of Hive can explain, and what explains them."""
+
+from __future__ import annotations
+
+from bdops.diagnosis.causes import Causation, ExternalDependency, Tier
+
+_UNSEEN = """not looked at in Hive:
+- Errors of clients, older logs, and the progress of a slow statement: give them to `bdops hive log FILE`.
+- Single failures: `bdops hive queries --ended`.
+- Slow SQL: `bdops hive queries`, `bdops hive advise`, `jstack` of a slow task. For slow DDL, count the partitions.
+- Tables and their files: `bdops hive tables --problems --files`.
+- Many short statements in its database: `SHOW FULL PROCESSLIST` or `pg_stat_activity`. `EXPLAIN` what is frequent.
+- What `bdops hive check -v` calls not read of a metastore: `ss -tn` and `jstat -gcutil PID` on its host.
+- Is a client cut off in long statements? Try it straight at a HiveServer2: a load balancer or a firewall ends \
+silent connections. A client that polls is never silent: PyHive does that with `async_=True`.
+- Does an application stay in YARN after its query? A session keeps it: `bdops hive sessions`.
+- Is a table never compacted? `bdops hive compact` does it now. See its `no_auto_compaction`, and \
+`metastore.compactor.fetch.size`: with more candidates than that, Hive 4 may pass the same ones over.
+- Does /tmp fill? Sessions, also of the CLI and Spark, leave `_resources` folders (`hive.downloaded.resources.dir`) \
+and `.pipeout` files. Remove only those of sessions that have ended.
+- Are rows missing? Partitions written past Hive need `MSCK REPAIR TABLE`. If its database was restored, stop all \
+writes: `bdops docs hive` says why."""
+
+_IN_ERRORS = (
+    ExternalDependency(("HDFS_SAFE_MODE",), sign="SafeModeException|safe mode"),
+    ExternalDependency(("HDFS_MISSING_BLOCKS",), sign="BlockMissingException|Could not obtain block"),
+    ExternalDependency(("HDFS_ACTIVE_NAMENODE",), sign="StandbyException|in state standby"),
+    ExternalDependency(
+        ("HIVE_METASTORE_DOWN", "HIVE_DATABASE"), sign="MetaException|MetaStoreClient|TTransportException|LockException"
+    ),
+)
+
+CAUSATION = Causation(
+    tiers={
+        Tier.RESOURCES: ("HIVE_SESSIONS", "HIVE_HEAP", "HIVE_OPEN_FILES"),
+        Tier.STORAGE: ("HIVE_DATABASE",),
+        Tier.SERVER: ("HIVE_METASTORE_DOWN",),
+        Tier.MEMBERSHIP: ("HIVE_SERVER_DOWN",),
+        Tier.QUORUM: ("HIVE_SERVER_UNREGISTERED",),
+        Tier.LEADER: ("HIVE_COMPACTOR", "HIVE_OPEN_TXN_AGE"),
+        Tier.REDUNDANCY: ("HIVE_COMPACTION_AGE", "HIVE_COMPACTION_FAILED", "HIVE_CLEANING_AGE"),
+        Tier.DATA: ("HIVE_TXN_TABLES", "HIVE_LOCKS", "HIVE_SERVERS_DIFFER"),
+        Tier.SERVICE: ("HIVE_METASTORE_SLOW",),
+        Tier.CLIENTS: ("HIVE_COMPILE_QUEUE", "HIVE_QUERY_AGE", "HIVE_QUERIES_FAILING"),
+    },
+    alone=frozenset({"HIVE_NEXT_START", "HIVE_BACKUP_AGE", "HIVE_BACKUP_FAILED", "HIVE_BACKUP_PROVED_AGE"}),
+    cluster_wide={
+        "HIVE_METASTORE_DOWN": ("HIVE_DATABASE",),
+        "HIVE_METASTORE_SLOW": ("HIVE_DATABASE", "HIVE_TXN_TABLES"),
+        "HIVE_COMPILE_QUEUE": ("HIVE_METASTORE_SLOW", "HIVE_DATABASE"),
+        "HIVE_QUERY_AGE": ("HIVE_METASTORE_SLOW", "HIVE_DATABASE"),
+        "HIVE_COMPACTION_AGE": ("HIVE_COMPACTOR",),
+        "HIVE_CLEANING_AGE": ("HIVE_OPEN_TXN_AGE",),
+        "HIVE_TXN_TABLES": ("HIVE_OPEN_TXN_AGE", "HIVE_COMPACTOR", "HIVE_COMPACTION_FAILED", "HIVE_COMPACTION_AGE"),
+    },
+    used={
+        "HIVE_QUERIES_FAILING": (
+            ExternalDependency(("HIVE_LOCKS",), sign="Locks on the underlying objects|Lock acquisition"),
+            ExternalDependency(("ZK_QUORUM", "ZK_CLIENT_CONNECTIONS"), sign="KeeperErrorCode = ConnectionLoss"),
+            *_IN_ERRORS,
+            ExternalDependency(
+                ("HIVE_DATABASE",), sign="communicating with the metastore|duplicate key value|Duplicate entry"
+            ),
+            ExternalDependency(("HIVE_SERVERS_DIFFER",), sign="non-ACID transaction manager"),
+            ExternalDependency(
+                ("YARN_APPS_WAITING", "YARN_APPS_FAILING", "YARN_RM_ACTIVE"), sign="YarnException|SessionNotRunning"
+            ),
+            ExternalDependency(("HIVE_HEAP",), sign="^(?!.*(?:Vertex|return code 2)).*OutOfMemoryError"),
+            ExternalDependency(("HIVE_OPEN_FILES",), sign="Too many open files"),
+            ExternalDependency(("HIVE_METASTORE_SLOW",), sign="Read timed out|Timeout when executing method"),
+        ),
+        "HIVE_QUERY_AGE": (ExternalDependency(("HIVE_LOCKS",), named=True, sign="^it has been waiting for a lock"),),
+        "HIVE_COMPACTION_FAILED": _IN_ERRORS[:3],
+        "HIVE_CLEANING_AGE": (ExternalDependency(("HIVE_COMPACTOR",), sign="off in all metastores"),),
+        "HIVE_SERVER_DOWN": (*_IN_ERRORS[:3], ExternalDependency(("HIVE_METASTORE_SLOW",), sign="a slow metastore")),
+        "HIVE_SERVER_UNREGISTERED": (ExternalDependency(("ZK_QUORUM",)),),
+    },
+    only_critical=frozenset({"HIVE_SESSIONS", "HIVE_HEAP", "HIVE_OPEN_FILES"}),
+    any_severity=frozenset({"HIVE_DATABASE", "HIVE_METASTORE_SLOW", "HIVE_OPEN_TXN_AGE", "HIVE_TXN_TABLES"}),
+    unseen={"hive": _UNSEEN},
+)

@@ -1,0 +1,200 @@
+"""Sessions and queries before Hive 4, which has them only as HTML. They get the shape of Hive 4's `/api/v1`.
+
+Whether a query still compiles is only in the HTML, in Hive 4 too.
+See hiveserver2.jsp and QueryProfileTmpl.jamon in Hive's source.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from datetime import datetime, tzinfo
+from functools import cached_property
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from bdops.components.hive.collect import parse
+from bdops.errors import BdopsError, NotAuthorised
+from bdops.transport.http import Http
+
+_SHORT_ZONES = {
+    "AET": "Australia/Sydney", "BET": "America/Sao_Paulo", "BST": "Asia/Dhaka", "CST": "America/Chicago",
+    "CTT": "Asia/Shanghai", "ECT": "Europe/Paris", "IST": "Asia/Kolkata", "JST": "Asia/Tokyo",
+    "PST": "America/Los_Angeles",
+}  # fmt: skip
+"""The common ones of Java's `ZoneId.SHORT_IDS`."""
+PAGE = "/hiveserver2.jsp"
+TITLES = {"sessions": "Active Sessions", "queries": "Open Queries", "history": "Closed Queries"}
+"""By the field of a Server, how the title of its table ends."""
+AUTHORIZATION, ADMINS = "hadoop.security.authorization", "hive.users.in.admin.role"
+MOST_ENDED = 50
+"""Only a query's own page has its id and error. All that run are read, and so many others of each table."""
+EACH_END, AT_LEAST_MS = 25, 1000
+_AT_WORK = ("INITIALIZED", "PENDING", "RUNNING")
+
+Row = Mapping[str, str]
+
+
+class FrontPage:
+    """Of one HiveServer2 at one moment. Nothing is asked before it is needed."""
+
+    def __init__(self, web: Http) -> None:
+        self._web = web
+
+    def entries(self, field: str) -> list[dict[str, Any]] | None:
+        """None where the page has no such table. Raises NotAuthorised where it may hide rows, and what Http raises."""
+        if field not in TITLES or (rows := self._tables.get(field)) is None:
+            return None
+        if not self._shows_all:
+            raise NotAuthorised(
+                f"with `{AUTHORIZATION}` its web page shows other users' work only to `{ADMINS}`, "
+                f"and bdops cannot tell that {self._web.known_as or 'its user'} is one of them"
+            )
+        return list(map(_session, rows) if field == "sessions" else self._queries(rows))
+
+    def with_stages(self, entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+        """Those of Hive 4's `/api/v1/queries`, with the stage of some that have no task, if it is told."""
+        unclear = [
+            one
+            for one in entries
+            for shown in [one.get("queryDisplay") or {}]
+            if one["state"] == "RUNNING" and not one.get("endTime") and (one.get("elapsedTime") or 0) >= AT_LEAST_MS
+            if shown.get("queryString", "UNKNOWN") != "UNKNOWN" and not shown.get("taskDisplays")
+        ]
+        # Those behind the compiler have no text yet, so the one that has it is among the youngest.
+        unclear.sort(key=lambda one: one["elapsedTime"])
+        asked, stages = unclear[:EACH_END] + unclear[EACH_END:][-EACH_END:], {}
+        with suppress(BdopsError):
+            for one in asked:
+                page = self._web.ask(f"/query_page.html?operationId={one['operationId']}").body
+                stages[one["operationId"]] = profile(page).get(parse.STAGE)
+        return [{**one, parse.STAGE: stages.get(one["operationId"])} for one in entries]
+
+    @cached_property
+    def _tables(self) -> dict[str, list[Row]]:
+        answer = self._web.ask(PAGE)
+        return {} if answer.status == 404 else tables(answer.expect().body)
+
+    @cached_property
+    def _shows_all(self) -> bool:
+        """Hive 3 leaves rows out without a word. Its logs are shown by the same right (HttpServer.hasAccess)."""
+        if len({row["User Name"].lower() for rows in self._tables.values() for row in rows}) > 1:
+            return True
+        conf = parse.conf(self._web.ask("/conf").expect().body.decode(errors="replace"), [AUTHORIZATION, ADMINS])
+        if conf.get(AUTHORIZATION, "").strip().lower() != "true" or is_in(conf.get(ADMINS, ""), self._web.known_as):
+            return True
+        return self._web.ask("/logs/").status == 200
+
+    @cached_property
+    def _zone(self) -> tzinfo:
+        """The page has only its short name, and CST is in both China and America."""
+        (runtime,) = json.loads(self._web.ask("/jmx?qry=java.lang:type=Runtime").expect().body)["beans"]
+        return zone_named({one["key"]: one["value"] for one in runtime["SystemProperties"]}["user.timezone"])
+
+    def _queries(self, rows: list[Row]) -> Iterator[dict[str, Any]]:
+        ended = 0
+        for row in rows:
+            id, closed = row["Drilldown Link"].rpartition("=")[2], row.get("Closed Timestamp", "In Progress")
+            runs = row["State"] in _AT_WORK and "Closed Timestamp" not in row
+            ended += not runs
+            own: Row = {}
+            if runs or ended <= MOST_ENDED:
+                page = "/query_page" + ".html" * (".html?" in row["Drilldown Link"])
+                own = profile(self._web.ask(f"{page}?operationId={id}").body)
+            yield {
+                "operationId": id,
+                "state": row["State"],
+                parse.STAGE: own.get(parse.STAGE) if own.get("Id", "UNKNOWN").upper() != "UNKNOWN" else None,
+                "userName": row["User Name"],
+                "elapsedTime": _ms(row["Opened (s)"]),
+                "runtime": _ms(row["Latency (s)"]),
+                "endTime": None if closed == "In Progress" else moment(closed, self._zone).timestamp() * 1000,
+                "queryDisplay": {
+                    key: value
+                    for key, value in (
+                        ("queryId", own.get("Id")),
+                        ("queryString", row["Query"]),
+                        ("errorMessage", own.get("Error")),
+                    )
+                    if value and value.upper() != "UNKNOWN"
+                },
+            }
+
+
+def is_in(acl: str, user: str | None) -> bool:
+    """By name. What follows the first blank are groups, whose members are not told (Hadoop's AccessControlList)."""
+    users, _, groups = acl.partition(" ")
+    return bool(user) and ("*" in (users, groups.strip()) or user in users.split(","))
+
+
+def tables(page: bytes) -> dict[str, list[Row]]:
+    """By the keys of TITLES, rows by their column's name. A cell with a link is that link.
+
+    Raises ValueError for a table that lacks its last line, the total: Hive sends what it has when a page fails.
+    """
+    from selectolax.lexbor import LexborHTMLParser
+
+    found: dict[str, list[Row]] = {}
+    for section in LexborHTMLParser(page.decode(errors="replace")).css("section"):
+        title = "".join(one.text() for one in section.css("h2")).strip()
+        for field in (field for field, end in TITLES.items() if title.endswith(end)):
+            names, *rows, total = ([_cell(one) for one in line.css("th, td")] for line in section.css("tr"))
+            if not "".join(total).startswith("Total number"):
+                raise ValueError(f"{title} in {PAGE} is cut short")
+            found[field] = [dict(zip(names, row, strict=True)) for row in rows]
+    return found
+
+
+def profile(page: bytes) -> Row:
+    """The first table of a query's own page, and its stage. Empty once Hive has forgotten the query."""
+    from selectolax.lexbor import LexborHTMLParser
+
+    whole = LexborHTMLParser(page.decode(errors="replace"))
+    lines = (line.css("td") for line in whole.css("#tab_baseProfile tr"))
+    found = {_cell(cells[0]): _cell(cells[1]) for cells in lines if len(cells) == 2}
+    # The times of the compiler come when it has ended (Driver.compileInternal).
+    for section in whole.css("#tab_perfLogging section"):
+        if "Compile-Time Perf-Logger" in "".join(one.text() for one in section.css("h3")):
+            has_tasks = bool(whole.css("#tab_stages td"))
+            found[parse.STAGE] = "executing" if has_tasks else "compiled" if section.css("td") else "compiling"
+    return found
+
+
+def zone_named(name: str) -> tzinfo:
+    """Of Java's `user.timezone`. Raises ValueError for one that this machine does not know."""
+    if name.startswith(("GMT+", "GMT-")):
+        digits = name[4:].replace(":", "")
+        offset = digits.zfill(4) if digits[2:] else f"{digits:0>2}00"
+        return datetime.strptime(name[3] + offset, "%z").tzinfo or ZoneInfo("UTC")
+    try:
+        return ZoneInfo(_SHORT_ZONES.get(name, name))
+    except (KeyError, ValueError, OSError):
+        raise ValueError(f"its time zone {name!r} is not known here") from None
+
+
+def moment(text: str, zone: tzinfo) -> datetime:
+    """Of `Tue Dec 29 16:31:15 CET 2026`. The zone's short name tells which of an hour that comes twice."""
+    _, month, day, time, short, year = text.split()
+    at = datetime.strptime(f"{year} {month} {day} {time}", "%Y %b %d %H:%M:%S").replace(tzinfo=zone)
+    return at if at.tzname() == short else at.replace(fold=1)
+
+
+def _cell(node: Any) -> str:
+    link = node.css_first("a")
+    return str(link.attributes.get("href") if link else node.text()).strip()
+
+
+def _ms(seconds: str) -> int | None:
+    return int(seconds) * 1000 if seconds.isdigit() else None
+
+
+def _session(row: Row) -> dict[str, Any]:
+    return {
+        "sessionId": None,
+        "username": row["User Name"],
+        "ipAddress": row["IP Address"],
+        "operationCount": int(row["Operation Count"]),
+        "activeTime": int(row["Active Time (s)"]),
+        "idleTime": int(row["Idle Time (s)"]),
+    }

@@ -1,0 +1,36 @@
+"""A session with a HiveServer2 in which statements get their turn."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from bdops.components.hive import state
+from bdops.components.hive.client.server import Server, any_server
+from bdops.components.hive.client.wire import BUSY
+from bdops.components.hive.collect.web import read_web
+from bdops.components.hive.facts import stages
+from bdops.core.model import Instance
+from bdops.core.units import format_duration
+from bdops.errors import Unreachable
+
+LOOK_S = 2.0
+"""For the web port. A server that tells nothing in that time is taken to be free."""
+
+
+def free_server(instances: Sequence[Instance], *, timeout_s: float) -> Server:
+    """As `any_server`, but it passes over those whose compiler is jammed: they take a session, and answer nothing."""
+    return any_server(instances, timeout_s=timeout_s, require=_require_free)
+
+
+def _require_free(instance: Instance) -> None:
+    def seen(*fields: str) -> state.Server:
+        return state.Server(name=instance.name, role="hiveserver2", **read_web(instance, LOOK_S, fields))
+
+    # Its settings are a long page, and matter only where a statement is late.
+    staged = stages.by_stage(seen("queries"))
+    if stages.longest_s((*staged[stages.COMPILING], *staged[stages.TO_COMPILE])) < stages.JAM_S:
+        return
+    if stages.is_jammed(server := seen("queries", "conf")):
+        first = stages.long_compile(server)
+        held = f": it has been compiling {first.id} for {format_duration(first.elapsed_s or 0)}" if first else ""
+        raise Unreachable(f"a new statement would wait for its compiler{held}", hint="bdops hive queries", code=BUSY)

@@ -1,0 +1,90 @@
+"""The ports of Hive's servers through which bdops goes in."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import partial
+
+from bdops.components.hive.client.discovery import read_discovery
+from bdops.components.hive.client.metastore import Metastore
+from bdops.components.hive.client.server import Server
+from bdops.components.hive.collect.collector import read_database
+from bdops.components.hive.collect.web import read_web
+from bdops.components.hive.settings import METASTORE, Database, Settings
+from bdops.core.model import Instance, Tls
+from bdops.core.units import plural
+from bdops.errors import NotAuthorised, Unreachable
+from bdops.plugin.endpoints import Endpoint, Endpoints
+from bdops.transport.kerberos.login import kdc_endpoint
+
+
+def ports(instance: Instance) -> Sequence[Endpoint]:
+    """The port of its clients, of a HiveServer2 its web port, and what all share: the database, ZooKeeper, the KDC."""
+    s: Settings = instance.settings
+    return [*_own_ports(instance), *_shared(s), *([kdc_endpoint(s.kerberos)] if s.has_kerberos else [])]
+
+
+def _shared(s: Settings) -> Iterator[Endpoint]:
+    if database := s.database:
+        enter = partial(_database, database)
+        yield Endpoint(name="database", probe=enter, login=database.user, shared=True)
+    if s.zookeeper:
+        yield Endpoint(name="zookeeper", probe=partial(_discovery, s), shared=True)
+
+
+def _database(database: Database, timeout_s: float) -> str:
+    told = read_database(database, timeout_s)
+    if told.failure:
+        raise (NotAuthorised if told.failure == "ours" else Unreachable)(told.error or "it failed", where=told.where)
+    return f"{told.where}, {'with' if told.rows else 'without'} a metastore's tables"
+
+
+def _discovery(settings: Settings, timeout_s: float) -> str:
+    found = read_discovery(settings, timeout_s)
+    return f"{plural(len(found.znodes), 'server')} in {found.path}" if found.exists else f"it has no {found.path}"
+
+
+def _own_ports(instance: Instance) -> Sequence[Endpoint]:
+    s: Settings = instance.settings
+    address = instance.host.address
+    login = ((s.kerberos and s.kerberos.principal) or "whoever ran kinit") if s.auth == "kerberos" else s.user
+    if METASTORE in instance.roles:
+        return [
+            Endpoint(name="metastore", probe=partial(_metastore, instance), address=address, port=s.port, tls=s.tls)
+        ]
+    clients = Endpoint(
+        name="clients", probe=partial(_session, instance), address=address, port=s.port, login=login, tls=s.tls
+    )
+    web = Endpoint(
+        name="web",
+        probe=partial(_web, instance),
+        address=address,
+        port=s.web_port,
+        port_key="web_port",
+        is_http=True,
+        tls=(s.tls or Tls()) if s.web_tls else None,
+        with_tls="web_tls: true",
+        without_tls="web_tls: false",
+        disable_setting="web_port: null",
+    )
+    return [clients] if s.web_port is None else [clients, web]
+
+
+def _metastore(instance: Instance, timeout_s: float) -> str:
+    with Metastore(instance, timeout_s=timeout_s) as metastore:
+        return f"a metastore with {plural(len(metastore.call('get_all_databases')), 'database')}"
+
+
+def _session(instance: Instance, timeout_s: float) -> str:
+    with Server(instance, timeout_s=timeout_s) as server:
+        return f"Hive {server.version()}"
+
+
+def _web(instance: Instance, timeout_s: float) -> str:
+    told = read_web(instance, timeout_s, ("metrics",))
+    if "metrics" not in told:
+        raise Unreachable(told["web_error"], where=instance.name)
+    return "answers, without Hive's metrics" if told["metrics"].connections is None else "tells Hive's metrics"
+
+
+DOORS = Endpoints(of=ports)

@@ -1,0 +1,160 @@
+"""What a metastore does not tell of its load: its host tells the heap and the connections, its database the rest."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import asdict, replace
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from bdops.collect.parallel import addresses_of, read_all
+from bdops.components.hive.client import database, mysql
+from bdops.components.hive.collect import parse
+from bdops.components.hive.settings import METASTORE, Database, with_role
+from bdops.components.hive.state import Heap, Process
+from bdops.components.hive.state_database import DatabaseLoad, DatabaseSession
+from bdops.core.model import Deployment, Instance
+from bdops.core.timeouts import request_timeout
+
+if TYPE_CHECKING:
+    from bdops.transport.ssh.pool import SshPool
+
+SSH_S = 4.0
+"""The checks can do without the hosts, so one that drops our packets may not take all their time."""
+KEPT = 5
+"""So many clients, and so many statements, are kept: the largest and the longest."""
+LONG_S = 10
+POSTGRES_SESSIONS = f"""
+SELECT pid, usename AS user, host(client_addr) AS address, state = 'active' AS runs, seconds,
+       CASE WHEN datname = current_database() AND seconds >= {LONG_S} THEN query END AS sql,
+       datname = current_database() AND application_name IS DISTINCT FROM 'bdops' AS uses_it,
+       CASE WHEN NOT pg_is_in_recovery() THEN inet_server_port() END AS primary_port,
+       pg_is_in_recovery() OR (SELECT setting = 'on' AND source IN ('configuration file', 'command line', 'database')
+                               FROM pg_settings WHERE name = 'default_transaction_read_only') AS read_only,
+       current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int AS most
+FROM (
+  SELECT *, extract(epoch FROM now() - CASE WHEN state = 'active' THEN query_start
+                                            WHEN state LIKE 'idle in%' THEN state_change END)::int AS seconds
+  FROM pg_stat_activity WHERE datid IS NOT NULL AND usesysid IS NOT NULL) sessions
+"""
+"""Every user sees all sessions, but the address and the statement only of its own."""
+MYSQL_SESSIONS = f"""
+SELECT id AS pid, user AS "user", substring_index(host, ':', 1) AS address, 1 AS runs, time AS seconds,
+       CASE WHEN db = database() AND command IN ('Query', 'Execute') AND time >= {LONG_S}
+            THEN replace(left(info, 8000), '\\r', ' ') END AS "sql",
+       db = database() AND id <> connection_id() AS uses_it,
+       IF(concat(@@read_only) IN ('0', 'OFF'), @@port, NULL) AS primary_port,
+       concat(@@read_only) NOT IN ('0', 'OFF') AS read_only,
+       @@max_connections AS most
+FROM information_schema.processlist WHERE host <> '' AND command <> 'Daemon'
+"""
+MYSQL_COUNTS = """
+SHOW GLOBAL STATUS
+WHERE variable_name IN ('Threads_connected', 'Connection_errors_max_connections', 'wsrep_cluster_size')
+"""
+"""Without the right PROCESS the list has only our user's sessions. These count all."""
+_LITERAL = re.compile(r"'(?:[^'\\]|\\.|'')*'?")
+_COLUMNS = re.compile(r"(?is)^\s*(SELECT)\s.{60,}?\s(FROM)\s")
+
+
+def read_processes(deployment: Deployment, timeout_s: float, pool: SshPool | None) -> tuple[Process, ...]:
+    """Of each metastore, by one command on its host. Never raises for a host: `error` says why it told nothing."""
+    metastores = with_role(deployment, METASTORE)
+    asked = [one for one in metastores if not one.host.ssh.none]
+    values: Mapping[str, Process] = {}
+    unread: Mapping[str, str] = {}
+    if pool and asked:
+        # A slow login goes on after SSH_S: other readings wait for the same connection.
+        tasks = {one.name: partial(_process, pool, one, timeout_s) for one in asked}
+        found = read_all(tasks, timeout_s=min(timeout_s, request_timeout(SSH_S)))
+        values, unread = found.values, found.unread
+    return tuple(
+        values.get(one.name) or Process(name=one.name, error=unread.get(one.name, "the inventory says `ssh: none`"))
+        for one in metastores
+    )
+
+
+def _process(pool: SshPool, metastore: Instance, timeout_s: float) -> Process:
+    from bdops.transport.listeners import read_listener
+
+    addresses = {metastore.host.address}
+    with suppress(OSError):
+        addresses |= addresses_of(metastore.host.address)
+    port = metastore.settings.port
+    found = read_listener(pool, metastore, port=port, addresses=addresses, word=METASTORE, timeout_s=timeout_s)
+    return Process(
+        name=metastore.name,
+        pid=found.pid,
+        connections=sum(found.peers.values()),
+        half_closed=found.half_closed,
+        clients=dict(Counter(found.peers).most_common(KEPT)),
+        heap=Heap(**asdict(found.collections)) if found.collections else None,
+        error=found.untold,
+    )
+
+
+def read_database_load(settings: Database | None, timeout_s: float) -> DatabaseLoad:
+    """Raises as `database.rows` does."""
+    if settings is None:
+        return DatabaseLoad()
+    if settings.kind != "mysql":
+        return _with_use(settings, database.rows(settings, POSTGRES_SESSIONS, timeout_s=timeout_s), {})
+    ends = time.monotonic() + timeout_s
+    counts = {row["Variable_name"]: row["Value"] for row in mysql.rows(settings, MYSQL_COUNTS, timeout_s=timeout_s)}
+    sessions = mysql.rows(settings, MYSQL_SESSIONS, timeout_s=max(0.1, ends - time.monotonic()))
+    return _with_use(settings, sessions, counts)
+
+
+def _with_use(settings: Database, sessions: Sequence[Mapping[str, Any]], counts: Mapping[str, int]) -> DatabaseLoad:
+    return replace(
+        load_of(sessions, counts),
+        in_use=in_use(sessions, settings.tcp_port, counts),
+        read_only=any(one["read_only"] for one in sessions),
+        own_sessions=sum(bool(one["uses_it"]) and one["user"] == settings.user for one in sessions),
+    )
+
+
+def in_use(seen: Sequence[Mapping[str, Any]], port: int, counts: Mapping[str, int]) -> bool | None:
+    """Whether others use the database; None where its sessions do not show that. Pure."""
+    if any(one["uses_it"] for one in seen):
+        return True
+    if counts.get("wsrep_cluster_size", 0) > 1:
+        return None  # The metastores may use another member of this Galera cluster.
+    # A standby has no sessions of metastores, and a pooler on another port may have lent bdops its only one.
+    is_direct = any(one["primary_port"] == port for one in seen)
+    return False if is_direct and len(seen) >= counts.get("Threads_connected", 0) else None
+
+
+def load_of(sessions: Sequence[Mapping[str, Any]], counts: Mapping[str, int]) -> DatabaseLoad:
+    """Of the rows of either database, and the status of MySQL. Pure."""
+    clients = Counter(" from ".join(str(part) for part in (s["user"], s["address"]) if part) for s in sessions)
+    # Metastores take turns at their chores by locks on AUX_TABLE, which they hold, or wait for, as long as they like.
+    long = [s for s in sessions if s["sql"] and "AUX_TABLE" not in str(s["sql"]).upper()]
+    long.sort(key=lambda s: (not s["runs"], -s["seconds"]))
+    return DatabaseLoad(
+        connections=counts.get("Threads_connected", len(sessions)),
+        most_connections=next((s["most"] for s in sessions), None),
+        refused=counts.get("Connection_errors_max_connections"),
+        clients=dict(clients.most_common(KEPT)),
+        long_running=sum(bool(s["runs"]) for s in long),
+        longest=tuple(
+            DatabaseSession(
+                pid=s["pid"],
+                user=str(s["user"]),
+                address=s["address"],
+                is_idle=not s["runs"],
+                elapsed_s=s["seconds"],
+                sql=_gist(str(s["sql"])),
+            )
+            for s in long[:KEPT]
+        ),
+    )
+
+
+def _gist(sql: str) -> str:
+    """Without its values, which may be tokens, and without the long list of columns that would hide its tables."""
+    return parse.one_line(_COLUMNS.sub(r"\1 ... \2 ", _LITERAL.sub("?", sql), count=1))

@@ -1,0 +1,263 @@
+"""What the answers of Hive's servers say. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import UTC, datetime
+from html import unescape
+from typing import Any
+
+from bdops.components.hive.log_lines import LOG_RULES
+from bdops.components.hive.state import Compaction, Lock, Metrics, Query, Session, Transaction, Transactions
+from bdops.core.redaction import redact, redact_as_in
+from bdops.logs.matcher import match_error
+
+STAGE = "stage"
+"""The key under which FrontPage adds to an entry of `/api/v1/queries` what only the query's own page tells."""
+OPEN, ABORTED = 3, 2
+"""Of the metastore's TxnState."""
+ACQUIRED, WAITING, SHARED_READ = 1, 2, 1
+"""Of its LockState and LockType."""
+OLDEST_KEPT = 20
+SHOWN_CHARS = 400
+START_CHARS, KNOWN_CHARS, SEARCHED_CHARS = 160, 240, 20_000
+"""Of a long error: its start, a known message in it, and how far that is looked for."""
+_COMPACTION_KINDS = {1: "minor", 2: "major"}
+"""`CompactionType` in hive_metastore.thrift."""
+NOT_TRIED = ("did not initiate", "attempted")
+"""What the initiator notes where it leaves a table out, in Hive 4 and before."""
+UNCLEANED = "ready for cleaning"
+_OLD_POOL = re.compile(r"Old Gen|Tenured|ZHeap|ZGC Old|Shenandoah$")
+_FULL_COLLECTORS = ("MarkSweepCompact", "PS MarkSweep", "G1 Old Generation")
+"""Those that stop the whole JVM for a collection of all its heap."""
+_CAUSE = re.compile(r"Caused by: ((?:(?!Caused by: ).)*)(?:\n\s+(at [\w.$<>]+\())?")
+_FRAME = re.compile(r"\s+at ([\w.$<>]+)\(")
+_THROWN = re.compile(r"\b(?:[a-z]\w*\.){1,20}[A-Z]\w*(?:Exception|Error)\b(?=((?:(?!\sat [\w.$]+\().){0,400}))")
+
+
+def one_line(text: str | None) -> str:
+    """The start of a statement or an error, without the passwords that table properties may have."""
+    return redact(" ".join((text or "")[: 8 * SHOWN_CHARS].split()))[:SHOWN_CHARS]
+
+
+def root_error(text: str | None) -> str | None:
+    """The start of an error, its last cause, and a known message that would be lost between them."""
+    if not text:
+        return None
+    text = text.strip()
+    start, cause = one_line(text.partition("\n")[0]), _last_cause(text)
+    if not cause and len(text) <= SHOWN_CHARS:
+        return one_line(text)
+    known = _known_message(text, kept=f"{start[:START_CHARS]} {cause}" if cause else start)
+    return " ... ".join(filter(None, (start[:START_CHARS], known, cause))) if cause or known else start
+
+
+def _last_cause(text: str) -> str:
+    """It comes with the place where it was thrown, which tells whose it is. Tez may write no `Caused by`."""
+    if causes := _CAUSE.findall(text):
+        cause, *places = _FRAME.split(" ".join(causes[-1]), maxsplit=1)
+        return f"{one_line(cause)} at {places[0]}" if places else one_line(cause)
+    thrown = list(_THROWN.finditer(text[:SEARCHED_CHARS])) if len(text) > SHOWN_CHARS else []
+    return one_line(thrown[-1][0] + thrown[-1][1]) if thrown and thrown[-1].start() > START_CHARS else ""
+
+
+def _known_message(text: str, *, kept: str) -> str:
+    known = match_error(text[:SEARCHED_CHARS], LOG_RULES)
+    if not known or known.lines_in(kept):
+        return ""
+    lines = (*known.lines_in(text[:SEARCHED_CHARS]), *text[:SEARCHED_CHARS].splitlines())
+    line = redact(next((one for one in lines if any(mark in one for mark in known.marks)), ""))
+    at = max(line.find(mark) for mark in known.marks)
+    # From the start of a word, with a few before it: they often name the file or the container.
+    before = line[max(at - 80, 0) : at].partition(" ")[2] if at > 80 else line[:at]
+    return one_line(before + _FRAME.split(line[at:], maxsplit=1)[0])[:KNOWN_CHARS]
+
+
+def moment(ms: int | None) -> datetime | None:
+    return datetime.fromtimestamp(ms / 1000, UTC) if ms and ms > 0 else None
+
+
+def conf(page: str, keys: Iterable[str]) -> dict[str, str]:
+    """These settings, as far as the XML of `/conf` has them."""
+    found = {key: re.search(rf"<name>{re.escape(key)}</name>\s*<value>([^<]*)<", page) for key in keys}
+    return {key: unescape(value[1]) for key, value in found.items() if value}
+
+
+def metrics(page: Mapping[str, Any]) -> Metrics:
+    """Of `/jmx`. Hive makes a counter when it first counts: with its metrics on, one that is missing is 0."""
+    beans = {bean["name"]: bean for bean in page["beans"]}
+    own = {re.sub(r".*name=([^,]*).*", r"\1", name): b for name, b in beans.items() if name.startswith("metrics:")}
+
+    def count(name: str) -> int | None:
+        return own.get(name, {}).get("Count", 0) if own else None
+
+    def lately(name: str) -> int | None:
+        # A new meter takes its first five seconds for the rate of five minutes: one event looks like sixty.
+        meter = own.get(name, {})
+        by_rate = round(meter.get("FiveMinuteRate", 0) * 300)
+        return min(by_rate, meter.get("Count", by_rate)) if own else None
+
+    old: Mapping[str, Any] = next(
+        (b for name, b in beans.items() if "type=MemoryPool" in name and _OLD_POOL.search(b["Name"])), {}
+    )
+    left = old.get("CollectionUsage") or {}
+    collectors = [b for name, b in beans.items() if "type=GarbageCollector" in name]
+    pauses = [b["CollectionTime"] for b in collectors if not re.search("Cycles|G1 Concurrent", b["Name"])]
+    runtime = beans.get("java.lang:type=Runtime", {})
+    uptime_ms = runtime.get("Uptime")
+    system = beans.get("java.lang:type=OperatingSystem", {})
+    full: Mapping[str, Any] = next((b for b in collectors if b["Name"] in _FULL_COLLECTORS), {})
+    last = full.get("LastGcInfo") or {}
+    return Metrics(
+        full_collections=full.get("CollectionCount"),
+        last_full_s=last["duration"] / 1000 if last else None,
+        since_full_s=max(0, uptime_ms - last["endTime"]) / 1000 if last and uptime_ms is not None else None,
+        has_g1=full.get("Name") == "G1 Old Generation",
+        process=f"{runtime['Name']} {runtime['StartTime']}" if {"Name", "StartTime"} <= runtime.keys() else None,
+        open_files=system.get("OpenFileDescriptorCount"),
+        max_open_files=system.get("MaxFileDescriptorCount"),
+        uptime_s=None if uptime_ms is None else uptime_ms / 1000,
+        old_used_bytes=left.get("used"),
+        old_max_bytes=most if (most := old.get("Usage", {}).get("max", -1)) > 0 else None,
+        gc_s=sum(pauses) / 1000 if pauses else None,
+        connections=count("open_connections"),
+        open_sessions=own.get("hs2_open_sessions", {}).get("Value"),
+        waiting_to_compile=count("waiting_compile_ops"),
+        waiting_for_a_thread=own.get("exec_async_queue_size", {}).get("Value"),
+        failed=lately("hs2_failed_queries"),
+        succeeded=lately("hs2_succeeded_queries"),
+    )
+
+
+def with_gc_now(first: Metrics, second: Metrics) -> Metrics:
+    """The first of two readings of one JVM, with its pauses between them. One collection alone tells no rate."""
+    passed_s = (second.uptime_s or 0) - (first.uptime_s or 0)
+    if passed_s <= 0 or (second.full_collections or 0) - (first.full_collections or 0) < 2:
+        return first
+    return replace(first, gc_now_s=round(min(60, 60 * ((second.gc_s or 0) - (first.gc_s or 0)) / passed_s), 1))
+
+
+def sessions(page: Sequence[Mapping[str, Any]]) -> tuple[Session, ...]:
+    """Of `/api/v1/sessions`."""
+    return tuple(
+        Session(
+            id=one["sessionId"],
+            user=one.get("username"),
+            address=one.get("ipAddress"),
+            operations=one.get("operationCount"),
+            age_s=one.get("activeTime"),
+            idle_s=one.get("idleTime"),
+        )
+        for one in page
+    )
+
+
+def _runtime_s(query: Mapping[str, Any]) -> float | None:
+    """Of one that ended before it ran, Hive counts from 1970."""
+    ms = query.get("runtime")
+    return ms / 1000 if ms is not None and 0 <= ms <= (query.get("elapsedTime") or 0) else None
+
+
+def _with_closed_comments(sql: str) -> str:
+    """In one line, a `--` before a statement would seem to take all of it."""
+    start = re.match(r"(?:\s*--.*\n)+", sql[: 8 * SHOWN_CHARS])
+    return f"/* {redact(start[0]).replace('*', '.')} */ {sql[start.end() :]}" if start else sql
+
+
+def queries(page: Sequence[Mapping[str, Any]]) -> tuple[Query, ...]:
+    """Of `/api/v1/queries`. One that has not begun to compile has no id of a query yet, but that of its operation."""
+    return tuple(
+        Query(
+            id=shown.get("queryId") or one["operationId"],
+            state=one["state"],
+            user=one.get("userName"),
+            sql=one_line(_with_closed_comments(shown.get("queryString") or "")),
+            elapsed_s=None if one.get("elapsedTime") is None else one["elapsedTime"] / 1000,
+            ended_at=moment(one.get("endTime")),
+            error=root_error(redact_as_in(shown.get("errorMessage") or "", shown.get("queryString") or "")),
+            session=one.get("sessionId"),
+            runtime_s=_runtime_s(one),
+            operation=one.get("operationId"),
+            stage=("executing" if shown.get("taskDisplays") else one.get(STAGE)) if one["state"] == "RUNNING" else None,
+        )
+        for one in page
+        for shown in [{k: v for k, v in (one.get("queryDisplay") or {}).items() if v != "UNKNOWN"}]
+    )
+
+
+def transactions(answer: Any) -> Transactions:
+    """Of `get_open_txns_info`, which lists the aborted ones too."""
+    still_open = sorted((one for one in answer.open_txns if one.state == OPEN), key=lambda one: one.id)
+    return Transactions(
+        newest_id=answer.txn_high_water_mark,
+        open=len(still_open),
+        aborted=sum(one.state == ABORTED for one in answer.open_txns),
+        oldest=tuple(
+            Transaction(
+                id=one.id,
+                user=one.user,
+                host=one.hostname,
+                started_at=moment(one.startedTime),
+                heard_at=moment(one.lastHeartbeatTime),
+            )
+            for one in still_open[:OLDEST_KEPT]
+        ),
+    )
+
+
+def locks(entries: Iterable[Any] | None) -> tuple[Lock, ...]:
+    """Of `show_locks`, which has an entry for each partition: one for each lock and table."""
+    found = (
+        Lock(
+            id=one.lockid,
+            table=".".join(filter(None, (one.dbname, one.tablename))),
+            waits=one.state == WAITING,
+            only_reads=one.type == SHARED_READ,
+            user=one.user,
+            host=one.hostname,
+            transaction=one.txnid or None,
+            acquired_at=moment(one.acquiredat),
+            heard_at=None if one.txnid else moment(one.lastheartbeat),
+            blocked_by=one.blockedByExtId or None,
+            query=one.agentInfo if re.fullmatch(r"[\w.@-]+_\d{14}_[\w-]+", one.agentInfo or "") else None,
+        )
+        for one in entries or ()
+        if one.state in (ACQUIRED, WAITING)
+    )
+    # The last of each stays: the one that writes, or that says for whom it waits.
+    ranked = sorted(found, key=lambda lock: (lock.id, lock.blocked_by is not None, not lock.only_reads))
+    return tuple({(lock.id, lock.table): lock for lock in ranked}.values())
+
+
+def compactions(entries: Iterable[Any]) -> tuple[Compaction, ...]:
+    """Of `show_compact`: the newest of each table or partition."""
+    history = defaultdict(list)
+    for entry in sorted(entries, key=lambda entry: -(entry.id or 0)):
+        history[f"{entry.dbname}.{entry.tablename}", entry.partitionname].append(entry)
+    found = []
+    for (table, partition), (newest, *earlier) in history.items():
+        tried = [one for one in (newest, *earlier) if one.state not in NOT_TRIED]
+        failed = tried[: next((n for n, one in enumerate(tried) if one.state != "failed"), len(tried))]
+        uncleaned = (moment(one.start) or moment(one.enqueueTime) for one in tried if one.state == UNCLEANED)
+        ends = (one.nextTxnId for one in tried if one.state == UNCLEANED)
+        found.append(
+            Compaction(
+                id=newest.id or 0,
+                table=table,
+                partition=partition,
+                state=newest.state,
+                queued_at=moment(newest.enqueueTime),
+                started_at=moment(newest.start),
+                uncleaned_since=min(filter(None, uncleaned), default=None),
+                cleaned_after=min(filter(None, ends), default=None),
+                kind=_COMPACTION_KINDS.get((tried[0] if tried else newest).type),
+                worker=(newest.workerid or None) if newest.state == "working" else None,
+                transaction=(newest.txnId or None) if newest.state == "working" else None,
+                failures=len(failed),
+                error=root_error((failed[0] if failed else newest).errorMessage),
+            )
+        )
+    return tuple(found)

@@ -1,0 +1,102 @@
+"""What the web port of a HiveServer2 tells: its metrics, settings, sessions and queries."""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from functools import partial
+from typing import Any
+
+from bdops.checks.engine import NO_SUCH_QUESTION
+from bdops.collect.parallel import describe_error
+from bdops.components.hive.client.html_status import FrontPage
+from bdops.components.hive.client.wire import negotiation
+from bdops.components.hive.collect import parse
+from bdops.components.hive.facts.servers import SERVER_CONF
+from bdops.components.hive.settings import Settings
+from bdops.components.hive.state import Metrics
+from bdops.core.model import Instance, Tls
+from bdops.errors import BdopsError
+from bdops.transport.http import CHALLENGE, Http, Response
+from bdops.transport.http_errors import NotHttp, short_reason
+
+WATCH_GC_S, STARTED_S = 2.0, 60
+PAGES: dict[str, tuple[str, Callable[[Any], Any]]] = {
+    "metrics": ("/jmx", parse.metrics),
+    "conf": ("/conf", partial(parse.conf, keys=SERVER_CONF)),
+    "sessions": ("/api/v1/sessions", parse.sessions),
+    "queries": ("/api/v1/queries/active", parse.queries),
+    "history": ("/api/v1/queries/historical", parse.queries),
+}
+"""By the field of a Server, the page of the web port that tells it. Before Hive 4, FrontPage stands in for /api."""
+
+
+def read_web(
+    instance: Instance, timeout_s: float, fields: tuple[str, ...] = tuple(PAGES), pages: Mapping[str, Any] = PAGES
+) -> dict[str, Any]:
+    """Those fields of a Server that its web port tells; `web_error` says why one is missing."""
+    settings: Settings = instance.settings
+    if settings.web_port is None:
+        return {"web_error": "the inventory names no `web_port`"}
+    found: dict[str, Any] = {}
+    began = time.monotonic()
+    with Http(
+        instance.host.address,
+        settings.web_port,
+        timeout_s=timeout_s,
+        until=began + timeout_s,
+        tls=(settings.tls or Tls()) if settings.web_tls else None,
+        negotiate=negotiation(instance, timeout_s),
+    ) as web:
+        front_page = FrontPage(web)
+        for field in fields:
+            page, read = pages[field]
+            try:
+                answer = web.ask(page)
+                if answer.status == 404 and (entries := front_page.entries(field)) is not None:
+                    found[field] = read(entries)
+                elif answer.status == 404:
+                    found.setdefault("web_error", f"{NO_SUCH_QUESTION}{page}")
+                elif answer.status in (401, 403):
+                    found.setdefault("web_error", _web_refusal(settings, page, answer))
+                else:
+                    text = answer.expect().body.decode(errors="replace")
+                    told: Any = text if field == "conf" else json.loads(text)
+                    found[field] = read(front_page.with_stages(told) if read is parse.queries else told)
+            except NotHttp as e:
+                found.setdefault(
+                    "web_error", describe_error(e) + ("" if settings.web_tls else ": does it want `web_tls`?")
+                )
+            except (BdopsError, ValueError, KeyError, TypeError, RecursionError) as e:
+                found.setdefault("web_error", describe_error(e))
+        if "metrics" in found and fields == tuple(PAGES) and not web.is_overloaded:
+            found["metrics"] = _with_gc_now(web, found["metrics"], began, began + timeout_s)
+    return found
+
+
+def _with_gc_now(web: Http, first: Metrics, began: float, until: float) -> Metrics:
+    """Only right after a full collection is there a second look. A JVM that starts has several.
+
+    It comes last, so that it costs no other page its time.
+    """
+    if first.since_full_s is None or first.since_full_s > WATCH_GC_S or (first.uptime_s or 0) < STARTED_S:
+        return first
+    time.sleep(max(0, min(began + WATCH_GC_S, (began + until) / 2) - time.monotonic()))
+    with suppress(BdopsError, ValueError, KeyError):
+        return parse.with_gc_now(first, parse.metrics(json.loads(web.ask("/jmx?qry=java.lang:*").expect().body)))
+    return first
+
+
+def _web_refusal(settings: Settings, page: str, answer: Response) -> str:
+    challenge = answer.headers.get(CHALLENGE, "")
+    if "Negotiate" in challenge and not settings.has_kerberos:
+        why = "it wants Kerberos: set `kerberos`"
+    elif "Negotiate" in challenge or "GSS" in answer.reason:
+        why = f"it does not take our Kerberos ticket: see `server_name` ({short_reason(answer.reason)})"
+    elif challenge:
+        why = "it wants a password, which bdops does not send to this port"
+    else:
+        why = "is bdops' user one of `hive.users.in.admin.role`?"
+    return f"the web port refuses {page} (HTTP {answer.status}): {why}"

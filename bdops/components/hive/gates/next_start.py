@@ -1,0 +1,109 @@
+"""Would a server that runs start again? It has read its file and opened its connections long ago. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from bdops.components.hive.facts.servers import VERIFIES
+from bdops.components.hive.settings import METASTORE
+from bdops.components.hive.state import HiveState, Server, SiteFile
+
+_ROLE_REFUSED = re.compile(r"(password|SASL|LDAP|PAM) authentication failed|FATAL: +role ")
+"""By PostgreSQL, where a role is the same from every host. In MySQL each host can have its own account."""
+_ACCOUNT_REFUSED = re.compile(r"ERROR (1045|1820|1862|3118|4151)\b(?!.*using password: NO)")
+"""By MySQL or MariaDB: a wrong or expired password, or a locked account."""
+_NOT_UNDERSTOOD = re.compile(
+    r"^(?!ERROR:)\w+:  (?!.*(?:pg_hba|too many|remaining connection|does not exist|database system|permission denied))"
+)
+"""An answer of PostgreSQL to a login, as with `lc_messages` in another language."""
+
+
+def _file(state: HiveState, server: Server) -> SiteFile:
+    return next((one for one in state.site_files or () if one.name == server.name), SiteFile(name=server.name))
+
+
+def may_serve(server: Server) -> bool:
+    """Only then does its stop take something away."""
+    return server.failure in (None, "ours")
+
+
+def why_not(state: HiveState, server: Server) -> str | None:
+    """What a server would fail on at its next start."""
+    file, database = _file(state, server), state.database
+    if file.broken:
+        return f"{file.path}: {file.broken}"
+    if server.role != METASTORE:
+        return None
+    own_user = database.user if database and file.login in ("same", "other password") else None
+    if database and database.locked_out and own_user in (None, *database.locked_out):
+        return f"the role {database.locked_out[0]} of its database has expired, or may not log in"
+    if database and file.login == "same" and _ROLE_REFUSED.search(database.error or ""):
+        return f"its database refuses the login in {file.path}"
+    return None if _other_schema(state, file) else _wrong_schema(state, server)
+
+
+def _other_schema(state: HiveState, file: SiteFile) -> bool:
+    """Whether a metastore uses other tables than those that bdops has read."""
+    schemas = state.database.schemas if state.database else {}
+    return schemas.get(file.schema or "") is False
+
+
+def _wrong_schema(state: HiveState, metastore: Server) -> str | None:
+    """As `ObjectStore.checkSchema`."""
+    if state.schema_versions is None or metastore.conf.get(VERIFIES, "").lower() != "true":
+        return None
+    if len(state.schema_versions) != 1:
+        return f"the table VERSION of its database has {len(state.schema_versions)} rows, and needs one"
+    schema, own = (re.match(r"(\d+)\.(\d+)", one or "") for one in (state.schema_versions[0], metastore.version))
+    if schema and own and [*map(int, schema.groups())] < [*map(int, own.groups())]:
+        return f"it is Hive {own[0]}, and the table VERSION of its database says {schema[0]}"
+    return None
+
+
+def doubt(state: HiveState, server: Server) -> str | None:
+    """A sign that a server may not start again."""
+    file, database = _file(state, server), state.database
+    if why := (file.error if file.path else state.unread.get("site_files")):
+        return f"its `site_file` is not read: {why}"
+    if server.role == METASTORE and file.database == "other database":
+        return f"{file.path} names another database than the inventory: {file.url}"
+    if server.role == METASTORE and _other_schema(state, file):
+        return f"bdops has not read the schema {file.schema} that {file.path} names: set `database.schema`"
+    if server.role != METASTORE or not database or not database.where or file.login == "other user":
+        return None
+    if any(refused.search(database.error or "") for refused in (_ROLE_REFUSED, _ACCOUNT_REFUSED, _NOT_UNDERSTOOD)):
+        if file.login == "other password":
+            return f"its database refuses the inventory's password. That in {file.path} is another, and is not tried"
+        return "its database refuses the inventory's login, which may be the metastore's too"
+    if file.login == "other password" and not database.failure:
+        return f"its database takes the inventory's password, and {file.path} has another one for the same user"
+    return None
+
+
+def warning(state: HiveState, server: Server) -> str | None:
+    """`why_not`, or else `doubt`, as a sentence."""
+    if why := why_not(state, server):
+        return f"it would not start again: {why}"
+    return (why := doubt(state, server)) and f"it may not start again: {why}"
+
+
+def not_checked(state: HiveState, server: Server) -> Iterator[str]:
+    """What its start depends on, and was not looked at."""
+    file, database = _file(state, server), state.database
+    if why := file.error or state.unread.get("site_files"):
+        yield f"its hive-site.xml ({why})"
+    if server.role != METASTORE:
+        return
+    if "database" in state.unread or (database and database.failure):
+        yield "its database (bdops does not get in)"
+    elif database and not database.where:
+        yield "its database (the inventory names none)"
+    else:
+        is_parsed = file.path and not file.error and not file.broken
+        if is_parsed and file.login in (None, "other user"):
+            yield "its password at the database"
+        if is_parsed and database and file.database in (None, "other address"):
+            yield "its ConnectionURL" + (f" ({file.url}; the inventory has {database.where})" if file.url else "")
+        if "schema_versions" in state.unread:
+            yield "the table VERSION of its database"

@@ -1,0 +1,335 @@
+"""What of Hive may go down now. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import combinations
+
+from bdops.components.hive.facts import servers as standing
+from bdops.components.hive.facts import stages
+from bdops.components.hive.facts.waits import behind_a_lock, lost_worker, worker_of
+from bdops.components.hive.gates import next_start
+from bdops.components.hive.settings import METASTORE, SERVER
+from bdops.components.hive.state import HiveState, Query, Server
+from bdops.core.gate import SERVER_RUNS_RULE, Budget, GateFacts, Member, Obstacle, Permission, Pool
+from bdops.core.indexes import per_state
+from bdops.core.model import is_ip
+from bdops.core.units import format_duration, format_list, plural
+from bdops.jobs import drain
+
+LAST_METASTORE, LAST_SERVER, ROOM = "HIVE_LAST_METASTORE", "HIVE_LAST_SERVER", "HIVE_ROOM"
+NO_DATABASE, UNKNOWN, NO_WORKER = "HIVE_NO_DATABASE", "HIVE_UNKNOWN", "HIVE_NO_WORKER"
+COMPACTING, DDL_RUNS, TOKENS = "HIVE_COMPACTING", "HIVE_DDL_RUNS", "HIVE_TOKENS"
+STRAY_FILES, FOLDER_UNKNOWN, SHARED_FOLDER = "HIVE_STRAY_FILES", "HIVE_FOLDER_UNKNOWN", "HIVE_SHARED_FOLDER"
+ROWS_LOST, FIELDS_LOST, LOCAL_TEZ = "HIVE_ROWS_LOST", "HIVE_FIELDS_LOST", "HIVE_LOCAL_TEZ"
+TABLES_UNKNOWN, DOUBLED_WRITES, UNKNOWN_WRITES = "HIVE_TABLES_UNKNOWN", "HIVE_DOUBLED_WRITES", "HIVE_UNKNOWN_WRITES"
+COPIED_DELTA, KILL_OVERWRITE = "HIVE_COPIED_DELTA", "HIVE_KILL_OVERWRITE"
+MANUAL_COMPACTION = "HIVE_MANUAL_COMPACTION"
+NO_START, START_UNKNOWN, OTHERS_JAMMED = "HIVE_NO_START", "HIVE_START_UNKNOWN", "HIVE_OTHERS_JAMMED"
+RULES = {
+    **SERVER_RUNS_RULE,
+    LAST_METASTORE: "no metastore would serve, or none of those that a HiveServer2 knows",
+    LAST_SERVER: "no HiveServer2 would serve that clients can find",
+    OTHERS_JAMMED: "on each HiveServer2 that would stay, the compiler has been taken for a minute or more",
+    ROOM: "the HiveServer2 that stay have too few worker threads for the connections of those that go",
+    NO_DATABASE: "the metastore's database does not answer, and a metastore cannot start without it",
+    NO_START: "a server would not start again: by its hive-site.xml, its login at the database, or the table VERSION",
+    START_UNKNOWN: "a server may not start again: its `site_file` is not read, or has another database or password",
+    UNKNOWN: "it is not known which servers serve, or which of them clients can find",
+    NO_WORKER: "no server has a worker that would carry out a compaction",
+    STRAY_FILES: "a table has files of another program, which Hive may delete unread after a compaction",
+    DOUBLED_WRITES: "two folders are for the same writes, and a compaction may keep the rows of only one",
+    UNKNOWN_WRITES: "a table has a base or delta whose id the metastore has not given out, or that is not told",
+    COPIED_DELTA: "a delta was copied into the table, or that cannot be ruled out: a compaction can lose its rows",
+    KILL_OVERWRITE: "a killed INSERT OVERWRITE can leave the partitions of a table without transactions empty",
+    FOLDER_UNKNOWN: "the folder of a table that is to be compacted cannot be listed, so it may have stray files",
+    SHARED_FOLDER: "another table or partition is declared on files that a compaction would replace",
+    TABLES_UNKNOWN: "not all tables were read, so one may be declared on files that a compaction would replace",
+    ROWS_LOST: "Hive's compaction is known to lose or change rows of such a table or partition",
+    FIELDS_LOST: "a compaction drops what the files have and the table's columns do not show",
+    LOCAL_TEZ: "Tez runs inside HiveServer2, or that is not told: a compaction can then leave its table empty",
+    COMPACTING: "a metastore that starts would hand out a compaction that a HiveServer2 on its host may be running",
+    MANUAL_COMPACTION: "a compaction that somebody requests during a metastore's restart can run twice and double rows",
+    DDL_RUNS: "a statement such as ALTER, DROP or MSCK is at work in a metastore, and may fail if that stops",
+    TOKENS: "a metastore with Kerberos keeps its delegation tokens only in memory, and its stop ends them",
+    **drain.RULES,
+}
+LONG_S = 60
+FULL_HEAP = 0.9
+MANY_SESSIONS = 5
+SLOW_MS = 5000
+DDL_S = 1
+"""Shorter statements come and go faster than a metastore stops: to wait for one gains nothing."""
+_DDL = re.compile(r"(?i)(/\*.*\*/\s*|--.*\s)?(alter|drop|msck|truncate|show|create(?!.*\bas\W+(select|with|from)\b))\b")
+"""After comments, whose line ends are lost. CREATE AS SELECT is left out: its time goes to its tasks."""
+READINGS = frozenset(
+    {"servers", "discovery", "database", "compactions", "locks", "zookeeper_locks", "schema_versions", "site_files"}
+)
+_DOUBLES = "An initiator that starts on its worker's host gives that to a second worker, which can double rows"
+_STOP_WORKERS = "Stop the HiveServer2 on that host first, and start it last"
+
+
+def gate_facts(state: HiveState) -> GateFacts:
+    """One metastore and one HiveServer2 must stay, and each HiveServer2 must keep a metastore of its own list."""
+    metastores, servers = standing.servers(state, METASTORE), standing.servers(state, SERVER)
+    takes = {s.name: not s.failure and standing.is_registered(state, s) is not False for s in servers}
+    room = {s.name: Member(standing.most_connections(s) if takes[s.name] else 0, _load(s)) for s in servers}
+    serving = {m.name: Member(int(not m.failure)) for m in metastores}
+    pools = [
+        Pool(rule=LAST_METASTORE, name="metastores", members=serving, acceptable=True),
+        Pool(
+            rule=LAST_SERVER, name="HiveServer2", members={n: Member(int(t)) for n, t in takes.items()}, acceptable=True
+        ),
+    ]
+    # A jammed server passes the canary, and takes each new client.
+    free = {s.name: Member(int(takes[s.name] and not stages.is_jammed(s))) for s in servers}
+    if jammed := [s.short for s in servers if takes[s.name] and stages.is_jammed(s)]:
+        name = f"HiveServer2 (statements wait to compile on {format_list(jammed, 3)})"
+        pools.append(Pool(rule=OTHERS_JAMMED, name=name, members=free, verdict=Permission.WAIT, acceptable=True))
+    if sum(takes.values()) > 1 and all(None not in (m.capacity, m.load) for m in room.values()):
+        pools.append(Pool(rule=ROOM, name="HiveServer2", members=room, at_least=0, unit="connections", acceptable=True))
+    return GateFacts(
+        names=frozenset(s.name for s in state.servers or ()),
+        pools=tuple(pools),
+        budgets=tuple(_own_lists(state)),
+        obstacles=(
+            *_obstacles(state),
+            *_unclear_znodes(state),
+            *_maybe_the_last(state),
+            *_compacting(state),
+            *_ddl(state),
+            *_tokens(state),
+            *_no_start(state),
+        ),
+        notes={s.name: note for s in state.servers or () if (note := _note(state, s))},
+    )
+
+
+def _note(state: HiveState, server: Server) -> str | None:
+    if not next_start.may_serve(server):
+        return next_start.warning(state, server)
+    return None if server.failure else "; ".join(_costs(state, server))
+
+
+def _costs(state: HiveState, server: Server) -> Iterator[str]:
+    """What ends with a server, or waits for it. No data is lost by that, so it forbids nothing."""
+    running = [query.elapsed_s or 0 for query in server.queries or () if query.runs]
+    if (longest_s := max(running, default=0)) >= LONG_S:
+        others = f" ({len(running)} run in all)" if running[1:] else ""
+        yield (
+            f"a statement has run on it for {format_duration(longest_s)}{others}, and no other server takes that over. "
+            "`bdops hive restart` waits for it"
+        )
+    elif running[1:]:
+        yield f"it runs {len(running)} statements, and no other server takes them over. A restart by bdops waits"
+    elif server.role == SERVER and server.queries is None:
+        yield "what it runs was not told: its sessions and their statements end with it"
+    sessions = server.sessions or ()
+    # A few young ones are probes, as is the one that read this state.
+    if len(sessions) >= MANY_SESSIONS or any((one.age_s or 0) >= LONG_S for one in sessions):
+        count = plural(len(sessions), "session")
+        yield f"it ends {count}, whose clients must connect again, and lose their settings and temporary tables"
+    yield from side_effects(state, server)
+
+
+@per_state
+def _first_compactions(state: HiveState) -> dict[str, str]:
+    """By server, the name of the first compaction that it works on."""
+    working = (compaction for compaction in reversed(state.compactions or ()) if compaction.state == "working")
+    return {server.name: compaction.name for compaction in working if (server := worker_of(state, compaction))}
+
+
+def side_effects(state: HiveState, server: Server) -> Iterator[str]:
+    """The costs of a stop that no drain takes away."""
+    if compaction := _first_compactions(state).get(server.name):
+        yield f"it compacts {compaction}, which must then begin anew"
+    if [m for m in standing.servers(state, METASTORE) if not m.failure and standing.initiates(m)] == [server]:
+        yield "it alone runs the initiator: no compaction is begun while it is down"
+    without = replace(state, servers=tuple(s for s in state.servers or () if s.name != server.name))
+    if without.servers and standing.compaction_workers(state) and standing.compaction_workers(without) == 0:
+        yield "it alone has workers: nothing is compacted while it is down"
+    peers = [s for s in standing.servers(without, server.role) if not s.failure]
+    if peers and all(map(_is_heap_full, peers)):
+        yield (
+            f"its clients go to {format_list((s.short for s in peers), 3)}, whose heap is nearly full: restart "
+            f"that first"
+        )
+    if peers and all((s.canary_ms or 0) >= SLOW_MS for s in peers):
+        yield f"its clients go to {format_list((s.short for s in peers), 3)}, where a simple call takes seconds"
+    if server.role == METASTORE and state.database and any(b.waited_s >= LONG_S for b in state.database.blockers):
+        yield "a lock in its database keeps others waiting, and it may not start again until that ends (HIVE_DATABASE)"
+    if server.role == METASTORE and (silent := standing.without_queries(state)):
+        yield f"bdops cannot wait for DDL, which may end half done: no statements are told by {format_list(silent, 3)}"
+    if unseen := ", ".join(next_start.not_checked(state, server)):
+        yield f"not checked for its next start: {unseen}"
+
+
+def _no_start(state: HiveState) -> Iterator[Obstacle]:
+    for one in filter(next_start.may_serve, state.servers or ()):
+        if warning := next_start.warning(state, one):
+            is_sure = next_start.why_not(state, one)
+            rule, verdict = (NO_START, Permission.REFUSE) if is_sure else (START_UNKNOWN, Permission.UNKNOWN)
+            harm = f"{warning}. See `bdops docs HIVE_NEXT_START`"
+            yield Obstacle(rule, one.short, harm, verdict, frozenset({one.name}), acceptable=True)
+
+
+def _tokens(state: HiveState) -> Iterator[Obstacle]:
+    harm = (
+        "its delegation tokens are only in its memory. After a stop, jobs and Trino that hold one are refused until "
+        f"they get a new one, also by the other metastores. `{standing.TOKEN_STORE}` can keep them in the database"
+    )
+    for one in standing.servers(state, METASTORE):
+        if not one.failure and _forgets_tokens(one):
+            yield Obstacle(TOKENS, one.short, harm, Permission.REFUSE, frozenset({one.name}), acceptable=True)
+
+
+def _forgets_tokens(server: Server) -> bool:
+    """Where no store is set, a metastore keeps them in memory, and tells no class or that of its manager."""
+    store = server.conf.get(standing.TOKEN_STORE, "").rpartition(".")[2]
+    in_memory = store in ("", "MemoryTokenStore", "MetastoreDelegationTokenManager")
+    return in_memory and server.conf.get(standing.SASL, "").lower() == "true"
+
+
+def _is_heap_full(server: Server) -> bool:
+    used, most = server.metrics.old_used_bytes, server.metrics.old_max_bytes
+    return bool(used and most and used >= FULL_HEAP * most)
+
+
+def _load(server: Server) -> int | None:
+    return 0 if server.failure else standing.connections(server)
+
+
+def _own_lists(state: HiveState) -> Iterator[Budget]:
+    every = {m.name for m in standing.servers(state, METASTORE) if not m.failure}
+    for server in standing.servers(state, SERVER):
+        known = frozenset(m.name for m in standing.metastores_of(state, server) or () if not m.failure)
+        if known and known != every and not server.failure:
+            harm = f"it would have no metastore: its `{standing.URIS}` is {server.conf[standing.URIS]}"
+            yield Budget(LAST_METASTORE, known, len(known) - 1, harm, (server.short,), acceptable=True)
+
+
+def _compacting(state: HiveState) -> Iterator[Obstacle]:
+    """An initiator that starts takes all workers of its host for dead, also those of a HiveServer2 (HIVE-29186).
+
+    Where metastores elect a leader by a lock, the stop of any of them can start the initiator of another.
+    """
+    for metastore in standing.initiators_beside_workers(state):
+        stops = initiator_starters(state, metastore)
+        for name, harm, verdict in _compactions_at_risk(state, metastore):
+            yield Obstacle(COMPACTING, name, harm, verdict, stops, acceptable=True)
+
+
+def initiator_starters(state: HiveState, metastore: Server) -> frozenset[str]:
+    """Return the metastores whose restart can start the initiator of this one."""
+    electing = {m.name for m in standing.servers(state, METASTORE) if m.conf.get(standing.ELECTION) == "lock"}
+    return frozenset({metastore.name} | (electing if metastore.name in electing else set()))
+
+
+def _compactions_at_risk(state: HiveState, metastore: Server) -> Iterator[tuple[str, str, Permission]]:
+    """Yield the compactions that a worker on the metastore's host has, or can take before the metastore is back."""
+    if state.compactions is None:
+        yield metastore.short, f"its host may run a compaction: they were not read. {_DOUBLES}", Permission.UNKNOWN
+        return
+    for working in standing.compactions_beside(state, metastore):
+        # A missing heartbeat is no proof, nor is a closed port: a drained HiveServer2 goes on without one.
+        harm, lost = f"it is being compacted. {_DOUBLES}", lost_worker(state, working)
+        gone = f". But its worker seems to be gone ({lost}): if it is, accept the risk" if lost else ""
+        yield working.name, harm + gone, Permission.WAIT
+    if queued := [compaction.name for compaction in state.compactions if compaction.state == "initiated"]:
+        harm = f"a queued compaction can begin during the restart. {_DOUBLES}. {_STOP_WORKERS}"
+        yield format_list(queued, 3), harm, Permission.WAIT
+    peers = [m for m in standing.servers(state, METASTORE) if m != metastore and not m.failure]
+    if state.compactions and (initiators := [peer.short for peer in peers if standing.initiates(peer)]):
+        harm = f"{format_list(initiators, 3)} can queue a compaction during the restart. {_DOUBLES}. {_STOP_WORKERS}"
+        yield metastore.short, harm, Permission.REFUSE
+
+
+def _ddl(state: HiveState) -> Iterator[Obstacle]:
+    """A metastore does not finish its calls on SIGTERM, and Hive does not tell at which one a statement is."""
+    for server in standing.servers(state, SERVER):
+        known = standing.metastores_of(state, server)
+        metastores = standing.servers(state, METASTORE) if known is None else known
+        names = frozenset(m.name for m in metastores if not m.failure)
+        for query in server.queries or ():
+            if names and _is_long_ddl(query) and not behind_a_lock(state, query):
+                harm = (
+                    f"`{query.sql[:80]}` has run on {server.short} for "
+                    f"{format_duration(query.elapsed_s or 0)}. It may fail, or end half done, if its metastore stops"
+                )
+                yield Obstacle(DDL_RUNS, query.id, harm, Permission.WAIT, names, acceptable=True)
+
+
+def _is_long_ddl(query: Query) -> bool:
+    return query.runs and (query.elapsed_s or 0) >= DDL_S and bool(_DDL.match(query.sql))
+
+
+def _addresses(server: Server) -> set[str]:
+    return {name for name in server.names if is_ip(name.rpartition(":")[0])}
+
+
+def _same_server(one: Server, other: Server) -> str | None:
+    """Why two entries of the inventory seem to be one server, or one load balancer. A metastore tells no process."""
+    remedy = "name each server once, by its own address"
+    if one.metrics.process and one.metrics.process == other.metrics.process:
+        return f"its web port leads to the same process as that of {other.short}: {remedy}"
+    if (addresses := _addresses(one)) and addresses == _addresses(other):
+        return f"it is at {min(addresses)}, and so is {other.short}: {remedy}"
+    return None
+
+
+def _unclear_znodes(state: HiveState) -> Iterator[Obstacle]:
+    """A drain deletes a server's znodes, and a HiveServer2 that loses its own shuts down."""
+    znodes = state.discovery.znodes if state.discovery and state.discovery.removable else ()
+    servers = standing.servers(state, SERVER)
+    fitting = {s.name: {standing.address_in(one).lower() for one in standing.znodes_of(s, znodes)} for s in servers}
+    for one in servers:
+        own = fitting[one.name]
+        if others := [s.short for s in servers if s != one and own & fitting[s.name]]:
+            why = f"one znode fits it and {format_list(others, 3)}"
+        elif len(own - set(one.names)) > 1:
+            why = f"the znodes of {format_list(sorted(own), 3)} all fit its name"
+        else:
+            continue
+        harm = f"{why}, and a drain could end the wrong server. Give each its own `server_name`, with its domain"
+        yield Obstacle(UNKNOWN, one.short, harm, Permission.UNKNOWN, frozenset({one.name}))
+
+
+def _maybe_the_last(state: HiveState) -> Iterator[Obstacle]:
+    """A sound HiveServer2 is silent too for a session that has picked a metastore that hangs, or is slow."""
+    servers = standing.servers(state, SERVER)
+    metastores = standing.servers(state, METASTORE)
+    hung = [m.short for m in (*(m for m in metastores if m.failure == "silent"), *standing.slow_ones(metastores))]
+    for one in servers if hung and all(s.failure for s in servers) else ():
+        if one.failure == "silent" and one.queries is not None:
+            harm = (
+                f"it may only wait for {format_list(hung, 3)}, and be the last that serves. Mend that metastore first"
+            )
+            yield Obstacle(UNKNOWN, one.short, harm, Permission.UNKNOWN, frozenset({one.name}), acceptable=True)
+
+
+def _obstacles(state: HiveState) -> Iterator[Obstacle]:
+    metastores, servers = standing.servers(state, METASTORE), standing.servers(state, SERVER)
+    for role in (metastores, servers):
+        names = frozenset(s.name for s in role)
+        for one in (s for s in role if s.failure == "ours"):
+            yield Obstacle(UNKNOWN, one.short, one.error or "", Permission.UNKNOWN, names, acceptable=True)
+        for one, other in combinations(role, 2):
+            if why := _same_server(one, other):
+                yield Obstacle(UNKNOWN, one.short, why, Permission.UNKNOWN, names, acceptable=True)
+    for one in (m for m in metastores if m.conf_is_late):
+        why = "it is too slow to tell its settings: give a longer --timeout"
+        yield Obstacle(UNKNOWN, one.short, why, Permission.UNKNOWN, frozenset({one.name}), acceptable=True)
+    names = frozenset(s.name for s in servers)
+    if state.discovery is None:
+        why = state.unread.get("discovery", "it was not read")
+        yield Obstacle(UNKNOWN, "ZooKeeper", why, Permission.UNKNOWN, names, acceptable=True)
+    elif {standing.is_registered(state, s) for s in servers if not s.failure} == {False}:
+        why = "none of those that serve is in it by its name: see `zookeeper_namespace` and `server_name`"
+        yield Obstacle(UNKNOWN, "ZooKeeper", why, Permission.UNKNOWN, names, acceptable=True)
+    database = state.database
+    if database and database.where and database.failure == "error" and all(m.failure for m in metastores):
+        harm = f"no metastore would start: {database.error}"
+        everyone = frozenset(s.name for s in state.servers or ())
+        yield Obstacle(NO_DATABASE, database.where, harm, Permission.REFUSE, everyone, acceptable=True)

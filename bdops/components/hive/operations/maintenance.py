@@ -1,0 +1,376 @@
+"""Compacting tables: what is planned, and how it is carried out."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Any
+from urllib.parse import unquote
+
+from bdops.components.hive.checks.verdicts import hint_for
+from bdops.components.hive.client.metastore import Metastore, any_metastore, shapes
+from bdops.components.hive.client.server import any_server
+from bdops.components.hive.collect import parse
+from bdops.components.hive.collect.collector import read_state
+from bdops.components.hive.facts import servers, waits
+from bdops.components.hive.settings import METASTORE, SERVER, with_role
+from bdops.components.hive.state import Compaction
+from bdops.components.hive.tables import catalog, collect, compaction, identity, statements
+from bdops.components.hive.tables.facts import Table, table_of
+from bdops.components.hive.tables.listing import Folder
+from bdops.core.model import Deployment, Instance
+from bdops.core.plan import GATE, INDEPENDENT, PAUSES, Target
+from bdops.core.rate import Rate
+from bdops.core.shell import command
+from bdops.core.step_arguments import as_json
+from bdops.core.timeouts import request_timeout
+from bdops.core.units import format_duration, format_list, plural
+from bdops.errors import BdopsError, OperationFailed, StillRunning, Unreachable, UsageError
+from bdops.jobs.progress_timeout import ProgressTimeout
+from bdops.plugin.driver import ActionContext
+
+COMPACT = "compact"
+ASK_S = 60.0
+NOTHING_TO_COMPACT = "None of the compaction thresholds met"
+OLD_FILES_KEPT = "not to be cleaned"
+HELD_BACK = (
+    "Is a write still open (`bdops hive check`)? Resume after its end. Deltas of aborted writes only wait for "
+    "the cleaner"
+)
+NEVER_CLEANED = "On PostgreSQL, Hive 4.0.1 never ends the cleaning of a table without partitions. Resume after a write"
+RAW_FILES = "having raw format"
+DEFAULT_POOL = "default"
+LOOK_EVERY_S = 3.0
+CLEANER_S = 30.0
+"""How long a minor compaction may keep a major one out. The cleaner runs every 5 s by default."""
+UNTAKEN_S = 600.0
+"""How long a compaction may stand in a queue that nobody works on. Workers look every 10 s by default."""
+GONE_S = 300.0
+"""How long a worker must look gone, by our own clock. The default of `hive.txn.timeout`."""
+QUEUE_EVERY_S = 60.0
+"""The whole list of compactions can be long."""
+MINOR, MAJOR = 1, 2
+"""Of the metastore's CompactionType."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Compact:
+    """What a step is told. `table` is `db.table`."""
+
+    table: str
+    partition: str | None = None
+    minor: bool = False
+    fingerprint: str | None = None
+
+
+class TableGone(OperationFailed):
+    """The table or partition of a step was dropped or renamed after the plan was made."""
+
+
+def compacting(deployment: Deployment, table: str, partitions: Sequence[str], *, minor: bool) -> list[Target]:
+    """`compact_targets`, by any metastore that answers."""
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore:
+        return compact_targets(metastore, table, partitions, minor=minor)
+
+
+def compact_targets(metastore: Metastore, table: str, partitions: Sequence[str], *, minor: bool) -> list[Target]:
+    """One for the table, or for each of these partitions. Raises UsageError for what cannot be compacted."""
+    database, _, name = table.lower().rpartition(".")
+    database = database or "default"
+    table = f"{database}.{name}"
+    if not (found := catalog.told_table(metastore, table)):
+        raise UsageError(f"there is no table {table}", hint="name it as DATABASE.TABLE")
+    if (found.parameters or {}).get("transactional", "").lower() != "true":
+        raise UsageError(f"{table} is no ACID table: only those are compacted", hint="bdops hive tables --problems")
+    if minor and metastore.before_4 and table_of(found).insert_only:
+        raise UsageError(f"{table} is insert-only: Hive 3 has no minor compaction for that", hint="leave out --minor")
+    known = metastore.call("get_partition_names", database, name, -1) if found.partitionKeys else []
+    if found.partitionKeys and not partitions:
+        hint = command("--partition", known[-1]) if known else None
+        raise UsageError(f"{table} has {len(known)} partitions: say which to compact", hint=hint)
+    unescaped = {unquote(one): one for one in known} | {one: one for one in known}
+    partitions = [unescaped.get(one, one) for one in partitions]
+    if absent := sorted({*partitions} - {*known}):
+        raise UsageError(
+            f"{table} has no partition {format_list(absent)}", hint=f"it has {format_list(known, 3) or 'none'}"
+        )
+    remark = ". On Apache's own Hive, ANALYZE then counts its files" * metastore.before_4
+    if not metastore.before_4 and (why := compaction.why_it_fails(table_of(found), minor=minor)):
+        remark = f". Hive 4.0.1 fails this compaction, as {why}"
+    fingerprint = identity.fingerprint(found)
+    chosen: list[str | None] = [*dict.fromkeys(partitions)] or [None]
+    return [
+        Target(
+            name=f"{table}/{partition}" if partition else table,
+            acts=(GATE, COMPACT),
+            rank=rank,
+            role="table",
+            note="its deltas are merged into one" + remark
+            if minor
+            else "its rows are written anew as one base, and the old files deleted. "
+            "What an ALTER has dropped or cut from its columns is then lost" + remark,
+            args=as_json(Compact(table=table, partition=partition, minor=minor, fingerprint=fingerprint))
+            | {PAUSES: True, INDEPENDENT: table},
+        )
+        for rank, partition in enumerate(chosen)
+    ]
+
+
+def table_to_compact(metastores: Sequence[Instance], args: Compact) -> Table:
+    """With the one part that is compacted. Raises TableGone, CallFailed and Unreachable."""
+    database, _, name = args.table.partition(".")
+    with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
+        if not (table := next(catalog.tables(metastore, database, [name]), None)):
+            raise TableGone("the table is gone", where=args.table)
+        table = catalog.with_parts(metastore, table, [args.partition or ""])
+    if args.partition and args.partition not in table.partitions:
+        raise TableGone(f"the partition {args.partition} is gone", where=args.table)
+    return table
+
+
+def compact(deployment: Deployment, args: Compact, context: ActionContext) -> None:
+    """Ask for a compaction, and wait until it is written. Where Hive has one already, that one is waited for.
+
+    Raises OperationFailed when it fails or merges nothing, and when a minor one keeps a major one out.
+    A table or partition that was dropped is passed over.
+    """
+    metastores = with_role(deployment, METASTORE)
+    try:
+        try:
+            _compact(deployment, table_to_compact(metastores, args), args, context)
+        except OperationFailed:
+            with suppress(Unreachable):
+                table_to_compact(metastores, args)  # A drop during the compaction shows as any failure.
+            raise
+    except TableGone as e:
+        context.say(f"{args.table} is not compacted: {e.message}")
+
+
+def _compact(deployment: Deployment, table: Table, args: Compact, context: ActionContext) -> None:
+    before = _listed(deployment, table)
+    if table.before_4 and before and args.minor and len({one.span for one in before.unmerged}) < 2:
+        # Of a converted table, Hive 3 would make an empty delta that nothing deletes.
+        context.say(f"{args.table} is left as it is: it has no two deltas to merge")
+        return
+    ended = _ended(deployment, _ask(deployment, args, context), args, context)
+    if ended.kind == "minor" and not args.minor:
+        _await_cleaner(deployment, ended, args, context)
+        before = before and _listed(deployment, table)
+        ended = _ended(deployment, _ask(deployment, args, context), args, context)
+        if ended.kind == "minor":
+            raise OperationFailed(
+                f"Hive has made no major compaction: the minor one {ended.id} came first, and is '{ended.state}'",
+                where=ended.name,
+                hint="resume once that is cleaned, or the table is written again: bdops docs HIVE_CLEANING_AGE"
+                + f". {NEVER_CLEANED}" * (not table.keys and not table.before_4),
+            )
+    if table.before_4:
+        _confirm(deployment, table, before, ended.name, context)
+        # Hive 2 would count the old files too.
+        if not table.before_3 or _await_cleaner(deployment, ended, args, context):
+            _recount(deployment, table, context)
+        else:
+            context.say("its files are not counted anew, as the old ones are still there: run ANALYZE later")
+    else:
+        # First: the cleaner deletes their deltas, then forgets them. Unknown ones count as left behind.
+        aborted = aborted_writes(deployment, table.full_name) or set()
+        after = before and _listed(deployment, table)
+        if ended.state == parse.UNCLEANED and _keeps_old_files(table):
+            ended = replace(ended, state=OLD_FILES_KEPT)
+        context.say(_outcome(ended, before, after and after.without(aborted), minor=args.minor))
+
+
+def aborted_writes(deployment: Deployment, table: str) -> set[int] | None:
+    """Return the IDs of a table's aborted writes, or None if no metastore of Hive 4 reports them."""
+    with (
+        suppress(BdopsError),
+        any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore,
+    ):
+        return None if metastore.before_4 else metastore.aborted_write_ids(table)
+    return None
+
+
+def _outcome(ended: Compaction, before: Folder | None, after: Folder | None, *, minor: bool) -> str:
+    """On Hive 4, which merges nothing behind an open write. Raises OperationFailed where that was all."""
+    left = compaction.left_behind(before, after, minor=minor) if before and after else 0
+    is_unchanged = before and after and not compaction.has_merged(before, after)
+    if left and is_unchanged:
+        raise OperationFailed(f"Hive has merged none of the {plural(left, 'delta')}", where=ended.name, hint=HELD_BACK)
+    if ended.state == "refused":
+        unseen = "" if after else ", or an open write holds them back: its folder was not listed"
+        return f"{ended.name} is left as it is: Hive finds too few files to merge{unseen}"
+    said = f"{ended.name} has nothing to merge now" if is_unchanged else f"{ended.name} is compacted"
+    if left:
+        said += f", but for {plural(left, 'delta')}: Hive merges none behind an open write"
+    if ended.state == OLD_FILES_KEPT:
+        return f"{said}. Its old files stay, as it has the property `no_cleanup`"
+    return said + ". Hive deletes the old files once nobody reads them" * (ended.state == parse.UNCLEANED)
+
+
+def _await_cleaner(deployment: Deployment, ended: Compaction, args: Compact, context: ActionContext) -> bool:
+    """Whether the old files went within CLEANER_S."""
+    until = time.monotonic() + CLEANER_S
+    while ended.state == parse.UNCLEANED and time.monotonic() < until:
+        context.waiting(f"the cleaner, after the {ended.kind} compaction {ended.id}")
+        context.wait(LOOK_EVERY_S)
+        ended = _ended(deployment, ended.id, args, context)
+    return ended.state != parse.UNCLEANED
+
+
+def _listed(deployment: Deployment, table: Table) -> Folder | None:
+    with (
+        suppress(BdopsError),
+        any_server(with_role(deployment, SERVER), timeout_s=request_timeout(collect.ANSWER_S)) as server,
+    ):
+        return collect.with_last_folder(server, table)[1]
+    return None
+
+
+def _confirm(deployment: Deployment, table: Table, before: Folder | None, name: str, context: ActionContext) -> None:
+    """Hive 3 reports success also where it did nothing."""
+    if not before or not (after := _listed(deployment, table)):
+        context.say(f"Hive calls {name} compacted. Hive 3 also says so when it did nothing: look at its folder")
+    elif compaction.has_merged(before, after):
+        context.say(f"{name} is compacted. Hive deletes the old files once nobody reads them")
+    elif (left := len(after.unmerged)) + after.has_base > 1:
+        raise OperationFailed(
+            f"Hive reports success, but it has merged none of the {left} deltas",
+            where=name,
+            hint=f"{HELD_BACK}. Hive 3 also skips a table with SORTED BY: write a copy of that",
+        )
+    else:
+        context.say(f"{name} is left as it is: Hive finds too few files to merge")
+
+
+def _recount(deployment: Deployment, table: Table, context: ActionContext) -> None:
+    """Only Hive 4 counts the files after a compaction."""
+    for part in (part for part in table.parts if statements.can_name(table, part)):
+        try:
+            with any_server(with_role(deployment, SERVER), timeout_s=request_timeout(collect.ANSWER_S)) as server:
+                # NOSCAN marks the old number of rows as right, and a vendor's Hive 3 may answer count(*) with it.
+                if not re.fullmatch(r"\d\.\d\.\d\d?", server.version()):
+                    context.say("bdops does not count its files anew on this build of Hive: run ANALYZE")
+                    return
+                server.execute(statements.recount_files(table, part), deadline_s=request_timeout(collect.ANSWER_S))
+        except BdopsError as e:
+            context.say(f"the metastore still has the old number of its files: {e.message}")
+
+
+def _ask(deployment: Deployment, args: Compact, context: ActionContext) -> int:
+    """The id of the new compaction, or of the one that Hive has already."""
+    if changed := identity.change(deployment, args.table, args.fingerprint):
+        raise OperationFailed(
+            f"the table is not as planned, so it is not compacted: {changed}",
+            hint="end this job with `bdops jobs abort`, and run the command again",
+            code="HIVE_TABLE_CHANGED",
+        )
+    database, _, name = args.table.partition(".")
+    request = shapes().CompactionRequest(database, name, args.partition, MINOR if args.minor else MAJOR)
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ASK_S)) as metastore:
+        answer = metastore.call("compact2", request)
+    id: int = answer.id
+    if earlier := re.search(r"already scheduled with state='([^']*)' and id=(\d+)", answer.errormessage or ""):
+        id = int(earlier[2])
+        context.say(f"Hive takes no new compaction while it has one: following {id}, which is '{earlier[1]}'")
+    elif id < 0 or answer.state == "refused":
+        raise OperationFailed(f"Hive refuses the compaction: {answer.errormessage}", where=args.table)
+    return id
+
+
+def _ended(deployment: Deployment, id: int, args: Compact, context: ActionContext) -> Compaction:
+    """Waits until it is written, or has found nothing to do. Raises OperationFailed for any other end."""
+    metastores = with_role(deployment, METASTORE)
+    queue, worker, looked_at = Rate(UNTAKEN_S), Rate(GONE_S), time.monotonic()
+    sight = ProgressTimeout("the list of compactions")
+    while True:
+        try:
+            now = _compaction(metastores, id, args)
+            if time.monotonic() - looked_at > QUEUE_EVERY_S:
+                looked_at = time.monotonic()
+                if now.state == "initiated":
+                    _require_worker(metastores, now, queue)
+                elif now.state == "working":
+                    _require_living_worker(deployment, now, worker)
+        except Unreachable as e:
+            sight.require(e.message)
+            context.waiting(f"a metastore: {e.message}")
+        else:
+            sight.require(None)
+            is_needless = now.state == "refused" and NOTHING_TO_COMPACT in (now.error or "")
+            if is_needless or now.state in ("succeeded", parse.UNCLEANED, OLD_FILES_KEPT):
+                return now
+            if now.state not in ("initiated", "working"):
+                why = f"compaction {now.id} ended as '{now.state}': {now.error or 'the log of its worker says why'}"
+                hint = "Hive will refuse it again: change the table, or abort the job"
+                hint = hint if now.state == "refused" else "a resume asks for it again"
+                if RAW_FILES in (now.error or ""):
+                    hint = (
+                        "it has files from LOAD DATA, or from before its transactions. Abort the job, and compact it "
+                        "without --minor. Does Hive fail that too? Then write a copy of the table"
+                    )
+                if not now.error:
+                    hint += ". Is the table insert-only? Hive 3.1.3 fails each compaction of those: write a copy"
+                if now.state != "refused" and (known := hint_for(now.error or "")):
+                    hint = f"{known}.\nAfter that, {hint}"
+                raise OperationFailed(why, where=now.name, hint=hint)
+            context.waiting(f"compaction {now.id} of {now.name}: {now.state}")
+        context.pause_if_due()
+        context.wait(LOOK_EVERY_S)
+
+
+def _require_worker(metastores: Sequence[Instance], ours: Compaction, pace: Rate) -> None:
+    """Raises StillGoing if its queue has stood still for UNTAKEN_S."""
+    with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
+        entries = metastore.call("show_compact", shapes().ShowCompactRequest()).compacts
+    pool, taken, at_work = queue_of(entries, ours.id)
+    if pace.is_stalled(taken, at_work=at_work):
+        setting = f"hive.compactor.worker.{pool}.threads" if pool != DEFAULT_POOL else servers.WORKERS
+        raise StillRunning(
+            f"no worker has taken compaction {ours.id}, or another of its queue, for {format_duration(UNTAKEN_S)}",
+            where=ours.name,
+            hint=f"it stays queued. Is `{setting}` above 0 on a running server? Then look for `Worker` in its log",
+            code="HIVE_COMPACTION_UNTAKEN",
+        )
+
+
+def _require_living_worker(deployment: Deployment, ours: Compaction, pace: Rate) -> None:
+    """Raises OperationFailed if its worker has been gone for GONE_S. Hive calls it 'working' for a day more."""
+    state = read_state(deployment, timeout_s=request_timeout(ASK_S), readings=frozenset({"servers", "transactions"}))
+    lost = waits.lost_worker(state, ours)
+    oldest = state.transactions.oldest if state.transactions else ()
+    # By a wrong clock each heartbeat looks old, but it still moves.
+    heard_s = next((one.heard_at.timestamp() for one in oldest if one.id == ours.transaction and one.heard_at), 0)
+    if pace.is_stalled(int(heard_s), at_work=not lost) and lost:
+        raise OperationFailed(
+            f"the worker of compaction {ours.id} seems to be gone: {lost}",
+            where=ours.name,
+            hint=f"{waits.HANDED_ON}. Wait for that",
+            code="HIVE_COMPACTION_ORPHANED",
+        )
+
+
+def queue_of(entries: Sequence[Any], id: int) -> tuple[str, int, bool]:
+    """By `show_compact`: a compaction's pool, when its workers last began one (ms), and whether any works. Pure."""
+    pool = next((one.poolName for one in entries if one.id == id), None) or DEFAULT_POOL
+    its = [one for one in entries if (one.poolName or DEFAULT_POOL) == pool and one.state not in parse.NOT_TRIED]
+    return pool, max((one.start or 0 for one in its), default=0), any(one.state == "working" for one in its)
+
+
+def _compaction(metastores: Sequence[Instance], id: int, args: Compact) -> Compaction:
+    with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
+        # Before Hive 4 the answer has all of them.
+        entries = metastore.call("show_compact", shapes().ShowCompactRequest(id)).compacts
+    for found in parse.compactions(entry for entry in entries if entry.id == id):
+        # Hive 4's cleaner marks a written compaction so, if it must leave the old files. A worker gives a reason.
+        is_written = (
+            found.state == "refused" and not found.error and _keeps_old_files(table_to_compact(metastores, args))
+        )
+        return replace(found, state=OLD_FILES_KEPT) if is_written else found
+    raise OperationFailed(f"compaction {id} is gone from Hive's list: was the table dropped?", where=args.table)
+
+
+def _keeps_old_files(table: Table) -> bool:
+    return table.no_cleanup or any(part.no_cleanup for part in table.parts)

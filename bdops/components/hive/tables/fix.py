@@ -1,0 +1,219 @@
+"""The steps of `hive tables --fix`: ANALYZE and compaction. Both may be done twice."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Container, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from fnmatch import fnmatchcase
+from itertools import compress
+
+from bdops.components.hive.client.metastore import Metastore, any_metastore
+from bdops.components.hive.client.server import StatementFailed, any_server
+from bdops.components.hive.collect.parse import root_error
+from bdops.components.hive.operations import maintenance
+from bdops.components.hive.settings import METASTORE, SERVER, with_role
+from bdops.components.hive.tables import catalog, collect, identity
+from bdops.components.hive.tables.collect import ANSWER_S
+from bdops.components.hive.tables.facts import COMPRESSION
+from bdops.components.hive.tables.problems import MISCOUNTS, OLD_COUNTS, Problem, analyzable, has_many_files
+from bdops.components.hive.tables.statements import analyze as analyze_statement
+from bdops.core.model import Deployment
+from bdops.core.plan import INDEPENDENT, PAUSES, Step, Target
+from bdops.core.step_arguments import as_json, step_arguments
+from bdops.core.timeouts import request_timeout
+from bdops.core.units import format_list, plural
+from bdops.errors import BdopsError
+from bdops.plugin.driver import ActionContext
+
+ANALYZE = "analyze"
+LISTING_S = 120.0
+"""For so long a plan looks for compactions that would merge nothing."""
+FIXABLE = ("NOT_COMPACTED", "NO_STATISTICS", "STALE_STATISTICS")
+"""The other remedies make a new table. Only its owner can move the readers and writers there."""
+ONE_WRITE = "Hive does not merge the files of a single base or delta. A copy with buckets has fewer"
+PLAIN_FILES = (
+    "Hive 4.0.1 fails its major compaction, and refuses a minor one: it has files of LOAD DATA, or from before its "
+    "transactions. Write a copy of the table"
+)
+OTHER_FORMAT = f"Its format is not that of its table, or is not told: {MISCOUNTS}"
+NOT_MERGED = (
+    "That is not safe without transactions: what another program writes into the folder meanwhile can be lost.",
+    "By hand: stop the table's writers, write this merged copy, compare the two, and move readers and writers to it.",
+)
+"""Hive itself refuses CONCATENATE on an external table (error 30034), and its locks hold no other program."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Analyzing:
+    """What a step is told."""
+
+    statement: str
+    table: str = ""
+    fingerprint: str | None = None
+    partition: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Mending:
+    """The targets of the job, and what a person is told first."""
+
+    targets: Sequence[Target]
+    notes: Sequence[str]
+
+
+def planned(deployment: Deployment, problems: Sequence[Problem], top: int, exclude: Sequence[str] = ()) -> Mending:
+    """Mend the first `top` of the problems that are FIXABLE. Raises as `targets`, and Unreachable."""
+    out = {one.table for one in problems if any(fnmatchcase(one.table, name.lower()) for name in exclude)}
+    said = [f"--exclude leaves out {format_list(sorted(out)) if out else 'no table with a problem'}"] if exclude else []
+    problems = [one for one in problems if one.table not in out]
+    fixable = [one for one in problems if one.rule in FIXABLE and one.parts and not one.by_hand]
+    chosen, passed_over = _chosen(deployment, fixable, top)
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ANSWER_S)) as metastore:
+        return Mending(targets(metastore, chosen), [*said, *passed_over, *left_alone(problems, top)])
+
+
+def _chosen(deployment: Deployment, problems: Sequence[Problem], top: int) -> tuple[list[Problem], list[str]]:
+    """The first `top` with work in them, and lines on what was passed over: that would come first each night."""
+    chosen: list[Problem] = []
+    passed_over: dict[str, list[str]] = {}
+    until = time.monotonic() + LISTING_S
+    for one in problems:
+        if one.rule == "NOT_COMPACTED":
+            idle = _without_work(deployment, one, until)
+            out = {part: ONE_WRITE for part, recount in idle.items() if not recount}
+            out |= dict.fromkeys(_refused(deployment, one, idle, until), PLAIN_FILES)
+        else:
+            idle, out = {}, dict.fromkeys(_miscounted(deployment, one.table, one.parts), OTHER_FORMAT)
+        for part, why in out.items():
+            passed_over.setdefault(why, []).append(f"{one.table}/{part}".removesuffix("/"))
+        if recounts := {part: statement for part, statement in idle.items() if statement}:
+            chosen.append(replace(one, rule="STALE_STATISTICS", parts=(*recounts,), statements=(*recounts.values(),)))
+        if any(kept := [part not in (*out, *recounts) for part in one.parts]):
+            parts, statements = tuple(compress(one.parts, kept)), tuple(compress(one.statements, kept))
+            chosen.append(replace(one, parts=parts, statements=statements))
+        if len({(one.table, one.what) for one in chosen}) == top:  # A problem may have steps of two kinds.
+            break
+    return chosen, [f"--fix leaves out {format_list(names)}. {why}." for why, names in passed_over.items()]
+
+
+def _miscounted(deployment: Deployment, table: str, partitions: Sequence[str]) -> list[str]:
+    """`Table.miscounted`, with each of these compared. All of an insert-only table, where that is not told."""
+    if not any(partitions):
+        return []
+    database, _, name = table.partition(".")
+    with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ANSWER_S)) as metastore:
+        if not (found := next(catalog.tables(metastore, database, [name]), None)) or found.format not in COMPRESSION:
+            return []
+        found = catalog.with_parts(metastore, found, partitions, compared=len(partitions) + 1)
+    return sorted(partitions if found.partly_compared and found.insert_only else found.miscounted)
+
+
+def _without_work(deployment: Deployment, problem: Problem, until: float) -> dict[str, str | None]:
+    """Its first parts in which a compaction would merge nothing. What is not told counts as work.
+
+    Each has its ANALYZE, if the files are merged and only the metastore's number is old. Hive 4.0.1 leaves that after
+    the compaction of an insert-only table, or where the partition's name needs quotes.
+    """
+    found: dict[str, str | None] = {}
+    if time.monotonic() > until:
+        return found
+    metastores = with_role(deployment, METASTORE)
+    with suppress(BdopsError), any_server(with_role(deployment, SERVER), timeout_s=request_timeout(ANSWER_S)) as server:
+        for part in problem.parts:
+            table = maintenance.table_to_compact(metastores, maintenance.Compact(table=problem.table, partition=part))
+            table, folder = collect.with_last_folder(server, table)
+            if not folder or not folder.is_one_write or time.monotonic() > until:
+                break
+            merged = [one for one in analyzable(table) if not has_many_files(table, one)]
+            found[part] = analyze_statement(table, merged[0]) if merged else None
+    return found
+
+
+def _refused(deployment: Deployment, problem: Problem, idle: Container[str], until: float) -> Iterator[str]:
+    """Its parts whose minor compaction Hive would refuse. Such a step would fail each night."""
+    if not problem.is_minor or time.monotonic() > until:
+        return
+    metastores = with_role(deployment, METASTORE)
+    with suppress(BdopsError), any_server(with_role(deployment, SERVER), timeout_s=request_timeout(ANSWER_S)) as server:
+        for part in (part for part in problem.parts if part not in idle):
+            table = maintenance.table_to_compact(metastores, maintenance.Compact(table=problem.table, partition=part))
+            if table.insert_only or time.monotonic() > until:
+                return
+            if collect.has_plain_files(server, table):
+                yield part
+
+
+def left_alone(problems: Sequence[Problem], top: int) -> list[str]:
+    """What `--fix` does not mend, in lines; for the first `top` tables with small files, what to run by hand. Pure."""
+    small = [one for one in problems if one.rule == "SMALL_FILES" and one.statements]
+    lines = []
+    if small:
+        lines += [f"--fix does not merge the small files of {format_list(one.table for one in small)}.", *NOT_MERGED]
+        lines += (f"  {statement};" for one in small[:top] for statement in one.statements)
+    if len(small) > top:
+        lines.append(f"These are the statements for {top} of {len(small)} tables (--top).")
+    if stuck := [one.table for one in problems if one.rule == "NOT_COMPACTED" and not one.parts]:
+        lines.append(f"--fix leaves out {format_list(stuck)}, which Hive cannot compact. --problems says why.")
+    if risky := dict.fromkeys(one.table for one in problems if one.by_hand):
+        lines.append(f"--fix does not analyze {format_list(risky)}. {OLD_COUNTS}. Then run ANALYZE yourself.")
+    if left := sum(one.rule not in FIXABLE for one in problems) - len(small):
+        lines.append(f"--fix only compacts and analyzes: it leaves {plural(left, 'problem')} to the tables' owners")
+    return lines
+
+
+def targets(metastore: Metastore, problems: Iterable[Problem]) -> list[Target]:
+    """One for each table or partition of these FIXABLE problems, in their order. Raises as `compact_targets`."""
+    found: list[Target] = []
+    for problem in problems:
+        if problem.rule == "NOT_COMPACTED":
+            partitions = [part for part in problem.parts if part]
+            found += maintenance.compact_targets(metastore, problem.table, partitions, minor=problem.is_minor)
+            continue
+        fingerprint = identity.fingerprint(catalog.told_table(metastore, problem.table))
+        found += (
+            Target(
+                name=f"statistics of {problem.table}/{part}".removesuffix("/"),
+                acts=(ANALYZE,),
+                role="table",
+                note="all of its rows are read once",
+                args=as_json(
+                    Analyzing(statement=statement, table=problem.table, fingerprint=fingerprint, partition=part)
+                )
+                | {PAUSES: True, INDEPENDENT: f"statistics of {problem.table}"},
+            )
+            for part, statement in zip(problem.parts, problem.statements, strict=True)
+        )
+    return [replace(target, rank=rank) for rank, target in enumerate(found)]
+
+
+def outdated(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[str]]:
+    """`Actor.outdated`. One step of each table tells its change. An ANALYZE looks for itself, when its turn comes."""
+    found: dict[str, list[str]] = {
+        s.id: [] for s in steps if ANALYZE in s.acts and step_arguments(s, Analyzing).fingerprint
+    }
+    compactions = ((s.id, step_arguments(s, maintenance.Compact)) for s in steps if maintenance.COMPACT in s.acts)
+    for (table, planned), id in {(args.table, args.fingerprint): id for id, args in compactions}.items():
+        if changed := identity.change(deployment, table, planned):
+            found[id] = [changed]
+    return found
+
+
+def analyze(deployment: Deployment, step: Step, context: ActionContext) -> None:
+    """A pause, or the end of the window, cancels the statement. Raises OperationFailed and Unreachable."""
+    args = step_arguments(step, Analyzing)
+    if changed := identity.change(deployment, args.table, args.fingerprint):
+        # Many tables are made anew each night. They must not hold up the others.
+        context.say(f"{changed}, so it is not analyzed")
+        return
+    if args.partition and _miscounted(deployment, args.table, [args.partition]):
+        context.say(f"it is not analyzed. {OTHER_FORMAT}")
+        return
+    context.waiting(args.statement)
+    with any_server(with_role(deployment, SERVER), timeout_s=request_timeout(ANSWER_S)) as server:
+        try:
+            server.execute(args.statement, waiting=context.pause_if_due)
+        except StatementFailed as e:
+            e.message = root_error(e.message) or e.message
+            raise

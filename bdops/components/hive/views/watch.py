@@ -1,0 +1,30 @@
+"""What `bdops watch` lists of Hive, and what `bdops changes` compares. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from bdops.components.hive.state import HiveState
+from bdops.components.hive.views import lists
+from bdops.plugin.changes import Attributes, ChangeTracking
+from bdops.plugin.listing import Listing, Values
+
+
+def _server(state: HiveState, row: Values) -> list[str]:
+    return [server.name for server in state.servers or () if server.short == row["server"]]
+
+
+LISTS: tuple[Listing[HiveState], ...] = (
+    Listing("status", lists.status, servers=_server),
+    Listing("queries", lists.queries, servers=_server),
+    Listing("sessions", lists.sessions, servers=_server),
+)
+
+
+def _traits(state: HiveState) -> Iterator[Attributes]:
+    return (Attributes("setting", server.short, dict(server.conf)) for server in state.servers or () if server.conf)
+
+
+TRACES: ChangeTracking[HiveState] = ChangeTracking(
+    traits=_traits, blind="bdops compares no tables, and few of Hive's settings"
+)

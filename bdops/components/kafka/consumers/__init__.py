@@ -1,1 +1,0 @@
-"""What consumers do right now: who has which partitions, how far behind they are, and how fast they read."""

@@ -1,0 +1,153 @@
+"""Unclean elections on a live cluster: what is left of a partition is asked, and the election is carried out."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from functools import partial
+from typing import TYPE_CHECKING
+
+from kafka.protocol.admin import AlterPartitionReassignmentsRequest
+
+from bdops.collect.parallel import read_all
+from bdops.components.kafka.client import alter, queries
+from bdops.components.kafka.client.connection import Connection, Unsupported
+from bdops.components.kafka.collect.collector import read_state
+from bdops.components.kafka.facts import leaders
+from bdops.components.kafka.facts.servers import KafkaView, short
+from bdops.components.kafka.operations.elections import plan
+from bdops.components.kafka.operations.elections.plan import ELECT_STALE, Election, Remains
+from bdops.components.kafka.snapshots.collect import opened_brokers
+from bdops.components.kafka.state import Partition
+from bdops.components.kafka.views import lists
+from bdops.core.step_arguments import step_arguments
+from bdops.core.timeouts import request_timeout
+from bdops.errors import OperationFailed
+
+if TYPE_CHECKING:
+    from bdops.core.gate import Reason
+    from bdops.core.model import Deployment
+    from bdops.core.plan import Step, Target
+    from bdops.plugin.driver import ActionContext
+
+ASK_S = 20.0
+ELECT_S = 60.0
+PAUSE_S = 0.5
+READINGS = frozenset({"servers", "brokers", "quorum", "topics", "reassignments"})
+
+
+def plan_stale(
+    deployment: Deployment, cluster: KafkaView, names: Sequence[str], broker: str | None
+) -> tuple[Target, ...]:
+    """Raises what `without_leader` and `stale_target` do, and Refused where the brokers are too old."""
+    lost, remains = _lost(deployment, cluster, names)
+    number = None if broker is None else plan.number_of(cluster, broker)
+    return tuple(plan.stale_target(cluster, name, p, remains[name], number) for name, p in lost.items())
+
+
+def plan_empty(deployment: Deployment, cluster: KafkaView, names: Sequence[str]) -> tuple[Target, ...]:
+    """Raises what `without_leader` and `empty_targets` do, and Refused where the brokers are too old."""
+    return plan.empty_targets(cluster, *_lost(deployment, cluster, names))
+
+
+def _lost(
+    deployment: Deployment, cluster: KafkaView, names: Sequence[str]
+) -> tuple[dict[str, Partition], dict[str, Remains]]:
+    lists.require(cluster.state, "topics", "brokers")
+    lost = plan.without_leader(cluster, names)
+    with opened_brokers(deployment, ASK_S) as brokers:
+        # It came with the same release as the election of a replica that lags (KIP-455, KIP-460).
+        brokers.require(AlterPartitionReassignmentsRequest, "to elect a replica that is not in sync", since="2.4")
+        deadline = time.monotonic() + request_timeout(ASK_S)
+        tasks = {
+            str(number): partial(_own_logs, connection, mine, deadline)
+            for number, connection in brokers.connections.items()
+            if (mine := [name for name, p in lost.items() if number in plan.alive(cluster, p)])
+        }
+        logs = read_all(tasks, timeout_s=request_timeout(ASK_S)).values
+        groups, unread = brokers.groups(time.monotonic() + request_timeout(ASK_S))
+    return lost, {
+        name: Remains(
+            ends={int(b): ends[name] for b, (ends, _) in sorted(logs.items()) if name in ends},
+            newest_ms={int(b): times[name] for b, (_, times) in logs.items() if name in times},
+            committed={g.name: offsets[name] for g, offsets in groups.items() if name in offsets},
+            groups_unread=unread,
+        )
+        for name in lost
+    }
+
+
+def _own_logs(
+    connection: Connection, partitions: Sequence[str], deadline: float
+) -> tuple[Mapping[str, int], Mapping[str, int]]:
+    """Where a broker's own copies end, and the times of their newest records in ms (from Kafka 3.0 on)."""
+    ends = queries.log_ends(connection, partitions, deadline, unreplicated=True)
+    newest = {}
+    with suppress(Unsupported):
+        wanted = dict.fromkeys(partitions, queries.MAX_TIMESTAMP)
+        newest = queries.offsets_at(connection, wanted, deadline, replica=queries.DEBUGGING_REPLICA)
+    return ends, {name: time_ms for name, (_, time_ms) in newest.items() if time_ms > 0}
+
+
+def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ...]:
+    """The gate, by the cluster as it is now."""
+    cluster = _cluster(deployment)
+    return tuple(reason for step in steps for reason in plan.against(step_arguments(step, Election), cluster))
+
+
+def elect(deployment: Deployment, step: Step, context: ActionContext) -> None:
+    """Put the replicas in order, elect, and wait for a leader. Raises OperationFailed (NOT_ELECTED), NotAuthorised.
+
+    The order of a partition that keeps its replicas is borrowed: the job puts it back.
+    """
+    args = step_arguments(step, Election)
+    name, deadline = args.partition, time.monotonic() + min(ELECT_S, context.timeout_s)
+    asked = False
+    with opened_brokers(deployment, ASK_S) as brokers:
+        while True:
+            cluster = _cluster(deployment)
+            lists.require(cluster.state, "topics")
+            p = dict(leaders.partitions(cluster)).get(name)
+            if p is None or plan.is_done(args, p):
+                context.say(_outcome(cluster, p, asked=asked))
+                return
+            if time.monotonic() > deadline:
+                raise OperationFailed(
+                    f"{name} still has {'its old replicas' if p.is_led else 'no leader'}",
+                    where=name,
+                    hint="bdops kafka partitions --offline --reassigning",
+                    code="NOT_ELECTED",
+                )
+            until = time.monotonic() + request_timeout(ASK_S)
+            # An election is asked for only once a broker shows the order: else another replica might get it.
+            if not p.is_led and args.is_in_order(p):
+                brokers.controller(lambda c, d: alter.elect_unclean(c, name, d), until)
+                asked = True
+            else:
+                if ELECT_STALE in step.acts:
+                    before, after = leaders.dumped({name: args.before}), leaders.dumped({name: args.order})
+                    context.record_override(name, leaders.ORDER_KEYS[0], previous=before, value=after)
+                brokers.controller(lambda c, d: alter.reassign(c, {name: args.order}, d), until)
+            context.wait(PAUSE_S)
+
+
+def stands(deployment: Deployment, step: Step) -> str | None:
+    """The new replicas of a partition that was not elected. Kafka does not cancel a move while none is in sync."""
+    args = step_arguments(step, Election)
+    p = dict(leaders.partitions(_cluster(deployment))).get(args.partition)
+    if p is None or p.is_led or set(p.replicas) <= set(args.before):
+        return None
+    return f"{args.partition} keeps its new, empty replicas, and has no leader; an old one that comes back fills them"
+
+
+def _outcome(cluster: KafkaView, p: Partition | None, *, asked: bool) -> str:
+    if p is None:
+        return "it is deleted: nothing to elect"
+    who = "a broker" if p.leader is None else short(cluster.name(p.leader))
+    return f"it is led by {who}" + ("" if asked else " already: no election was needed")
+
+
+def _cluster(deployment: Deployment) -> KafkaView:
+    state = read_state(deployment, timeout_s=request_timeout(ASK_S), readings=READINGS)
+    return KafkaView(state, deployment.settings.restart.max_behind_ms)

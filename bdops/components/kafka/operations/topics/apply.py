@@ -1,0 +1,150 @@
+"""A file of topics applied to a live cluster: planned, tried on the controller without effect, gated, carried out."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Mapping, Sequence
+from typing import TYPE_CHECKING
+
+from bdops.components.kafka.client import alter
+from bdops.components.kafka.client.connection import Connection, Unsupported
+from bdops.components.kafka.facts.min_isr import is_capped
+from bdops.components.kafka.facts.topic_ids import require_same_ids
+from bdops.components.kafka.operations.topics import plan
+from bdops.components.kafka.operations.topics.collect import live_topics
+from bdops.components.kafka.operations.topics.difference import Live, changed_settings, differences
+from bdops.components.kafka.operations.topics.file import Wanted, invalid
+from bdops.components.kafka.operations.topics.plan import CHANGE, CREATE, DELETE, Change
+from bdops.components.kafka.operations.topics.readers import readers_by_topic
+from bdops.components.kafka.snapshots import requests
+from bdops.components.kafka.snapshots.collect import Brokers, opened_brokers
+from bdops.core.step_arguments import step_arguments
+from bdops.core.timeouts import request_timeout
+from bdops.errors import ConfigError, ConfigErrors, OperationFailed, Refused
+
+if TYPE_CHECKING:
+    from bdops.core.gate import Reason
+    from bdops.core.model import Deployment
+    from bdops.core.plan import Step, Target
+    from bdops.plugin.driver import ActionContext
+
+ASK_S = 60.0
+PAUSE_S = 0.2
+_TOPIC = 2
+"""The protocol's resource type."""
+_OF_THE_FILE = {f"KAFKA_{code}" for code in (17, 37, 38, 39, 40, 42, 44)}
+"""INVALID_TOPIC, _PARTITIONS, _REPLICATION_FACTOR, _REPLICA_ASSIGNMENT, _CONFIG, _REQUEST, and POLICY_VIOLATION."""
+
+
+def plan_apply(
+    deployment: Deployment, wanted: Mapping[str, Wanted], delete: Sequence[str], say: Callable[[str], None]
+) -> tuple[Target, ...]:
+    """Plan, and let the cluster judge each change without making it. `say` is told the differences that stay.
+
+    Raises ConfigErrors with all that the cluster would not take, NotAuthorised, Refused, UsageError.
+    """
+    plan.require_deletable(delete, wanted)
+    with opened_brokers(deployment, ASK_S) as brokers:
+        live = live_topics(brokers, [*wanted, *delete], time.monotonic() + request_timeout(ASK_S), counted=delete)
+        targets = plan.apply_targets(wanted, live, delete, _now_ms())
+        problems: list[ConfigError] = []
+        for target in (t for t in targets if DELETE not in t.acts):
+            try:
+                _send(brokers, target.acts[-1], step_arguments(target, Change), live.get(target.name), trial=True)
+            except Unsupported as e:
+                hint = "changing a setting needs Kafka 2.3 or newer"
+                raise Refused(f"{target.name}: {e.message}", hint=hint, code="UNSUPPORTED_BY_SERVER") from None
+            except OperationFailed as e:
+                if e.code not in _OF_THE_FILE:
+                    raise
+                problems.append(invalid(f"Kafka would refuse to {e.message}", wanted[target.name].where))
+    if problems:
+        raise ConfigErrors(problems)
+    for d in differences(wanted, live):
+        if d.left:
+            say(f"{d.topic}: {d.what} stays {d.cluster}: {d.left}")
+    return targets
+
+
+def plan_back(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ...]:
+    """Targets that give topics the settings back that they had before these steps."""
+    changes = [step_arguments(step, Change) for step in steps if CHANGE in step.acts]
+    if not changes:
+        return ()
+    with opened_brokers(deployment, ASK_S) as brokers:
+        live = live_topics(brokers, [c.topic for c in changes], time.monotonic() + request_timeout(ASK_S))
+        return plan.back_targets(changes, live, _now_ms(), capped=_caps_min_isr(brokers))
+
+
+def _caps_min_isr(brokers: Brokers) -> bool:
+    return is_capped(connection.release for connection in brokers.connections.values())
+
+
+def _now_ms() -> int:
+    return int(time.time() * 1000)
+
+
+def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ...]:
+    """The gate, by the topics as they are now."""
+    changes = [(step.acts[-1], step_arguments(step, Change)) for step in steps]
+    names = [change.topic for _, change in changes]
+    deadline = time.monotonic() + request_timeout(ASK_S)
+    with opened_brokers(deployment, ASK_S) as brokers:
+        live = live_topics(brokers, names, deadline, counted=names)
+        capped = _caps_min_isr(brokers)
+        readers, unread = readers_by_topic(brokers, deadline) if any(act == DELETE for act, _ in changes) else ({}, "")
+    return tuple(
+        reason
+        for act, change in changes
+        for reason in plan.against(
+            act, change, live.get(change.topic), readers.get(change.topic) or unread, capped=capped
+        )
+    )
+
+
+def apply(deployment: Deployment, step: Step, context: ActionContext) -> None:
+    """Do what is left of a step, and wait until a broker tells it so. Raises OperationFailed, NotAuthorised."""
+    act, change = step.acts[-1], step_arguments(step, Change)
+    deadline = time.monotonic() + min(request_timeout(ASK_S), context.timeout_s)
+    with opened_brokers(deployment, ASK_S) as brokers:
+        sent = False
+        while True:
+            now = live_topics(brokers, [change.topic], time.monotonic() + request_timeout(ASK_S)).get(change.topic)
+            if plan.is_done(act, change, now):
+                if now is None and act == CHANGE:
+                    context.say(f"{change.topic} was deleted meanwhile. Apply the file again to create it")
+                return
+            if time.monotonic() > deadline:
+                raise OperationFailed(
+                    f"Kafka has taken the change of {change.topic}, and still does not show it",
+                    hint="`bdops kafka topics diff FILE` shows what differs",
+                    code="ACT_TIMEOUT",
+                )
+            if sent:
+                context.wait(PAUSE_S)
+            else:
+                require_same_ids({change.topic: change.id}, {change.topic: now.id} if now else {})
+                if act == DELETE:
+                    plan.require_same_topics({change.topic: change.id}, attempt=context.attempt)
+                _send(brokers, act, change, now, trial=False)
+                sent = True
+
+
+def _send(brokers: Brokers, act: str, change: Change, now: Live | None, *, trial: bool) -> None:
+    """The requests of a step. `trial`: the controller only says whether it would take them."""
+    name = change.topic
+
+    def send(connection: Connection, deadline: float) -> None:
+        if act == DELETE:
+            requests.delete_topics(connection, {name: change.id}, deadline)
+        elif act == CREATE:
+            body = {"assignment": [[]] * (change.partitions or 1), "factor": change.replicas or -1}
+            requests.create_topics(connection, {name: {**body, "configs": change.settings}}, deadline, trial=trial)
+        elif now is not None:
+            if settings := changed_settings(change.settings, now):
+                alter.set_configs(connection, _TOPIC, name, settings, deadline, trial=trial)
+            if change.partitions and change.partitions > now.partitions:
+                more = {name: {"to": change.partitions, "assignment": None}}
+                requests.add_partitions(connection, more, deadline, trial=trial)
+
+    brokers.controller(send, time.monotonic() + request_timeout(ASK_S))

@@ -1,0 +1,49 @@
+"""What the checks of Trino can explain, and what explains them."""
+
+from __future__ import annotations
+
+from bdops.diagnosis.causes import Causation, ExternalDependency, Tier
+
+_METASTORE = ("HIVE_METASTORE_DOWN", "HIVE_METASTORE_SLOW", "HIVE_DATABASE")
+
+CAUSATION = Causation(
+    tiers={
+        Tier.RESOURCES: ("TRINO_HEAP",),
+        Tier.STORAGE: ("TRINO_CATALOG",),
+        Tier.SETTINGS: ("TRINO_VERSION_SKEW", "TRINO_QUERY_RUNAWAY"),
+        Tier.LOG: ("TRINO_SERVER_LOG",),
+        Tier.PROCESS: ("TRINO_NODE_DRAINING",),
+        Tier.SERVER: ("TRINO_COORDINATOR",),
+        Tier.MEMBERSHIP: ("TRINO_WORKERS",),
+        Tier.SERVICE: ("TRINO_MEMORY",),
+        Tier.CLIENTS: ("TRINO_QUEUED", "TRINO_FAILURES"),
+    },
+    together=frozenset({"TRINO_WORKERS"}),
+    keeps_servers_out=frozenset({"TRINO_VERSION_SKEW"}),
+    same_object={
+        "TRINO_QUERY_RUNAWAY": ("TRINO_CATALOG",),
+        "TRINO_NODE_DRAINING": ("TRINO_QUERY_RUNAWAY",),
+        "TRINO_MEMORY": ("TRINO_QUERY_RUNAWAY",),
+        "TRINO_QUEUED": ("TRINO_QUERY_RUNAWAY", "TRINO_CATALOG"),
+        "TRINO_FAILURES": ("TRINO_CATALOG",),
+    },
+    cluster_wide={"TRINO_QUEUED": ("TRINO_MEMORY", "TRINO_HEAP")},
+    used=dict.fromkeys(
+        ("TRINO_FAILURES", "TRINO_CATALOG"),
+        (
+            ExternalDependency(("HDFS_SAFE_MODE",), sign="SafeModeException|safe mode"),
+            ExternalDependency(("HDFS_MISSING_BLOCKS",), sign="BlockMissingException|Could not obtain block"),
+            ExternalDependency(("HDFS_ACTIVE_NAMENODE",), sign="StandbyException|in state standby|hdfs://"),
+            ExternalDependency(_METASTORE, sign="HIVE_METASTORE_ERROR|Hive metastore|MetaException"),
+            # A probe asks for the schemas, and of these connectors a metastore has them.
+            ExternalDependency(_METASTORE, sign="^(hive|iceberg|delta_lake|hudi)(?=: (it took|no answer))"),
+        ),
+    ),
+    unseen={
+        "trino": "not looked at in Trino: single queries that failed (`bdops trino failures`) or are slow (`bdops why "
+        "QUERY`), logins and proxies of clients, disks, the network, the CPU of workers outside the inventory, and "
+        "collections in a heap that is not full. "
+        "`bdops trino log FILE` explains a client's error or an older log. If all queries are slow: "
+        "`bdops docs TRINO_QUERY_RUNAWAY`"
+    },
+)

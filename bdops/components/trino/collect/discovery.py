@@ -1,0 +1,36 @@
+"""A Trino cluster as its coordinator tells of it."""
+
+from __future__ import annotations
+
+from urllib.parse import urlsplit
+
+from bdops.components.trino.client import Trino
+from bdops.components.trino.collect import parse
+from bdops.core.model import Instance
+from bdops.errors import StateUnknown, UsageError
+from bdops.plugin.discovery import DiscoveredServer, Discovery, reachable_address
+
+
+def discover(instance: Instance, timeout_s: float) -> Discovery:
+    """By its list of nodes. Raises what asking it does, and UsageError for a worker."""
+    asked = instance.host.address
+    with Trino(instance, timeout_s) as trino:
+        if parse.info_fields(trino.get("/v1/info"))["coordinator"] is False:
+            raise UsageError("this is a worker, and does not know the others", where=asked, hint="name the coordinator")
+        result = trino.run("SELECT * FROM system.runtime.nodes")
+    if why := parse.trouble(result):
+        raise StateUnknown(f"it does not tell its nodes: {why}", where=asked, hint="`--setting trino.user=NAME`")
+    # The list has the addresses that the servers have for each other. A client's way in may be another.
+    servers = [DiscoveredServer(address=asked, roles=("coordinator",), settings={"port": instance.settings.port})]
+    workers = [node for node in parse.nodes(result.rows) if not node.coordinator and node.state != "inactive"]
+    for uri in map(urlsplit, sorted({node.uri for node in workers})):
+        secure = uri.scheme == "https"
+        tls: dict[str, object] = {} if secure == bool(instance.settings.tls) else {"tls": {} if secure else None}
+        settings = {"port": uri.port or (443 if secure else 80), **tls}
+        servers.append(
+            DiscoveredServer(
+                address=reachable_address((uri.hostname or "",), asked), roles=("worker",), settings=settings
+            )
+        )
+    notes = ("Trino does not tell its `shutdown.grace-period`: set `grace_period_s` if it is not two minutes",)
+    return Discovery(servers=servers, notes=notes)

@@ -1,0 +1,45 @@
+"""The port of Trino's servers through which bdops goes in."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from bdops.components.trino.client import SOURCE, Trino
+from bdops.components.trino.collect import parse
+from bdops.core.model import Instance
+from bdops.errors import StateUnknown
+from bdops.plugin.endpoints import Endpoint, Endpoints, Signature
+
+SYSTEM = "Trino's HTTP port"
+SIGNS = (Signature(system=SYSTEM, ask=b"GET /v1/info HTTP/1.0\r\nHost: bdops\r\n\r\n", answer=rb'"nodeVersion"\s*:'),)
+
+
+def ports(instance: Instance) -> Sequence[Endpoint]:
+    """The one port. Its first page is public, so the coordinator is asked for one that needs the login."""
+    s = instance.settings
+
+    def enter(timeout_s: float) -> str:
+        with Trino(instance, timeout_s) as trino:
+            try:
+                info = parse.info_fields(trino.get("/v1/info"))
+            except (KeyError, TypeError):
+                raise StateUnknown("what answers there is not Trino") from None
+            if info["coordinator"] and not info["starting"]:
+                trino.get("/v1/query?state=FINISHING")
+        return f"Trino {info['version']}, {'coordinator' if info['coordinator'] else 'worker'}"
+
+    door = Endpoint(
+        name="HTTP",
+        probe=enter,
+        address=instance.host.address,
+        port=s.port,
+        usual_ports=(8080, 8443, 443),
+        system=SYSTEM,
+        is_http=True,
+        login=s.user or (None if s.token or s.kerberos else SOURCE),
+        tls=s.tls,
+    )
+    return [door]
+
+
+DOORS = Endpoints(of=ports, signatures=SIGNS)

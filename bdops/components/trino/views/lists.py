@@ -1,0 +1,176 @@
+"""What there is to see of a Trino cluster: servers, queries, catalogs. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from fnmatch import fnmatchcase
+from typing import Any
+
+from bdops.checks.engine import Severity, worst
+from bdops.components.trino.checks.catalogs import judged
+from bdops.components.trino.checks.failures import next_step
+from bdops.components.trino.checks.servers import used_percent
+from bdops.components.trino.facts.queries import running_s
+from bdops.components.trino.facts.servers import Member, Standing, coordinator, members, wanted_workers, workers
+from bdops.components.trino.state import WAITING, Ended, Query, TrinoState
+from bdops.core.report import Column, Report, Status, Table
+from bdops.core.shell import command
+from bdops.core.units import format_duration, plural
+from bdops.errors import StateUnknown
+
+HEAVIEST = 10
+
+
+def _required(state: TrinoState, reading: str) -> Any:
+    found = getattr(state, reading)
+    if found is None:
+        raise StateUnknown(
+            f"the {reading} are not known: {state.unread.get(reading, 'they are absent from the state')}",
+            where=f"{state.cluster}/trino",
+            hint=command("bdops doctor connect", f"{state.cluster}/trino"),
+        )
+    return found
+
+
+def status(state: TrinoState) -> Report:
+    """One row a server. Raises StateUnknown for a state without servers."""
+    _required(state, "servers")
+    everybody = members(state)
+    lead, pool, wanted = coordinator(everybody), workers(everybody), wanted_workers(state, everybody)
+    active = sum(m.standing is Standing.ACTIVE for m in pool)
+    found: Status = "ok" if active >= wanted else "warning"
+    if lead is None:
+        gone = [m for m in everybody if m.coordinator and m.standing is not Standing.UNKNOWN]
+        found, summary = (
+            ("critical", "no coordinator serves") if gone else ("unknown", "no coordinator is known to serve")
+        )
+    elif state.nodes is None:
+        found, summary = "unknown", f"{lead.short} serves; its workers are not known: {state.unread.get('nodes')}"
+    else:
+        summary = f"{lead.short} serves; {active} of {plural(wanted, 'worker')} take work"
+    if state.queries is not None and not state.hidden:
+        summary += f"; {_counted(state.queries)}"
+    columns = (
+        Column("server"),
+        Column("role"),
+        Column("state"),
+        Column("listed_as", "listed as", minor=True),
+        Column("version", minor=True),
+        Column("uptime_s", "up", "s"),
+        Column("memory_percent", "memory", "%"),
+        Column("memory_max_bytes", "of", "bytes", minor=True),
+        Column("cpu_percent", "cpu", "%", wide=True),
+        Column("heap_used_bytes", "heap", "bytes", wide=True),
+        Column("heap_max_bytes", "heap max", "bytes", wide=True),
+        Column("node_id", "node id", wide=True),
+        Column("note"),
+    )
+    rows = [_server_row(m) for m in sorted(everybody, key=lambda m: not m.coordinator)]
+    return Report(status=found, summary=summary, tables=(Table(name="servers", columns=columns, rows=rows),))
+
+
+def _server_row(m: Member) -> dict[str, Any]:
+    own = m.server
+    return {
+        "server": m.short,
+        "role": "coordinator" if m.coordinator else "worker",
+        "state": m.standing.value,
+        "listed_as": m.node.state if m.node else None,
+        "version": m.version,
+        "uptime_s": own.uptime_s if own else None,
+        "memory_percent": round(used_percent(m.memory), 1) if m.memory else None,
+        "memory_max_bytes": m.memory.max_bytes if m.memory else None,
+        "cpu_percent": own.cpu_percent if own else None,
+        "heap_used_bytes": own.heap_used_bytes if own else None,
+        "heap_max_bytes": own.heap_max_bytes if own else None,
+        "node_id": m.node.id if m.node else own and own.node_id,
+        "note": m.why or (own and own.error) or ("" if m.expected else "not in the inventory"),
+    }
+
+
+def _counted(found: Sequence[Query]) -> str:
+    waiting = sum(q.state in WAITING for q in found)
+    return f"{plural(len(found) - waiting, 'query', 'queries')} running, {waiting} waiting"
+
+
+def queries(state: TrinoState, *, heavy: bool = False, user: str | None = None) -> Report:
+    """The queries that have not ended: those that run first, the oldest first. Raises StateUnknown.
+
+    `heavy`: only those that run, by their share of the memory plus their share of the CPU time. `user` is a pattern.
+    """
+    found: list[Query] = [q for q in _required(state, "queries") if user is None or fnmatchcase(q.user or "", user)]
+    summary = _counted(found)
+    if heavy:
+        found = [q for q in found if q.state not in WAITING]
+        memory, cpu = sum(q.memory_bytes or 0 for q in found) or 1, sum(q.cpu_s or 0 for q in found) or 1
+        found.sort(key=lambda q: -((q.memory_bytes or 0) / memory + (q.cpu_s or 0) / cpu))
+        summary += f"; the {HEAVIEST} heaviest are shown" if len(found) > HEAVIEST else ""
+        found = found[:HEAVIEST]
+    else:
+        found.sort(key=lambda q: (q.state in WAITING, -(q.elapsed_s or 0)))
+    columns = (
+        Column("query"),
+        Column("state"),
+        Column("user"),
+        Column("source", wide=True),
+        Column("group", minor=True),
+        Column("queued_s", "queued", "s", minor=True),
+        Column("running_s", "running", "s"),
+        Column("cpu_s", "cpu", "s"),
+        Column("memory_bytes", "memory", "bytes"),
+        Column("read_bytes", "read", "bytes", wide=True),
+        Column("progress_percent", "done", "%", wide=True),
+        Column("sql", minor=not heavy),
+    )
+    rows = [
+        {"query": q.id, "running_s": running_s(q), **{c.key: getattr(q, c.key) for c in columns if hasattr(q, c.key)}}
+        for q in found
+    ]
+    return Report(
+        status="unknown" if state.hidden else "ok",
+        summary=summary + (f"; there may be more: {state.hidden}" if state.hidden else ""),
+        tables=(Table(name="queries", columns=columns, rows=rows, empty=""),),
+    )
+
+
+def failures(state: TrinoState) -> Report:
+    """One row for each error that queries ended with lately, those of users last. Raises StateUnknown."""
+    ended: Ended = _required(state, "ended")
+    columns = (
+        Column("error"),
+        Column("type", minor=True),
+        Column("count", "queries"),
+        Column("query", "last", minor=True),
+        Column("message"),
+        Column("advice", "what to do"),
+        Column("sql", wide=True),
+    )
+    rows = [
+        {"error": f.name, "advice": next_step(f), **{c.key: getattr(f, c.key) for c in columns if hasattr(f, c.key)}}
+        for f in sorted(ended.failures, key=lambda f: (f.type == "USER_ERROR", -f.count))
+    ]
+    summary = (
+        f"{sum(f.count for f in ended.failures)} of {plural(ended.total, 'query', 'queries')} failed in the last "
+        f"{format_duration(ended.window_s)}, as far as the coordinator remembers"
+    )
+    return Report(
+        status="unknown" if state.hidden else "ok",
+        summary=summary + (f"; there may be more: {state.hidden}" if state.hidden else ""),
+        tables=(Table(name="failures", columns=columns, rows=rows, empty=""),),
+    )
+
+
+def catalogs(state: TrinoState, *, probed: bool = True) -> Report:
+    """One row a catalog; `probed`: with what came of asking it. Raises StateUnknown."""
+    found = _required(state, "catalogs")
+    columns: tuple[Column, ...] = (Column("catalog"), Column("connector"))
+    rows = [{"catalog": c.name, "connector": c.connector} for c in found]
+    summary, severity = plural(len(found), "catalog"), Severity.OK
+    if probed:
+        columns += (Column("probe"), Column("seconds", "took", "s"), Column("schemas"), Column("note"))
+        for row, c in zip(rows, found, strict=True):
+            row |= {"probe": c.probe, "seconds": c.seconds, "schemas": c.schemas, "note": judged(c)[1]}
+        summary = f"{sum(c.probe == 'ok' for c in found)} of {summary} answer"
+        severity = worst(judged(c)[0] for c in found)
+    table = Table(name="catalogs", columns=columns, rows=rows, empty="")
+    return Report(status=severity.value, summary=summary, tables=(table,))

@@ -1,1 +1,0 @@
-"""Remote and local hosts: SSH, service managers, secrets."""

@@ -1,1 +1,0 @@
-"""The network: HTTP and TLS, as clients."""

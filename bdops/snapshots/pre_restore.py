@@ -1,0 +1,43 @@
+"""A restore first saves what it replaces. After a pause it saves that again, as clients may have written since."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from itertools import count
+from typing import TYPE_CHECKING, TypeVar
+
+from bdops.errors import BdopsError, OperationFailed
+
+if TYPE_CHECKING:
+    from bdops.plugin.driver import ActionContext
+
+Saved = TypeVar("Saved")
+NOT_SAVED = "RESTORE_NOT_SAVED"
+NOT_SAVED_RULE = {NOT_SAVED: "a resumed restore cannot save what it replaces, so the writes of the pause are lost"}
+
+
+def pre_restore_reason(id: str) -> str:
+    """The `reason` of the snapshots that a restore of this one takes."""
+    return f"before {id} is restored"
+
+
+def next_name(id: str, find: Callable[[str], object]) -> str:
+    """The first of ID-2, ID-3, ... for which `find` gives None."""
+    return next(name for number in count(2) if find(name := f"{id}-{number}") is None)
+
+
+def save_again(save: Callable[[], Saved], context: ActionContext) -> Saved | None:
+    """Raises OperationFailed if `save` fails. That can be accepted: a half done restore must have a way to its end."""
+    try:
+        return save()
+    except BdopsError as e:
+        if not context.accepts(NOT_SAVED):
+            raise OperationFailed(
+                f"the restore was paused, and cannot save again what it replaces: {e.message}",
+                where=e.where,
+                hint="mend that and resume. Only if nobody needs the writes of the pause, which are then lost: "
+                "`bdops jobs resume --accept-risk RESTORE_NOT_SAVED`",
+                code="RESTORE_NOT_SAVED",
+            ) from e
+        context.say(f"not saved again, as accepted: {e.message}")
+        return None

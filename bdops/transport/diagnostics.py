@@ -1,0 +1,75 @@
+"""What one looks at first of a server that is not well: the end of its log, its configuration files, its stacks."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import PurePosixPath
+
+from bdops.core.model import Instance
+from bdops.errors import BdopsError
+from bdops.transport.services.actions import log_tail, read_process
+from bdops.transport.services.managers import file_argv, stack_argv
+from bdops.transport.ssh.pool import SshPool
+
+TIMEOUT_S = 30.0
+MAX_BYTES = 512 * 1024
+_OWN_NAMES = ("log.txt", "stacks.txt", "process")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Diagnostics:
+    """Of one instance: texts by a file's name, and what could not be had, and why."""
+
+    instance: str
+    pid: int | None
+    texts: Mapping[str, str]
+    missing: Mapping[str, str]
+
+
+def collect_diagnostics(pool: SshPool, instance: Instance, *, lines: int, stacks: bool) -> Diagnostics:
+    """Everything that can be had; never raises for what cannot. `stacks` are a JVM's, by its own JDK's jstack."""
+    service = instance.service
+    if instance.host.ssh.none or service is None:
+        why = (
+            "its host takes no logins (`ssh: none`)"
+            if instance.host.ssh.none
+            else "the inventory has no `service` of it"
+        )
+        return Diagnostics(instance=instance.name, pid=None, texts={}, missing={"log.txt": f"cannot be read: {why}"})
+    texts: dict[str, str] = {}
+    missing: dict[str, str] = {}
+    pid: int | None = None
+
+    def have(name: str, argv: tuple[str, ...]) -> None:
+        try:
+            done = pool.run(instance.host, argv, timeout_s=TIMEOUT_S, max_output_bytes=MAX_BYTES)
+        except BdopsError as e:
+            missing[name] = e.message
+            return
+        if done.exit_status == 0:
+            texts[name] = done.stdout
+        else:
+            missing[name] = (done.stderr.strip().splitlines() or [f"exits {done.exit_status}"])[-1]
+
+    try:
+        texts["log.txt"] = "\n".join(log_tail(pool, instance, lines)) + "\n"
+        found = read_process(pool, instance)
+        pid = found.process.pid if found.process else None
+    except BdopsError as e:
+        missing["log.txt" if "log.txt" not in texts else "process"] = e.message
+    for path, name in _file_names(service.files).items():
+        have(name, file_argv(service, path))
+    if stacks and pid is not None:
+        have("stacks.txt", stack_argv(service, pid))
+    elif stacks:
+        missing["stacks.txt"] = "no process"
+    return Diagnostics(instance=instance.name, pid=pid, texts=texts, missing=missing)
+
+
+def _file_names(paths: Sequence[str]) -> dict[str, str]:
+    """Return each file's base name, or its whole path if another file has the same base name."""
+    names = {path: PurePosixPath(path).name for path in paths}
+    uses = Counter((*names.values(), *_OWN_NAMES))
+    return {path: name if uses[name] == 1 else str(PurePosixPath("/", path)) for path, name in names.items()}

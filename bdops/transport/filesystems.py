@@ -1,0 +1,47 @@
+"""The filesystems that folders of a host are on, by `df -P`."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from bdops.core.model import Host
+from bdops.transport.ssh.pool import SshPool
+
+KIB = 1024
+# Parameters: folders. What df says of each, after its number; nothing where it says nothing.
+_SCRIPT = """\
+export LC_ALL=C
+n=0
+for folder; do echo "@folder $n"; df -P -k -- "$folder" 2>/dev/null; n=$((n + 1)); done
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class Filesystem:
+    """Size and what is left to ordinary users, in bytes."""
+
+    size_bytes: int
+    available_bytes: int
+
+
+def df_numbers(lines: Sequence[str]) -> tuple[int | None, int | None, int | None, str | None]:
+    """Total, used, available and mount point of `df -P`: device, three numbers, a percentage, the mount point."""
+    for line in lines[1:]:
+        if match := re.search(r"\s(\d+|-)\s+(\d+|-)\s+(-?\d+|-)\s+(?:\d+%|-)\s+(/.*)$", line):
+            total, used, available = (None if v == "-" else max(0, int(v)) for v in match.groups()[:3])
+            return total, used, available, match[4]
+    return None, None, None, None
+
+
+def read_filesystems(pool: SshPool, host: Host, folders: Sequence[str], *, timeout_s: float) -> dict[str, Filesystem]:
+    """By folder; without those of which the host tells nothing. Raises what SshPool.run does."""
+    done = pool.run(host, ("sh", "-c", _SCRIPT, "bdops-df", *folders), timeout_s=timeout_s)
+    found = {}
+    for part in done.stdout.split("@folder ")[1:]:
+        number, *lines = part.splitlines()
+        total, _, available, _ = df_numbers(lines)
+        if total and available is not None:
+            found[folders[int(number)]] = Filesystem(total * KIB, available * KIB)
+    return found

@@ -1,0 +1,154 @@
+"""Mechanisms of SASL that several systems have, each as a sequence of messages of the client."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+import secrets
+from collections.abc import Iterable, Sequence
+from typing import Protocol
+
+from bdops.transport.kerberos.login import KerberosLogin
+
+AUTHENTICATION, INTEGRITY, PRIVACY = 1, 2, 4
+"""The protections of GSSAPI, as bits (RFC 4752, 3.3)."""
+MOST_BYTES = b"\xff\xff\xff"
+"""The largest sealed message that a client can say it takes."""
+_PAIR = re.compile(r'([\w-]+)=(?:"((?:[^"\\]|\\.)*)"|([^",\s]*))')
+
+
+class Mechanism(Protocol):
+    """What the client says, and what it makes of the answers. Raises ValueError for one that is wrong."""
+
+    def auth_bytes(self) -> bytes: ...
+    def receive(self, answer: bytes, /) -> None: ...
+    def is_done(self) -> bool: ...
+
+
+class Gssapi:
+    """Kerberos, as in RFC 4752: the login, then the choice of a protection."""
+
+    def __init__(
+        self, login: KerberosLogin, service: str, hosts: Iterable[str], protections: Sequence[int] = (AUTHENTICATION,)
+    ) -> None:
+        """`hosts` are the names that the server's may have: the first one counts that the KDC knows.
+
+        Of `protections` the first is taken that the server offers. Who names others than AUTHENTICATION passes all
+        that follows the login through `sealed` and `opened`.
+
+        Raises ConfigError, NotAuthorised and Unreachable when there is no ticket for it.
+        """
+        self._context, self._next = login.first_known(service, hosts)
+        self._protections, self._chosen, self._done = protections, 0, False
+
+    def auth_bytes(self) -> bytes:
+        return self._next
+
+    def receive(self, answer: bytes, /) -> None:
+        from bdops.transport.kerberos.gssapi import GssError
+
+        try:
+            if self._chosen:
+                self._done = True
+            elif not self._context.complete:
+                self._next = self._context.step(answer)
+            else:
+                offered, _ = self._context.unwrap(answer)
+                chosen = next((one for one in self._protections if offered and offered[0] & one), 0)
+                if not chosen:
+                    raise ValueError("it wants all that follows sealed by Kerberos, which is left to TLS")
+                size = bytes(3) if chosen == AUTHENTICATION else MOST_BYTES
+                self._next = self._context.wrap(bytes([chosen]) + size, encrypted=False)
+                self._chosen = chosen
+        except GssError as e:
+            raise ValueError(str(e)) from None
+
+    def is_done(self) -> bool:
+        return self._done
+
+    def sealed(self, message: bytes) -> bytes:
+        """A message as it is sent. Raises OSError."""
+        from bdops.transport.kerberos.gssapi import GssError
+
+        if self._chosen == AUTHENTICATION:
+            return message
+        try:
+            return self._context.wrap(message, encrypted=self._chosen == PRIVACY)
+        except GssError as e:
+            raise OSError(f"Kerberos cannot seal the message: {e}") from None
+
+    def opened(self, sent: bytes) -> bytes:
+        """What the server says. Raises OSError for what was changed on its way, or is not protected as agreed."""
+        from bdops.transport.kerberos.gssapi import GssError
+
+        if self._chosen == AUTHENTICATION:
+            return sent
+        try:
+            message, encrypted = self._context.unwrap(sent)
+        except GssError as e:
+            raise OSError(f"the answer's seal is broken: {e}") from None
+        if self._chosen == PRIVACY and not encrypted:
+            raise OSError("the answer is not encrypted")
+        return message
+
+
+class DigestMd5:
+    """A password that is not sent, as in RFC 2831. The server proves that it knows it too.
+
+    `service` and `host` are what the server takes itself for.
+    """
+
+    def __init__(self, user: str, password: str, service: str, host: str) -> None:
+        self._user, self._password, self._uri = user, password, f"{service}/{host}"
+        self._next = b""
+        self._proof: str | None = None
+        self._done = False
+
+    def auth_bytes(self) -> bytes:
+        return self._next
+
+    def receive(self, answer: bytes, /) -> None:
+        told = {name: quoted or plain for name, quoted, plain in _PAIR.findall(answer.decode(errors="replace"))}
+        if self._proof is not None:
+            if told.get("rspauth") != self._proof:
+                raise ValueError("it does not know the password itself")
+            self._done = True
+            return
+        if "nonce" not in told or "auth" not in told.get("qop", "auth").split(","):
+            raise ValueError("its challenge is none of DIGEST-MD5")
+        self._next, self._proof = self._response(told.get("realm", ""), told["nonce"], secrets.token_hex(16))
+
+    def is_done(self) -> bool:
+        return self._done
+
+    def _response(self, realm: str, nonce: str, own_nonce: str) -> tuple[bytes, str]:
+        """The answer to a challenge, and what the server has to say to that (RFC 2831, 2.1.2.1 and 2.1.3)."""
+        secret = _md5(b":".join(map(_bytes, (self._user, _plain(realm), self._password))))
+        key = _md5(secret + f":{nonce}:{own_nonce}".encode()).hex()
+
+        def proof(method: str) -> str:
+            what = _md5(f"{method}:{self._uri}".encode()).hex()
+            return _md5(f"{key}:{nonce}:00000001:{own_nonce}:auth:{what}".encode()).hex()
+
+        user = re.sub(r'(["\\])', r"\\\1", self._user)
+        said = (
+            f'charset=utf-8,username="{user}",realm="{realm}",nonce="{nonce}",nc=00000001,cnonce="{own_nonce}",'
+            f'digest-uri="{self._uri}",maxbuf=65536,response={proof("AUTHENTICATE")},qop=auth'
+        )
+        return said.encode(), proof("")
+
+
+def _md5(data: bytes) -> bytes:
+    return hashlib.md5(data, usedforsecurity=False).digest()
+
+
+def _plain(quoted: str) -> str:
+    return re.sub(r"\\(.)", r"\1", quoted)
+
+
+def _bytes(text: str) -> bytes:
+    """ISO 8859-1 where that has all of the characters, else UTF-8 (RFC 2831, 2.1.2.1)."""
+    try:
+        return text.encode("latin-1")
+    except UnicodeEncodeError:
+        return text.encode()

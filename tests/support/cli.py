@@ -1,0 +1,49 @@
+"""Running the real bdops as a person, cron or a monitoring system would."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from tempfile import TemporaryFile
+from typing import IO, Any
+
+from tests.support import warm
+
+
+@dataclass(frozen=True)
+class Ran:
+    returncode: int
+    stdout: str
+    stderr: str
+
+    @property
+    def json(self) -> dict[str, Any]:
+        return json.loads(self.stdout)
+
+
+def environment(home: Path) -> dict[str, str]:
+    """That of a person who has nothing but a home."""
+    clean = {k: v for k, v in os.environ.items() if not k.startswith(("BDOPS_", "XDG_"))}
+    return {**clean, "HOME": str(home), "BDOPS_STATE_DIR": str(home / "state")}
+
+
+def bdops(*argv: str, home: Path, timeout_s: float = 60, **env: str) -> Ran:
+    """Run bdops with a home of its own, so that nobody's config file, lab or inventory plays a part."""
+    return ran(*argv, env={**environment(home), **env}, timeout_s=timeout_s)
+
+
+def ran(*argv: str, env: Mapping[str, str], timeout_s: float, module: str = "bdops.__main__") -> Ran:
+    """Run bdops, or the `main` of another module, with just this environment."""
+    with TemporaryFile() as out, TemporaryFile() as err:
+        code = warm.run(argv, env, out, err, timeout_s, module)
+        stdout, stderr = (_text(file) for file in (out, err))
+    assert "Traceback" not in stderr, stderr
+    return Ran(code, stdout, stderr)
+
+
+def _text(file: IO[bytes]) -> str:
+    file.seek(0)
+    return file.read().decode()

@@ -1,0 +1,50 @@
+"""A healthy cluster to change, and the answers that a real Flink 2.3.0 gave."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.collect.state_file import load_state
+from bdops.components.flink.component import COMPONENT
+from bdops.components.flink.state import FlinkState, Job
+
+HERE = Path(__file__).parents[2] / "unit/components/flink"
+ANSWERS = json.loads((HERE / "answers-2.3.json").read_text())
+HEALTHY: FlinkState = load_state(HERE / "data/healthy.json", {"flink": FlinkState})
+assert HEALTHY.jobs
+ORDERS = HEALTHY.jobs[0]
+LEADER, STANDBY = "prod/flink/node1/jobmanager", "prod/flink/node2/jobmanager"
+BUSY, IDLE, OTHER_IDLE = (f"prod/flink/node{n}/taskmanager" for n in (3, 4, 5))
+
+
+def job(**changes: Any) -> Job:
+    """The healthy job with changes; those of its checkpoints by their own names."""
+    assert ORDERS.checkpoints
+    inner = {k: changes.pop(k) for k in list(changes) if hasattr(ORDERS.checkpoints, k)}
+    return replace(ORDERS, **{"checkpoints": replace(ORDERS.checkpoints, **inner), **changes})
+
+
+def cluster(*jobs: Job, without: tuple[str, ...] = (), setup: Any = None, **changes: Any) -> FlinkState:
+    """The healthy cluster with other jobs, without some servers, and with another configuration."""
+    jobmanagers = tuple(
+        replace(one, answers=False, error="refused", setup=None)
+        if one.name in without
+        else replace(one, setup=one.setup and replace(one.setup, **(setup or {})))
+        for one in HEALTHY.jobmanagers or ()
+    )
+    taskmanagers = tuple(one for one in HEALTHY.taskmanagers or () if one.instance not in without)
+    told = {"jobs": jobs or HEALTHY.jobs, "jobmanagers": jobmanagers, "taskmanagers": taskmanagers}
+    return replace(HEALTHY, **{**told, **changes})
+
+
+def results(state: FlinkState) -> tuple[CheckResult, ...]:
+    return run_checks(COMPONENT.checks, state, component="flink")
+
+
+def wrong(state: FlinkState) -> dict[str, str]:
+    """The severity of each check that is not ok, by its code without FLINK_."""
+    return {r.code.removeprefix("FLINK_"): r.severity.value for r in results(state) if r.severity is not Severity.OK}

@@ -1,0 +1,40 @@
+"""A host that is its sshd alone, as a lab has them."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from bdops.core.model import Host, Ssh
+from bdops.lab.hosts import LabHost, client_key, find_sshd, known_hosts, prepare_hosts, user
+from bdops.lab.network import SSH_PORT
+from bdops.transport.port_probe import connected
+from tests.support import requirements
+
+
+def own_address(number: int) -> str:
+    """Each worker has its own: two of them can run tests of one file at the same time."""
+    return f"127.249.{os.environ.get('PYTEST_XDIST_WORKER', 'gw0').removeprefix('gw')}.{number}"
+
+
+@contextmanager
+def running_sshd(folder: Path, address: str, eventually: Callable[..., object], *lines: str) -> Iterator[Host]:
+    """It takes the one key of the folder, and has these lines of sshd_config(5) before its own."""
+    sshd = find_sshd() or requirements.missing("no sshd here")
+    one = LabHost(name="node1", address=address, rack="r1", folder=folder / "node1", runtime=folder)
+    prepare_hosts(folder, [one])
+    one.sshd_config.write_text("\n".join([*lines, one.sshd_config.read_text()]))
+    with subprocess.Popen([sshd, "-D", "-e", "-f", one.sshd_config], stderr=subprocess.DEVNULL) as server:
+        try:
+            eventually(lambda: connected(address, SSH_PORT, timeout_s=1).close() or True, 20)
+            keys, known = (str(client_key(folder)),), str(known_hosts(folder))
+            yield Host(
+                name="node1",
+                address=address,
+                ssh=Ssh(user=user(), port=SSH_PORT, keys=keys, agent=False, known_hosts=known),
+            )
+        finally:
+            server.terminate()

@@ -1,0 +1,41 @@
+"""What a survey adds to the checks: hints that can be followed where the servers are."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from bdops.collect.survey import Subject, survey
+from bdops.inventory.load import load_inventory
+from bdops.registry import component, settings
+
+INVENTORY = """
+version: 1
+clusters:
+  managed:
+    {ssh}
+    hosts: {{k1: {{address: 127.0.0.1}}}}
+    components:
+      kafka: {{hosts: "*", port: 1}}
+      zk: {{hosts: "*", client_port: 2}}
+      es: {{hosts: "*", port: 3}}
+      hdfs: {{roles: {{namenode: {{hosts: k1, rpc_port: 4, http_port: 5}}, datanode: {{hosts: k1}}}}}}
+"""
+DOWN = ("KAFKA_SERVER_UNREACHABLE", "ZK_SERVER_DOWN", "ES_NODES", "HDFS_NAMENODE_DOWN")
+
+
+@pytest.mark.parametrize(("ssh", "by_provider"), [("ssh: none", True), ("", False)])
+def test_nobody_is_sent_to_a_host_that_takes_no_logins(tmp_path: Path, ssh: str, by_provider: bool) -> None:
+    file = tmp_path / "inventory.yaml"
+    file.write_text(INVENTORY.format(ssh=ssh))
+    names = ("kafka", "zk", "es", "hdfs")
+    (cluster,) = load_inventory(file, {name: settings(name) for name in names}).clusters
+    subjects = [Subject(component=component(d.component), target=d) for d in cluster.deployments]
+    found = survey(subjects, timeout_s=5, now=datetime.now(UTC))
+    hints = {r.code: r.hint or "" for r in found.results if r.code in DOWN}
+    assert hints.keys() == set(DOWN)
+    assert ("on that host" in " ".join(hints.values())) is not by_provider
+    if by_provider:
+        assert all("kubectl logs POD --previous" in hint for hint in hints.values()), hints

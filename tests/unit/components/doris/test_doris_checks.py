@@ -1,0 +1,379 @@
+"""Faults of a stand-in, read over MySQL's protocol and HTTP: each is found by its check alone, with its cause."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.collect.state_file import load_state, save_state
+from bdops.components.doris.component import COMPONENT
+from bdops.components.doris.gates.rules import gate_facts
+from bdops.components.doris.state import DorisState
+from bdops.core.gate import evaluate
+from bdops.diagnosis.causes import CauseGraph, find_problems
+from tests.support import servers
+from tests.support.doris.answers import RELEASES, Be, Cluster, Fe
+from tests.support.doris.stand_in import READER, served
+
+Change = Callable[[Cluster], object]
+# The same faults in the words of an old release take as long again.
+NEW_AND_OLD = ["3.0", pytest.param("0.15", marks=pytest.mark.thorough)]
+NO_PLACE = "unable to find dest path for new replica"
+
+
+def set_(names: str = "", **values: Any) -> Change:
+    """Changes these servers, or else the cluster."""
+
+    def change(cluster: Cluster) -> None:
+        for one in [{**cluster.frontends, **cluster.backends}[name] for name in names.split()] or [cluster]:
+            vars(one).update(values)
+
+    return change
+
+
+def seen(folder: Path, *changes: Change, release: str = "3.0", **settings: Any) -> DorisState:
+    cluster = Cluster(release)
+    for change in changes:
+        change(cluster)
+    with served(cluster, folder, **settings) as doris:
+        state = doris.state()
+    harmless = ("SHOW ", "ADMIN SHOW ", "SET NAMES", "SET forward_", "SET show_all_fe_connection = false")
+    assert [sql for sql in cluster.asked if not sql.startswith(harmless)] == []
+    return state
+
+
+def judged(state: DorisState) -> dict[str, CheckResult]:
+    return {r.code.removeprefix("DORIS_"): r for r in run_checks(COMPONENT.checks, state, component="doris")}
+
+
+def wrong(state: DorisState) -> dict[str, str]:
+    return {code: r.severity.value for code, r in judged(state).items() if r.severity is not Severity.OK}
+
+
+def words(state: DorisState) -> str:
+    results = [r for r in judged(state).values() if r.severity is not Severity.OK]
+    return "\n".join(f"{r.summary} {[f'{f.object}: {f.detail}' for f in r.objects]}" for r in results)
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_a_healthy_cluster_passes_all_checks(release: str, tmp_path: Path) -> None:
+    state = seen(tmp_path, release=release)
+    assert (len(judged(state)), wrong(state), state.unread) == (23 if release == "0.15" else 24, {}, {})
+    assert judged(state)["FE_QUORUM"].summary.startswith("fe2/fe is the master")
+    assert judged(state)["BACKUP_AGE"].summary.startswith("the newest backup is 3 h")  # its clocks are 8 h ahead
+    assert [db.name for db in state.databases or ()] == ["shop"]
+    save_state(state, tmp_path / "state.json")
+    assert load_state(tmp_path / "state.json", {"doris": DorisState}) == state
+    assert "s3cret" not in (tmp_path / "state.json").read_text()
+
+
+DRAINS = set_("be4", draining=True)
+MISSING = set_(wrong={"ReplicaMissing": [7, 8]})
+FAULTS: dict[str, tuple[tuple[Change, ...], dict[str, str], str]] = {
+    "a follower is down": (
+        (set_("fe1", runs=False),),
+        {"FE_DOWN": "critical", "FE_QUORUM": "warning"},
+        "fe1/fe: no heartbeat for 2",
+    ),
+    "an observer is down": (
+        (lambda c: c.frontends.update(fe4=Fe(9014, role="OBSERVER", runs=False)),),
+        {"FE_DOWN": "critical"},
+        "fe4/fe",
+    ),
+    "a follower never joined": (
+        (lambda c: c.frontends.update(fe4=Fe(9014, runs=False, joined=False)),),
+        {"FE_DOWN": "critical"},
+        "fe4/fe",
+    ),
+    "a firewall hides an FE": ((set_("fe1", runs=False, heard=True),), {"FE_DOWN": "warning"}, "still hears it"),
+    "two followers": ((set_("fe3", role="OBSERVER"),), {"FE_QUORUM": "warning"}, "no spare"),
+    "a dropped FE made itself master": (
+        (set_("fe1", listed=False, follows="fe1"),),
+        {"FE_DOWN": "warning", "FE_QUORUM": "critical"},
+        "127.0.0.1:9011: is the master for fe1/fe",
+    ),
+    "an FE lags": ((set_("fe3", behind=60_000),), {"FE_LAG": "critical"}, "fe3/fe: 60,000 entries"),
+    "an image failed": ((set_(images={"image_write": (4, 1)}),), {"FE_IMAGE": "warning"}, "fe2/fe: failed 1 time"),
+    "no image ever": ((set_(images={"image_write": (0, 9)}),), {"FE_IMAGE": "critical"}, "wrote none"),
+    "many connections": ((set_("fe3", connections=900),), {"CONNECTIONS": "warning"}, "900 of 1024"),
+    "many, and allowed": ((set_("fe3", connections=2000, config={"qe_max_connection": "8192"}),), {}, ""),
+    "no more connections": (
+        (set_("fe2", full=True),),
+        {"CONNECTIONS": "critical", "SETTINGS_LEFT": "unknown"},
+        "it refuses bdops: Reach limit",
+    ),
+    "a BE is down": (
+        (set_("be3", runs=False, score=900), MISSING),
+        {"BE_DOWN": "critical", "TABLETS_UNHEALTHY": "warning"},
+        "shop: 2 of 320 tablets not healthy",
+    ),
+    "a firewall hides a BE": ((set_("be3", runs=False, heard=True),), {}, ""),
+    "tablets are lost": ((set_(wrong={"Unrecoverable": [9]}),), {"TABLETS_UNHEALTHY": "critical"}, "without any good"),
+    "replicas differ": ((set_(wrong={"Inconsistent": [9]}),), {"TABLETS_UNHEALTHY": "warning"}, "1 tablet differ"),
+    "compaction is behind": ((set_("be2", score=640),), {"COMPACTION": "critical"}, "be2/be: a tablet has"),
+    "a disk is full": ((set_("be1", disks={"/a": 20, "/b": 93}),), {"DISK": "critical"}, "be1/be:/b: 93 % full"),
+    "a disk is offline": ((set_("be1", disks={"/a": 20, "/b": None}),), {"DISK": "critical"}, "offline"),
+    "disks are not told": ((set_("be1", disks={}),), {"DISK": "unknown"}, "has not told"),
+    "a drain gets on": ((DRAINS, set_(scheduled=[("PENDING", NO_PLACE, 1), ("FINISHED", "", 60)])), {}, ""),
+    "a drain has ended": ((set_("be4", draining=True, tablets=0),), {}, ""),
+    "a drain finds no place": (
+        (DRAINS, set_(scheduled=[("CANCELLED", NO_PLACE, 20), ("FINISHED", "", 3600)])),
+        {"DRAIN_STUCK": "warning"},
+        NO_PLACE,
+    ),
+    "a drain finds no room": (
+        (DRAINS, set_("be1 be2 be3", disks={"/a": 96})),
+        {"DRAIN_STUCK": "warning", "DISK": "critical"},
+        "over 85 % full",
+    ),
+    "a drain waits for dropped tables": ((DRAINS,), {"DRAIN_STUCK": "warning"}, "recycle bin"),
+    "a follower has a switch on": (
+        (set_("fe3", config={"disable_balance": "true"}),),
+        {"SETTINGS_LEFT": "warning"},
+        "disable_balance: true on fe3/fe",
+    ),
+    "a rescue was not ended": (
+        (set_("fe1", config={"metadata_failure_recovery": "true"}),),
+        {"SETTINGS_LEFT": "critical"},
+        "a cluster of its own",
+    ),
+    "the backup is old": ((set_(backups_ago_s=(30.5 * 3600,)),), {"BACKUP_AGE": "warning"}, "shop, is 1 d 6 h old"),
+    "no backup is whole": ((set_(backups_ago_s=()),), {"BACKUP_AGE": "critical"}, "no whole backup"),
+    "HTTP wants a login": ((set_(http_login=True),), {}, ""),
+    "servers are listed by name": ((set_(host="localhost"),), {}, ""),
+}
+
+
+@pytest.mark.parametrize("release", NEW_AND_OLD)
+@pytest.mark.parametrize("fault", FAULTS)
+def test_a_fault_is_found_by_its_checks_and_by_no_other(fault: str, release: str, tmp_path: Path) -> None:
+    changes, expected, said = FAULTS[fault]
+    state = seen(tmp_path, *changes, release=release)
+    assert wrong(state) == expected, words(state)
+    assert said in words(state)
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_lost_tablets_are_counted_by_database_and_named(release: str, tmp_path: Path) -> None:
+    (shop,) = seen(tmp_path, set_(wrong={"Unrecoverable": [9, 4]}), release=release).databases or ()
+    assert (shop.counts, shop.examples) == ({"Unrecoverable": 2}, {"Unrecoverable": (4, 9)})
+
+
+def test_tablets_that_only_move_are_no_alarm_and_a_new_kind_is_one(tmp_path: Path) -> None:
+    moving = {"ReplicaRelocating": [1], "Redundant": [2], "ColocateMismatch": [3], "Oversize": [4]}
+    assert wrong(seen(tmp_path, set_(wrong=moving))) == {}
+    assert wrong(seen(tmp_path, set_(wrong={"NeverSeen": [1]}))) == {"TABLETS_UNHEALTHY": "warning"}
+
+
+@pytest.mark.parametrize("master", [None, "fe2"], ids=["none is named", "the dead one is named"])
+def test_without_a_master_what_fe_remembers_is_not_taken_for_true(master: str | None, tmp_path: Path) -> None:
+    state = seen(tmp_path, set_("fe2 fe3", runs=False, heard=True), set_(master=master))
+    results = judged(state)
+    assert {f.object for f in results["FE_DOWN"].objects} == {"fe2/fe", "fe3/fe"}
+    assert results["FE_QUORUM"].summary == "no master answers; 1 of 3 followers up, 2 needed"
+    assert {code for code, how in wrong(state).items() if how == "critical"} == {"FE_DOWN", "FE_QUORUM"}
+    assert results.keys() - wrong(state).keys() == {
+        "CONNECTIONS",
+        "FE_HEAP",
+        "SETTINGS_LEFT",
+        "LONG_QUERIES",
+        "OPEN_FILES",
+    }
+    assert "until a server leads again" in (results["TABLETS_UNHEALTHY"].hint or "")
+
+
+def test_a_cluster_that_is_down_is_ok_in_nothing(tmp_path: Path) -> None:
+    state = seen(tmp_path, set_("fe1 fe2 fe3 be1 be2 be3 be4", runs=False))
+    assert len(wrong(state)) == 21
+    assert {code for code, how in wrong(state).items() if how == "critical"} == {"FE_DOWN", "BE_DOWN"}
+
+
+@pytest.mark.parametrize(
+    ("release", "more"),
+    [("1.2", ""), ("3.0", "FE_DOWN FE_QUORUM FE_LAG BE_DOWN RESTARTED VERSIONS DISK TABLET_COUNTS DRAIN_STUCK")],
+)
+def test_a_user_without_admin_rights_gets_what_needs_none_and_no_alarm(release: str, more: str, tmp_path: Path) -> None:
+    state = seen(tmp_path, release=release, user=READER)
+    assert judged(state).keys() - wrong(state).keys() == {
+        "FE_IMAGE",
+        "FE_HEAP",
+        "CONNECTIONS",
+        "COMPACTION",
+        "BE_MEMORY",
+        "OPEN_FILES",
+        *more.split(),
+    }
+    assert set(wrong(state).values()) == {"unknown"}
+    assert all("needs ADMIN_PRIV" in line for line in words(state).splitlines()), words(state)
+
+
+@pytest.mark.parametrize(
+    ("settings", "said"),
+    [
+        ({"secret": "wrong"}, "Access denied"),
+        ({"password": {"env": "NO_SUCH_VARIABLE"}}, "NO_SUCH_VARIABLE"),
+        ({"tls": {}}, "does not offer it"),
+    ],
+)
+def test_a_fault_of_the_inventory_is_no_server_that_is_down(
+    settings: dict[str, Any], said: str, tmp_path: Path
+) -> None:
+    state = seen(tmp_path, **settings)
+    assert set(wrong(state).values()) == {"unknown"}
+    assert said in judged(state)["FE_DOWN"].summary
+
+
+def test_the_query_port_speaks_tls_and_its_certificate_is_checked(tmp_path: Path) -> None:
+    ca, context = servers.certificate(tmp_path)
+    assert wrong(seen(tmp_path, server_tls=context, tls={"ca": str(ca)})) == {}
+    state = seen(tmp_path, server_tls=context, tls={})
+    assert set(wrong(state).values()) == {"unknown"}
+    assert "certificate is not accepted" in judged(state)["FE_DOWN"].summary
+
+
+def test_an_inventory_with_one_follower_alone_still_sees_the_whole_cluster(tmp_path: Path) -> None:
+    state = seen(tmp_path, set_("be4", runs=False), without=("fe2", "fe3", "be4"))
+    assert wrong(state) == {"BE_DOWN": "critical", "FE_IMAGE": "unknown", "COMPACTION": "unknown"}
+    assert "127.0.0.1:9054: no heartbeat" in words(state)
+    assert "the master 127.0.0.1:9012 is not in the inventory" in words(state)
+
+
+def test_servers_that_are_listed_by_another_address_need_it_in_the_inventory(tmp_path: Path) -> None:
+    assert wrong(seen(tmp_path, set_(host="10.9.9.9")))["BE_DOWN"] == "warning"
+    assert wrong(seen(tmp_path, set_(host="10.9.9.9"), known_as="10.9.9.9")) == {}
+
+
+def test_a_repository_that_is_not_there_is_critical_and_none_is_no_check(tmp_path: Path) -> None:
+    assert wrong(seen(tmp_path, backup_repositories=["nightly", "gone"])) == {"BACKUP_AGE": "critical"}
+    assert "BACKUP_AGE" not in judged(seen(tmp_path, backup_repositories=[]))
+
+
+def test_an_fe_that_hangs_costs_its_own_answer_alone(tmp_path: Path) -> None:
+    cluster = Cluster("3.0")
+    set_("fe1", hangs=True, heard=False)(cluster)
+    with served(cluster, tmp_path) as doris:
+        began = time.monotonic()
+        state = doris.state(timeout_s=6)
+    assert time.monotonic() - began < 6
+    assert wrong(state) == {"FE_DOWN": "critical", "FE_QUORUM": "warning"}, words(state)
+
+
+@pytest.mark.parametrize("master", ["fe1", "fe2"])
+def test_an_fe_that_hangs_after_the_login_is_no_spare(tmp_path: Path, master: str) -> None:
+    cluster = Cluster("3.0", master=master)
+    set_("fe1", hangs_after_login=True)(cluster)
+    with served(cluster, tmp_path) as doris:
+        state = doris.state(timeout_s=8)
+    assert "FE_DOWN" in wrong(state)
+    assert evaluate(gate_facts(state), ["prod/doris/fe3/fe"]).verdict.value == "refuse"
+    (quorum,) = (r for r in run_checks(COMPONENT.checks, state, component="doris") if r.code == "DORIS_FE_QUORUM")
+    assert ("restart that FE alone" in (quorum.hint or "")) == (master == "fe1")
+
+
+def test_a_master_that_is_slow_at_one_list_is_not_down(tmp_path: Path) -> None:
+    cluster = Cluster("3.0", master="fe1")
+    set_("fe1", hangs_at="SHOW FRONTENDS")(cluster)
+    with served(cluster, tmp_path) as doris:
+        state = doris.state(timeout_s=8)
+    assert wrong(state)["FE_DOWN"] == "unknown"
+    assert "no answer to SHOW FRONTENDS" in words(state)
+    assert evaluate(gate_facts(state), ["prod/doris/fe3/fe"]).verdict.value == "unknown"
+
+
+def test_no_restart_is_advised_for_a_master_that_was_not_asked(tmp_path: Path) -> None:
+    cluster = Cluster("3.0", master="fe1")
+    set_("fe1", hangs_after_login=True)(cluster)
+    with served(cluster, tmp_path, without=("fe1",)) as doris:
+        results = run_checks(COMPONENT.checks, doris.state(timeout_s=6), component="doris")
+    assert "Is it in the inventory" in next(r.hint or "" for r in results if r.code == "DORIS_FE_QUORUM")
+
+
+def test_a_user_without_rights_is_told_so_though_an_fe_hangs(tmp_path: Path) -> None:
+    cluster = Cluster("1.2", master="fe2")
+    set_("fe1", hangs_after_login=True)(cluster)
+    with served(cluster, tmp_path, user=READER) as doris:
+        assert "ADMIN" in doris.state(timeout_s=6).unread["frontends"]
+
+
+@pytest.mark.parametrize("said", [b"", b"SSH-2.0-OpenSSH_9.2\r\n", b"\x02\x00\x00\x00\x0ax"])
+def test_a_port_of_something_else_is_told_in_words(said: bytes, tmp_path: Path) -> None:
+    with servers.serving(lambda connection: connection.sendall(said)) as port:
+        state = seen(tmp_path, own={"fe1/fe": {"query_port": port}})
+    assert "is not MySQL's protocol" in words(state)
+
+
+def test_answers_with_other_columns_are_unknown_and_never_ok(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    from tests.support.doris import answers
+
+    monkeypatch.setitem(answers.BACKENDS, "3.0", answers.BACKENDS["3.0"].replace("Alive", "Living"))
+    state = seen(tmp_path)
+    assert wrong(state) == dict.fromkeys(
+        ("BE_DOWN", "BE_MEMORY", "RESTARTED", "VERSIONS", "DISK", "TABLET_COUNTS", "DRAIN_STUCK"), "unknown"
+    )
+    assert "has no 'Alive'" in words(state)
+
+
+OFF = set_("fe2", config={"disable_tablet_scheduler": "true"})
+CHAINS: dict[str, tuple[Change, ...]] = {
+    "TABLETS_UNHEALTHY BE_DOWN DISK": (set_("be3", runs=False, disks={"/a": 99}), MISSING),
+    "TABLETS_UNHEALTHY DISK": (set_("be3", disks={"/a": None}), MISSING),
+    "TABLETS_UNHEALTHY SETTINGS_LEFT": (OFF, MISSING),
+    "TABLETS_UNHEALTHY": (set_("fe2", config={"disable_balance": "true"}), MISSING),
+    "DRAIN_STUCK SETTINGS_LEFT": (OFF, DRAINS),
+    "DRAIN_STUCK DISK": (DRAINS, set_("be1 be2 be3", disks={"/a": 94})),
+    "DRAIN_STUCK BE_DOWN": (DRAINS, set_("be1", runs=False), set_(scheduled=[("PENDING", NO_PLACE, 1)])),
+    "FE_QUORUM FE_DOWN": (set_("fe2 fe3", runs=False), set_(master=None)),
+    "FE_IMAGE FE_DOWN": (set_("fe1", runs=False), set_(images={"image_write": (4, 0), "image_push": (4, 4)})),
+    "COMPACTION DISK": (set_("be2", score=700, disks={"/a": 97}),),
+}
+
+
+@pytest.mark.parametrize("chain", CHAINS)
+def test_why_follows_a_symptom_to_its_cause(chain: str, tmp_path: Path) -> None:
+    problems = find_problems(judged(seen(tmp_path, *CHAINS[chain])).values())
+    causes = CauseGraph(problems, COMPONENT.causation)
+    found = [next(p for p in problems if p.code == f"DORIS_{chain.split()[0]}")]
+    while links := causes.of(found[-1]):
+        found.append(links[0].cause)
+    assert [p.code.removeprefix("DORIS_") for p in found] == chain.split()
+
+
+def test_a_be_that_was_never_started_is_down_and_has_no_full_disk(tmp_path: Path) -> None:
+    state = seen(tmp_path, lambda c: c.backends.update(be5=Be(10005, 9055, runs=False, tablets=0, disks={})))
+    assert wrong(state) == {"BE_DOWN": "critical"}
+
+
+@pytest.mark.parametrize(
+    ("time_zone", "heard_ago_s"),
+    [("CST", 900), ("+08:00", 2700), ("CST", 5000), ("UTC", 3), ("+10:00", 3), ("Mars/Olympus", 3), (None, 3)],
+)
+def test_times_are_right_under_a_stalled_master_and_with_a_wrong_zone(
+    tmp_path: Path, time_zone: str | None, heard_ago_s: int
+) -> None:
+    state = seen(tmp_path, set_(time_zone=time_zone, heard_ago_s=heard_ago_s))
+    assert state.backends
+    heard_at, started_at = state.backends[0].heard_at, state.backends[0].started_at
+    assert heard_at
+    assert started_at
+    assert (state.taken_at - heard_at).total_seconds() == pytest.approx(heard_ago_s, abs=60)
+    assert (state.taken_at - started_at).total_seconds() == pytest.approx(86400, abs=60)
+    assert "zone" not in state.unread
+
+
+def test_a_backend_runs_out_of_files(tmp_path: Path) -> None:
+    state = seen(tmp_path, set_("be3", open_files=65_000))
+    assert wrong(state) == {"OPEN_FILES": "critical"}
+    assert "65,000 of 65,536" in words(state)
+
+
+@pytest.mark.parametrize(("silent", "is_told"), [("be1/be", True), ("/be", False)])
+def test_one_silent_http_port_is_worth_a_look(tmp_path: Path, silent: str, is_told: bool) -> None:
+    state = seen(tmp_path)
+    heard = tuple(replace(one, answers=not one.name.endswith(silent)) for one in state.servers or ())
+    assert ("HTTP port does not answer" in judged(replace(state, servers=heard))["BE_DOWN"].summary) == is_told

@@ -1,0 +1,229 @@
+"""Which indices are closed or deleted, and which never are."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+
+from bdops.components.es.commands.indices import _wish
+from bdops.components.es.operations.retention import steps
+from bdops.components.es.operations.retention.dates import checked_format, end_of_period
+from bdops.components.es.operations.retention.selection import NONE, NOT_KNOWN, Aged, Wish, aged, choose, usage
+from bdops.components.es.operations.retention.usage import IndexFacts, facts_of
+from bdops.components.es.state import EsState, Index, Repository, Shard, ShardSize, Snapshot
+from bdops.core.step_arguments import step_arguments
+from bdops.errors import UsageError
+
+DAY_S = 86400
+
+
+def day(number: int) -> datetime:
+    return datetime(2026, 12, number, tzinfo=UTC)
+
+
+NOW = day(25)
+
+
+@pytest.mark.parametrize(
+    ("name", "form", "end"),
+    [
+        ("logs-2026.12.24", None, "2026-12-25T00"),
+        ("filebeat-7.10.12-2026.01.05-000012", None, "2026-01-06T00"),
+        ("logs_20261224", None, "2026-12-25T00"),
+        ("logs-2026.12", None, "2027-01-01T00"),
+        ("logs-2026.02-000003", None, "2026-03-01T00"),
+        ("logs-2020.01.01-to-2026.03.01", None, "2026-03-02T00"),
+        ("logs-000001", None, None),
+        ("logs-2026.45", None, None),
+        ("logs-2026.02.30", None, None),
+        ("logs-24.12.2026-01", None, None),
+        ("orders-120200101", None, None),
+        ("logs-24.12.2026", "%d.%m.%Y", "2026-12-25T00"),
+        ("logs-2026.45", "%G.%V", "2026-11-09T00"),
+        ("logs-2026122407", "%Y%m%d%H", "2026-12-24T08"),
+        ("logs-2025", "%Y", "2026-01-01T00"),
+        ("logs-26.12", "%y.%m", "2027-01-01T00"),
+        ("logs-2026.10.12", "%y.%m", "2026-10-13T00"),
+        ("tenant-1042", "%Y", None),
+        ("logs-000101", "%Y%m", None),
+    ],
+)
+def test_the_date_in_a_name_is_the_end_of_its_period(name: str, form: str | None, end: str | None) -> None:
+    found = end_of_period(name, form)
+    assert (found and f"{found:%Y-%m-%dT%H}") == end
+
+
+@pytest.mark.parametrize("form", ["%m.%d", "yyyy.MM.dd", "%Y.%d", "%Y.%V", "%Y%"])
+def test_a_format_that_names_no_period_is_refused(form: str) -> None:
+    with pytest.raises(ValueError, match="needs"):
+        checked_format(form)
+
+
+def test_a_star_finds_no_name_with_a_dot() -> None:
+    names = [".kibana", ".ds-logs-1", "logs-1", "logs-2"]
+    assert Wish(patterns=("*",), exclude=("*2",)).names(names) == ["logs-1"]
+    assert Wish(patterns=(".ds-*",)).names(names) == [".ds-logs-1"]
+
+
+def test_writers_and_managers_are_found() -> None:
+    def index(**settings: Any) -> dict[str, Any]:
+        return {"settings": {"index": {"uuid": "u", **settings}}}
+
+    names = ["old", "new", "only", "read", ".ds-s-1", ".ds-s-2", ".tasks"]
+    backing = [{"index_name": ".ds-s-1"}, {"index_name": ".ds-s-2"}]
+    metadata = {
+        "indices": {
+            **{name: index() for name in names},
+            "ilm": index(lifecycle={"name": "p"}),
+            "copy": index(xpack={"ccr": {"following_index": "true"}}),
+        },
+        "data_stream": {"data_stream": {"s": {"indices": backing, "lifecycle": {"enabled": True}}}},
+    }
+    aliases = {
+        "old": {"aliases": {"a": {}}},
+        "new": {"aliases": {"a": {"is_write_index": True}}},
+        "only": {"aliases": {"b": {}}},
+        "read": {"aliases": {"c": {"is_write_index": False}}},
+    }
+    found = facts_of(metadata, aliases).values()
+    assert {f.name for f in found if f.written_by} == {"new", "only", ".ds-s-2", "copy"}
+    assert {f.name for f in found if f.managed_by} == {"ilm", ".ds-s-1", ".ds-s-2"}
+    assert {f.name for f in found if f.system} == {".tasks"}
+
+
+def one(name: str, on: int | None, **facts: Any) -> Aged:
+    return Aged(facts=IndexFacts(name=name, **facts), dated_at=day(on) if on else None, size_bytes=10)
+
+
+def going(indices: list[Aged], *patterns: str, **wish: Any) -> list[str]:
+    return [i.facts.name for i in choose(indices, Wish(patterns=patterns or ("*",), **wish), NOW)[0]]
+
+
+def test_the_newest_of_each_series_stays_when_nothing_new_comes() -> None:
+    indices = [one("a-1", 1), one("a-2", 2), one("b-1", 3), one("b-9", 24), one("c", None)]
+    assert going(indices, older_than_s=7 * DAY_S) == ["a-1", "b-1"]
+    assert going(indices, older_than_s=7 * DAY_S, keep=0) == ["a-1", "a-2", "b-1"]
+
+
+def test_a_managed_index_goes_by_its_whole_name_alone_and_a_write_index_never() -> None:
+    indices = [one("a-1", 1, managed_by="p"), one("a-2", 2, written_by="w"), one("a-3", 3, system=True)]
+    assert going(indices, older_than_s=1, keep=0) == []
+    assert going(indices, "a-1", "a-2", "a-3") == ["a-1"]
+
+
+def test_no_new_index_goes_in_the_place_of_an_old_one_that_stays() -> None:
+    indices = [one("a-1", 1, managed_by="p"), one("a-2", 2), one("a-3", 3), one("a-4", 4)]
+    assert going(indices, over_bytes=30) == []
+    assert going(indices, over_bytes=29) == ["a-2"]
+
+
+def test_the_index_of_today_stays_whatever_its_size() -> None:
+    assert going([one("a-25", 26), one("a-24", 25)], over_bytes=1, keep=0) == ["a-24"]
+
+
+def test_a_copy_that_moves_counts_once_and_a_silent_node_leaves_the_size_unknown() -> None:
+    shards = (
+        Shard(index="a", shard=0, primary=True, state="RELOCATING", node="n1", relocating_to="n2"),
+        Shard(index="b", shard=0, primary=True, state="STARTED", node="n3"),
+        Shard(index="b", shard=0, primary=False, state="UNASSIGNED"),
+    )
+    sizes = tuple(ShardSize(index="a", shard=0, node=node, docs=1, store_bytes=10) for node in ("n1", "n2"))
+    used = usage(EsState(cluster="c", taken_at=NOW, shards=shards, sizes=sizes))
+    assert [(u.colour, u.size_bytes) for u in used.values()] == [("green", 10), ("yellow", None)]
+
+
+@pytest.mark.parametrize(
+    ("taken", "state", "complete", "told"),
+    [
+        (12, "SUCCESS", True, "r/s"),
+        (10, "SUCCESS", True, NONE),
+        (12, "FAILED", True, NONE),
+        (12, "FAILED", False, NOT_KNOWN),
+    ],
+)
+def test_a_snapshot_counts_if_it_is_good_and_later_than_the_data(
+    taken: int, state: str, complete: bool, told: str
+) -> None:
+    name = "a-2026.12.10"
+    snapshot = Snapshot(name="s", state=state, started_at=day(taken), indices=(name,))
+    repository = Repository(name="r", snapshots=(snapshot,), complete=complete)
+    cluster = EsState(cluster="c", taken_at=NOW, indices=(Index(name=name),), repositories=(repository,))
+    assert aged(cluster, [IndexFacts(name=name)], Wish(patterns=("*",)), {})[0].snapshot == told
+
+
+def test_the_age_counts_from_a_rollover() -> None:
+    facts = IndexFacts(name="a-2026.01.01-000001", rolled_over_at=day(20))
+    assert aged(EsState(cluster="c", taken_at=NOW), [facts], Wish(patterns=("*",)), {})[0].dated_at == day(20)
+
+
+def test_six_months_are_not_taken_for_six_minutes() -> None:
+    with pytest.raises(UsageError, match="minutes or months"):
+        _wish(["logs-*"], older_than="6m")
+    assert _wish(["logs-*"], older_than="1h30m").older_than_s == 5400
+
+
+@pytest.mark.parametrize("text", ["a-*, b-*", "a-* b-*", "a-*,\nb-*"])
+def test_a_space_does_not_undo_an_exclusion(text: str) -> None:
+    assert _wish(["*"], [text]).names(["a-1", "b-1", "c-1"]) == ["c-1"]
+
+
+def test_brackets_may_be_a_part_of_a_name() -> None:
+    """Logstash makes such names when a field is missing."""
+    assert Wish(patterns=("*",), exclude=("%{[app]}-*",)).names(["%{[app]}-1", "a-1"]) == ["a-1"]
+    assert Wish(patterns=("a-[1]",)).names(["a-[1]", "a-1"]) == ["a-[1]"]
+    assert Wish(patterns=("a-[12]",), exclude=("a-[2]",)).names(["a-1", "a-2"]) == ["a-1"]
+
+
+def with_aliases(**aliases: list[str]) -> dict[str, Any]:
+    return {name: {"settings": {"index": {"uuid": "u"}}, "aliases": some} for name, some in aliases.items()}
+
+
+def test_an_alias_or_a_data_stream_can_be_excluded() -> None:
+    backing = [{"index_name": "in_stream"}, {"index_name": "written"}]
+    metadata = {
+        "indices": with_aliases(in_stream=[], held=["legal"], other=[]),
+        "data_stream": {"data_stream": {"audit": {"indices": backing}}},
+    }
+    found = facts_of(metadata, {"held": {"aliases": {"legal": {"is_write_index": False}}}})
+    indices = [Aged(facts=facts, dated_at=day(1)) for facts in found.values()]
+    assert going(indices, older_than_s=1, keep=0, exclude=("audit*", "legal")) == ["other"]
+
+
+def test_an_alias_that_the_user_may_not_see_may_write() -> None:
+    """`GET _alias` leaves out what the user has no right to, without a word."""
+    found = facts_of({"indices": with_aliases(a=["w"], b=[])}, {})
+    assert [name for name, facts in found.items() if facts.written_by] == ["a"]
+
+
+def test_an_index_of_a_wrong_clock_is_not_the_newest_that_stays() -> None:
+    wrong = Aged(facts=IndexFacts(name="a-2099"), dated_at=datetime(2099, 1, 1, tzinfo=UTC))
+    assert going([one("a-1", 1), one("a-2", 2), wrong], older_than_s=DAY_S) == ["a-1"]
+    assert going([one("a-1", 1), one("a-2", 2), one("a-25", 26)], older_than_s=DAY_S) == ["a-1", "a-2"]
+
+
+def with_snapshot(name: str, taken: int) -> EsState:
+    snapshot = Snapshot(name="s", state="SUCCESS", started_at=day(taken), indices=(name,))
+    repository = Repository(name="r", snapshots=(snapshot,), complete=True)
+    return EsState(cluster="c", taken_at=NOW, indices=(Index(name=name),), repositories=(repository,))
+
+
+def test_a_snapshot_from_before_the_rollover_does_not_count() -> None:
+    facts = IndexFacts(name="a-000007", rolled_over_at=day(20))
+    assert aged(with_snapshot(facts.name, 12), [facts], Wish(patterns=("*",)), {})[0].snapshot == NONE
+
+
+@pytest.mark.parametrize(("taken", "rules"), [(12, []), (10, ["ES_INDEX_NO_SNAPSHOT"])])
+def test_the_gate_wants_as_new_a_snapshot_as_the_plan(taken: int, rules: list[str]) -> None:
+    planned = one("a-2026.12.10", 11)
+    target = steps.target(steps.DELETE, planned, Wish(patterns=("*",), only_in_snapshot=True), NOW)
+    found = steps.against(with_snapshot(target.name, taken), step_arguments(target, steps.OfIndex), planned.facts, None)
+    assert [r.rule for r in found] == rules
+
+
+def test_patterns_that_match_nothing_are_an_error_unless_another_one_matches() -> None:
+    there = ["logs-1", ".ds-x-1"]
+    assert _wish(["logs-*", "lgos-*"], ["logs-1"]).unmatched(there) == ["lgos-*"]
+    with pytest.raises(UsageError, match=r"no index matches lgos-\*, \*-x-1"):
+        _wish(["lgos-*", "*-x-1"]).unmatched(there)

@@ -1,0 +1,18 @@
+"""Which repositories Elasticsearch has disabled, and what registering one means."""
+
+from __future__ import annotations
+
+from bdops.components.es.snapshots.registration import definition, disabled_of, register_target
+
+FOLDER = definition("fs", {"location": "/backups"})
+
+
+def test_one_that_is_disabled_is_registered_again_with_the_settings_that_it_has() -> None:
+    """As `_cluster/state/metadata` of 8.19 tells it after another cluster has written to the repository."""
+    answer = {"metadata": {"repositories": {"s3": {"generation": 12}, "lab.backups": {"generation": -3}}}}
+    assert disabled_of(answer) == {"lab.backups"}
+    assert disabled_of({}) == frozenset()
+    assert register_target("s3", FOLDER, FOLDER) is None
+    target = register_target("lab.backups", FOLDER, FOLDER, is_disabled=True)
+    assert target is not None
+    assert "Elasticsearch has disabled it" in target.note

@@ -1,0 +1,101 @@
+"""On YARN: the application that a job starts in, and what keeps it from running twice."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from bdops.components.flink import gates
+from bdops.components.flink.collect import parse
+from bdops.components.flink.collect.yarn import applications
+from bdops.components.flink.snapshots import sessions
+from bdops.components.flink.snapshots.arguments import START, STOP, Launch, Saving, Starting
+from bdops.components.flink.snapshots.planning import obstacles
+from bdops.components.flink.state import ExpectedServer, FlinkState, Job, JobManager, Setup
+from bdops.core.plan import GATE, Step
+from bdops.core.step_arguments import as_json
+from bdops.errors import BdopsError
+from tests.support.flink.builders import ORDERS, cluster, job
+
+RESOURCEMANAGER = ExpectedServer(name="prod/flink/rm1/resourcemanager", host="rm1", role="resourcemanager")
+ONE = JobManager(name="one (application_1_0001)", setup=Setup())
+TWO = JobManager(name="two (application_1_0002)", setup=Setup())
+DEDICATED = replace(TWO, setup=Setup(dedicated=True, takes_jars=False))
+WAITING = JobManager(name=TWO.name, answers=False, error="it waits in YARN")
+SILENT = JobManager(name=TWO.name, answers=None, error="no answer")
+LAUNCH = Launch(job="orders", job_id="ours", jar="/orders.jar", sha256="", args=("--to", "a b"), parallelism=2)
+
+
+def on_yarn(*jobmanagers: JobManager, jobs: tuple[Job, ...] = ()) -> FlinkState:
+    return cluster(expected=(RESOURCEMANAGER,), jobmanagers=jobmanagers, jobs=jobs, taskmanagers=None)
+
+
+def rules(state: FlinkState, act: str, arguments: Any) -> list[str]:
+    step = Step(id="1", component="flink", name="orders", acts=(GATE, act), args=as_json(arguments))
+    return [reason.rule for reason in obstacles(state, step)]
+
+
+@pytest.mark.parametrize(
+    ("state", "pattern", "found"),
+    [
+        (on_yarn(ONE), None, ONE.name),
+        (on_yarn(ONE, DEDICATED), None, ONE.name),
+        (on_yarn(ONE, TWO), "t*", TWO.name),
+        (on_yarn(ONE, TWO), "application_1_0002", TWO.name),
+        (on_yarn(ONE, TWO, jobs=(job(jobmanager=TWO.name),)), None, TWO.name),
+        (on_yarn(ONE, TWO), None, "FLINK_WHICH_SESSION"),
+        (on_yarn(ONE), "two", "FLINK_NO_SESSION"),
+        (on_yarn(DEDICATED), None, "FLINK_NO_SESSION"),
+        (on_yarn(replace(ONE, port_shut="no answer")), None, "FLINK_ONLY_BY_PROXY"),
+    ],
+)
+def test_a_job_needs_one_clear_session(state: FlinkState, pattern: str | None, found: str) -> None:
+    try:
+        assert sessions.session_for(state, LAUNCH, pattern, None) == found
+    except BdopsError as e:
+        assert e.code == found  # noqa: PT017
+
+
+@pytest.mark.parametrize(
+    ("state", "found"),
+    [
+        (on_yarn(ONE, TWO), []),
+        (on_yarn(ONE, TWO, jobs=(job(jobmanager=TWO.name),)), ["FLINK_JOB_TWICE"]),
+        (on_yarn(ONE, DEDICATED, jobs=(job(name="clicks", jobmanager=TWO.name),)), []),
+        (on_yarn(ONE, DEDICATED), ["FLINK_UNKNOWN"]),
+        (on_yarn(ONE, WAITING), ["FLINK_UNKNOWN"]),
+        (on_yarn(ONE, SILENT), ["FLINK_UNKNOWN"]),
+    ],
+)
+def test_the_gate_of_a_start_looks_at_all_applications(state: FlinkState, found: list[str]) -> None:
+    assert rules(state, START, Starting(launch=replace(LAUNCH, application=ONE.name), destination="/list")) == found
+
+
+def test_another_application_holds_up_an_upgrade_before_the_stop_and_no_plain_stop() -> None:
+    state = on_yarn(ONE, WAITING, jobs=(job(jobmanager=ONE.name),))
+    told: dict[str, Any] = {"id": "s", "destination": "/list", "by": "me", "folder": "hdfs:///sp", "request": ""}
+    saving = Saving(job=ORDERS.name, job_id=ORDERS.id, application=ONE.name, **told)
+    assert rules(state, STOP, saving) == []
+    assert rules(state, STOP, replace(saving, then=LAUNCH)) == ["FLINK_UNKNOWN"]
+    assert rules(on_yarn(ONE, WAITING), STOP, replace(saving, application=TWO.name)) == ["FLINK_UNKNOWN"]
+
+
+def test_application_mode_is_refused_with_flink_s_own_commands() -> None:
+    assert sessions.not_in_a_session(TWO.name, "abc", "hdfs:///sp", LAUNCH).hint == (
+        "`flink stop -t yarn-application -Dyarn.application.id=application_1_0002 -p hdfs:///sp abc`, then with the "
+        "path that it prints `flink run -t yarn-application -Dyarn.application.name=two -s SAVEPOINT -p 2 "
+        "/orders.jar`, followed by the job's arguments from the inventory"
+    )
+    assert parse.setup([{"key": "execution.target", "value": "embedded"}], {}).dedicated
+    assert not parse.setup([{"key": "execution.target", "value": "yarn-session"}], {}).dedicated
+
+
+def test_an_application_that_yarn_has_not_accepted_yet_waits() -> None:
+    told = {"apps": {"app": [{"id": "application_1_0001", "name": "one", "state": "SUBMITTED"}]}}
+    assert [bool(app.waits) for app in applications(told, "*", "http")] == [True]
+
+
+def test_containers_are_on_many_hosts_also_with_one_resourcemanager() -> None:
+    assert gates.unshared(on_yarn(ONE), "file:///data/savepoints")

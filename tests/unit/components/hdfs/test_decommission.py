@@ -1,0 +1,448 @@
+"""Whether DataNodes can leave for good, the hosts files that say it, and when it is done."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from bdops.components.hdfs.facts.placement import late_reports
+from bdops.components.hdfs.gates.stop import gate_facts
+from bdops.components.hdfs.operations.decommission import replication, steps
+from bdops.components.hdfs.operations.decommission.feasibility import obstacles, spellings
+from bdops.components.hdfs.operations.decommission.hosts_files import COMBINED_CLASS, PROVIDER, hosts_file
+from bdops.components.hdfs.operations.decommission.replication import Fewer, fewer_of, lowered
+from bdops.components.hdfs.operations.decommission.steps import Leaver, Leaving, still, targets
+from bdops.components.hdfs.operations.decommission.stop import emptied
+from bdops.components.hdfs.operations.decommission.stop import targets as targets_with_stop
+from bdops.components.hdfs.state import (
+    BlockCounts,
+    BlockState,
+    DataNodeProbe,
+    HdfsState,
+    Pending,
+    SingleCopies,
+    WantedCopies,
+)
+from bdops.components.hdfs.state import Leaving as HowFar
+from bdops.core.gate import evaluate
+from bdops.core.plan import TAKEN_DOWN, Step
+from bdops.core.step_arguments import as_json, step_arguments
+from bdops.errors import OperationFailed, Refused, StateUnknown, Unreachable, UsageError
+from bdops.transport.hadoop.hosts_file import (
+    add_exclusions,
+    maintenance_expiry_times,
+    parse_exclusions,
+    readmitted,
+    remove_exclusions,
+)
+from tests.support.answers import check_of
+from tests.unit.components.hdfs.test_states import state_of
+
+NODES = {n: f"10.0.{n}.1:9866" for n in (1, 2, 3, 4)}
+THREE = WantedCopies(copies=3, blocks=9, files=("/usual",))
+FOUR = WantedCopies(copies=4, blocks=2, files=("/everywhere",))
+GROUP = WantedCopies(copies=4, blocks=1, striped=True, files=("/ec",))
+
+
+@pytest.fixture
+def healthy(tmp_path: Path) -> HdfsState:
+    """Two racks of two DataNodes each with much room, and files of three copies."""
+    return filled(wanting(state_of({}, tmp_path), THREE), 6 * 10**12)
+
+
+def wanting(state: HdfsState, *wanted: WantedCopies, complete: bool = True) -> HdfsState:
+    assert state.survey is not None
+    return replace(state, survey=replace(state.survey, wanted=wanted, complete=complete))
+
+
+def with_datanode(state: HdfsState, number: int, **changes: Any) -> HdfsState:
+    return replace(
+        state,
+        datanodes=tuple(replace(d, **changes) if d.uuid == f"dn-{number}" else d for d in state.datanodes or ()),
+    )
+
+
+def filled(state: HdfsState, remaining_bytes: int) -> HdfsState:
+    nodes = []
+    for d in state.datanodes or ():
+        volumes = tuple(replace(v, remaining_bytes=remaining_bytes) for v in d.volumes)
+        nodes.append(replace(d, volumes=volumes))
+    return replace(state, datanodes=tuple(nodes))
+
+
+def written(*on: int) -> BlockState:
+    where = tuple(NODES[n] for n in on)
+    return BlockState(
+        file="/log", block="blk_1", length_bytes=1, wanted=3, live=len(on), locations=where, being_written=True
+    )
+
+
+def refused(
+    state: HdfsState, *leave: int, blocks: Sequence[BlockState] | None = (), copies: int = 3
+) -> dict[str, bool]:
+    """The rules that speak against it, and whether each can be accepted."""
+    found = obstacles(state, [NODES[n] for n in leave], copies=copies, written=blocks)
+    return {r.rule: r.acceptable for r in found}
+
+
+def test_a_datanode_may_leave_when_the_others_can_have_all_copies(healthy: HdfsState) -> None:
+    assert refused(healthy, 4) == {}
+
+
+def test_files_want_no_more_copies_than_datanodes_stay(healthy: HdfsState) -> None:
+    assert refused(healthy, 1, 4) == {"HDFS_LEAVE_COPIES": False}
+    # It would end, as three are usual; the files would lack a copy for ever.
+    assert refused(wanting(healthy, FOUR), 4) == {"HDFS_LEAVE_COPIES": True}
+    assert refused(wanting(healthy, replace(FOUR, copies=10)), 4) == {}
+    groups = replace(wanting(healthy, GROUP), ec_groups=BlockCounts(low_redundancy=0, missing=0, corrupt=0, total=1))
+    assert refused(groups, 4) == {"HDFS_LEAVE_COPIES": False}
+
+
+def test_files_that_nobody_has_looked_at_may_want_more(healthy: HdfsState) -> None:
+    assert refused(wanting(healthy, complete=False), 4) == {}
+    assert refused(wanting(healthy, complete=False), 1, 4) == {"HDFS_LEAVE_COPIES": True}
+
+
+def test_a_whole_rack_is_named(healthy: HdfsState) -> None:
+    assert refused(wanting(healthy, replace(THREE, copies=2)), 3, 4, copies=2) == {"HDFS_LEAVE_RACK": True}
+
+
+def test_what_leaves_must_fit_below_the_mark(healthy: HdfsState) -> None:
+    assert refused(filled(healthy, 10**12), 4) == {"HDFS_LEAVE_ROOM": True}
+    # Copies of an archive go nowhere else.
+    disks = with_datanode(healthy, 4, volumes=tuple(replace(v, kind="ARCHIVE") for v in healthy.datanodes[3].volumes))  # type: ignore[index]
+    assert refused(disks, 4) == {"HDFS_LEAVE_ROOM": True}
+    # What was copied already needs no room any more.
+    begun = with_datanode(filled(healthy, 10**12), 4, admin_state="decommissioning", leaving=HowFar(low_redundancy=900))
+    assert refused(begun, 4) == {}
+
+
+def test_a_dead_datanode_may_leave_unless_blocks_are_missing(healthy: HdfsState) -> None:
+    dead = with_datanode(healthy, 4, live=False)
+    assert refused(dead, 4) == {}
+    assert refused(filled(with_datanode(dead, 3, live=False), 10**12), 4) == {}
+    lacking = replace(dead, replicated_blocks=BlockCounts(low_redundancy=0, missing=2, corrupt=0))
+    assert refused(lacking, 4) == {"HDFS_LEAVE_DOWN": True}
+
+
+def test_who_rests_is_taken_out_of_that_first(healthy: HdfsState) -> None:
+    assert "HDFS_LEAVE_OTHERWISE" in refused(with_datanode(healthy, 4, admin_state="in_maintenance"), 4)
+    assert refused(with_datanode(healthy, 4, admin_state="decommissioning"), 4) == {}
+
+
+def test_few_things_speak_against_a_rest(healthy: HdfsState) -> None:
+    rest = obstacles(healthy, [NODES[1], NODES[4]], copies=None, written=[written(4)])
+    assert [r.rule for r in rest] == ["HDFS_LEAVE_WRITTEN"]
+
+
+def test_a_block_that_is_written_there_alone_is_waited_for(healthy: HdfsState) -> None:
+    assert refused(healthy, 4, blocks=[written(4)]) == {"HDFS_LEAVE_WRITTEN": False}
+    assert refused(healthy, 4, blocks=[written(3, 4), written(1)]) == {}
+    gone = with_datanode(healthy, 3, admin_state="decommissioned")
+    assert "HDFS_LEAVE_WRITTEN" in refused(gone, 4, blocks=[written(3, 4)])
+    assert refused(healthy, 4, blocks=None) == {"HDFS_LEAVE_WRITTEN": True}
+
+
+def test_what_is_not_known_is_no_yes(healthy: HdfsState) -> None:
+    assert refused(replace(healthy, survey=None), 4) == {"HDFS_LEAVE_READING": False}
+
+
+def test_who_has_not_reported_since_a_failover_is_named(healthy: HdfsState) -> None:
+    assert late_reports(healthy) == ()
+    nodes = tuple(replace(n, state_since=healthy.taken_at - timedelta(hours=1)) for n in healthy.namenodes or ())
+    late = with_datanode(replace(healthy, namenodes=nodes), 4, block_report_age_s=60.0)
+    assert late_reports(late) == ("node1.example:9866", "node2.example:9866", "node3.example:9866")
+
+
+# The hosts files
+
+LISTED = '[{"hostName": "a"}, {"hostName": "b", "port": 9866, "adminState": "DECOMMISSIONED"}]'
+ALONE = '[{"hostName": "b", "adminState": "DECOMMISSIONED"}]'
+
+
+def test_names_are_added_to_what_is_there_and_taken_out_of_it() -> None:
+    before = "a b # old ones\nc"
+    after = add_exclusions(before, ["10.0.0.1:9866"], combined=False)
+    assert after == "a b # old ones\nc\n10.0.0.1:9866\n"
+    assert set(parse_exclusions(after, 0)) == {"a", "b", "c", "10.0.0.1:9866"}
+    assert remove_exclusions(after, {"10.0.0.1:9866"}) == before + "\n"
+    assert remove_exclusions(after, {"b", "c"}) == "a # old ones\n10.0.0.1:9866\n"
+    assert remove_exclusions(before, {"d"}) == before
+
+
+@pytest.mark.parametrize("before", ["", "[]", LISTED])
+def test_the_json_file_gets_an_entry_of_its_own(before: str) -> None:
+    after = add_exclusions(before, ["10.0.0.1:9866"], combined=True)
+    entry = {"hostName": "10.0.0.1", "port": 9866, "adminState": "DECOMMISSIONED"}
+    assert json.loads(after) == [*json.loads(before or "[]"), entry]
+    assert json.loads(remove_exclusions(after, {"10.0.0.1:9866"})) == json.loads(before or "[]")
+
+
+def test_maintenance_gets_a_new_end_and_no_second_entry() -> None:
+    first = add_exclusions("", ["10.0.0.1:9866"], combined=True, until=100.5)
+    again = add_exclusions(first, ["10.0.0.1:9866"], combined=True, until=200)
+    assert [e["maintenanceExpireTimeInMS"] for text in (first, again) for e in json.loads(text)] == [100500, 200000]
+    assert parse_exclusions(again, 199) == {"10.0.0.1:9866": "IN_MAINTENANCE"}
+    assert json.loads(readmitted(again, {"10.0.0.1:9866"})) == []
+
+
+def test_who_serves_again_is_still_listed_where_others_are() -> None:
+    """With one entry in service all that are not listed are refused."""
+    assert json.loads(readmitted(LISTED, {"b", "b:9866"})) == [{"hostName": "a"}, {"hostName": "b", "port": 9866}]
+    assert json.loads(readmitted(ALONE, {"b", "b:9866"})) == []
+
+
+def test_a_text_that_hdfs_would_not_read_is_left_alone() -> None:
+    for text in ("[1]", "[", '[{"adminState": "NORMAL"}]', '{"hostName": "a"}\n{"hostName": "b"}'):
+        with pytest.raises(ValueError):
+            parse_exclusions(text, 0)
+
+
+def test_the_file_is_the_one_that_the_namenode_reads() -> None:
+    namenode: Any = SimpleNamespace(name="prod/hdfs/node1/namenode")
+    both = {"dfs.hosts": "/etc/all", "dfs.hosts.exclude": "/etc/out"}
+    provider = {PROVIDER: COMBINED_CLASS}
+    assert (hosts_file(namenode, both).path, hosts_file(namenode, both | provider).path) == ("/etc/out", "/etc/all")
+    with pytest.raises(Refused, match=r"dfs\.hosts\.exclude is not set"):
+        hosts_file(namenode, {"dfs.hosts": "/etc/in", "dfs.hosts.exclude": ""})
+    with pytest.raises(Refused, match="Cloudera Manager"):
+        hosts_file(namenode, {"dfs.hosts.exclude": "/var/run/cloudera-scm-agent/process/9-hdfs-NAMENODE/out.txt"})
+
+
+def test_a_datanode_is_found_by_all_its_names(healthy: HdfsState) -> None:
+    names = spellings(healthy, [NODES[3]])
+    assert {"10.0.3.1", "node3", "node3.example", "node3.example:9866"} <= names
+    assert not any("node4" in name for name in names)
+
+
+# The end
+
+
+def test_the_datanodes_of_a_host_leave_and_nothing_else(healthy: HdfsState) -> None:
+    (target,) = targets(healthy, ["prod/hdfs/node1/namenode", "prod/hdfs/node1/datanode"], "decommission")
+    assert step_arguments(target, Leaving) == Leaving(datanodes=(NODES[1],))
+    with pytest.raises(UsageError):
+        targets(healthy, ["prod/hdfs/node1/namenode"], "decommission")
+    without = replace(healthy, datanodes=())
+    with pytest.raises(Refused, match="does not know"):
+        targets(without, ["prod/hdfs/node1/datanode"], "decommission")
+    assert targets(without, ["prod/hdfs/node1/datanode"], "recommission")
+    unread = replace(healthy, datanodes=None, unread={"datanodes": "a failover"})
+    for act in ("decommission", "recommission"):
+        with pytest.raises(StateUnknown, match="a failover"):
+            targets(unread, ["prod/hdfs/node1/datanode"], act)
+
+
+FOURTH = "prod/hdfs/node4/datanode"
+
+
+def test_it_is_drained_proved_empty_and_stopped(healthy: HdfsState) -> None:
+    drain, stop = targets_with_stop(healthy, [FOURTH, "prod/hdfs/node1/namenode"], lambda _: "its host is away")
+    assert (drain.acts, stop.acts, stop.instance) == (("gate", "decommission"), ("empty", "stop"), FOURTH)
+    assert drain.rank < stop.rank
+    assert drain.args[TAKEN_DOWN] == [FOURTH]
+
+
+def test_a_dead_one_is_stopped_only_where_its_host_is_there(healthy: HdfsState) -> None:
+    silent = (DataNodeProbe(instance=FOURTH, error="no answer", error_kind="silent"),)
+    dead = replace(with_datanode(healthy, 4, live=False), datanode_probes=silent)
+    assert len(targets_with_stop(dead, [FOURTH], lambda _: None)) == 2
+    forgotten = replace(dead, datanodes=tuple(d for d in dead.datanodes or () if d.live))
+    for state in (dead, forgotten):
+        (drain,) = targets_with_stop(state, [FOURTH], lambda _: "its host is away")
+        assert "left as it is: its host is away" in drain.note
+    wish = step_arguments(drain, Leaving)
+    assert still(forgotten, wish.datanodes, forgotten=wish.forgotten) is None
+
+
+def test_the_copies_on_a_decommissioned_datanode_are_no_reason_to_keep_it(healthy: HdfsState) -> None:
+    def rules(state: HdfsState, *, being_written: int = 0) -> set[str]:
+        assert state.survey is not None
+        single = (SingleCopies(address=NODES[4], blocks=1, files=("/one",), being_written=being_written),)
+        facts = gate_facts(replace(state, survey=replace(state.survey, single=single)), {"low_redundancy": -1})
+        return {r.rule for r in evaluate(facts, [FOURTH, "prod/hdfs/node1/datanode"]).reasons if FOURTH in r.instances}
+
+    assert rules(healthy) == {"HDFS_SINGLE_COPY", "HDFS_UNDER_REPLICATED", "HDFS_RACKS"}
+    done = with_datanode(healthy, 4, admin_state="decommissioned")
+    assert rules(done) == set()
+    assert rules(done, being_written=1) == {"HDFS_SINGLE_COPY"}
+
+
+def test_the_plan_holds_against_a_stop_only_what_the_decommission_does_not_mend(healthy: HdfsState) -> None:
+    def rules(state: HdfsState) -> set[str]:
+        return {r.rule for r in evaluate(gate_facts(state), [FOURTH]).reasons}
+
+    assert healthy.survey is not None
+    single = (SingleCopies(address=NODES[4], blocks=1, files=("/one",), being_written=1),)
+    log = BlockState(file="/log", block="b", length_bytes=1, wanted=1, live=1, locations=(NODES[4],))
+    survey = replace(healthy.survey, single=single, being_written=(log,), complete=False)
+    state = replace(with_datanode(healthy, 3, admin_state="decommissioning"), survey=survey)
+    assert rules(state) == {"HDFS_SINGLE_COPY", "HDFS_BLOCK", "HDFS_DRAIN", "HDFS_SURVEY"}
+    assert rules(emptied(state, [FOURTH])) == {"HDFS_SURVEY"}
+
+
+def test_it_is_empty_when_no_block_is_being_written_there(monkeypatch: pytest.MonkeyPatch) -> None:
+    def waited(*readings: Sequence[BlockState]) -> list[str]:
+        found: list[str] = []
+        left = iter(readings)
+        context: Any = SimpleNamespace(waiting=found.append, wait=lambda _: None, pause_if_due=lambda: None)
+        step = Step(id="1", component="hdfs", name="x", acts=("empty",), args=as_json(Leaving(datanodes=(NODES[4],))))
+        unused: Any = None
+        Leaver(unused, unused, unused, lambda: [next(left, readings[-1])]).act("empty").perform(step, context)
+        return found
+
+    assert waited([written(1, 2, 4)], [written(1, 2, 3)]) == ["writers to finish 1 block there: /log"]
+    monkeypatch.setattr(steps, "STALLED_S", 0.0)
+    with pytest.raises(OperationFailed, match="still being written there: /log"):
+        waited([written(1, 2, 4)])
+
+
+def test_it_is_not_over_before_the_active_namenode_says_so(healthy: HdfsState) -> None:
+    left = HowFar(low_redundancy=45000)
+    leaves = with_datanode(healthy, 4, admin_state="decommissioning", leaving=left)
+    assert "45000 blocks to be copied, about 2.5 TiB" in (still(leaves, [NODES[4]]) or "")
+    assert still(with_datanode(leaves, 4, blocks=0), [NODES[4]]) == "45000 blocks to be copied"
+    assert "to be back" in (still(with_datanode(leaves, 4, live=False), [NODES[4]]) or "")
+    assert "to look at" in (still(with_datanode(leaves, 4, leaving=HowFar(low_redundancy=0)), [NODES[4]]) or "")
+    assert "serves again" in (still(healthy, [NODES[4]]) or "")
+    assert "to be known" in (still(replace(healthy, datanodes=()), [NODES[4]]) or "")
+    done = with_datanode(healthy, 4, admin_state="decommissioned")
+    assert still(done, [NODES[4]]) is None
+    assert "active NameNode" in (still(replace(done, namenodes=()), [NODES[4]]) or "")
+
+
+def carried_out(
+    readings: Sequence[HdfsState],
+    blocks: Sequence[Sequence[BlockState] | Exception],
+    for_s: float | None = None,
+    refreshed: list[None] | None = None,
+) -> list[str]:
+    """What a decommission of the fourth DataNode waits for, or its rest. The last reading stays."""
+    refreshed = [] if refreshed is None else refreshed
+    waited: list[str] = []
+    states, written_then = iter(readings), iter(blocks)
+    last: dict[str, Any] = {}
+
+    def each() -> list[HdfsState]:
+        last["state"] = next(states, last.get("state"))
+        return [last["state"]]
+
+    def being_written() -> list[Sequence[BlockState]]:
+        found = next(written_then, ())
+        if isinstance(found, Exception):
+            raise found
+        return [found]
+
+    context: Any = SimpleNamespace(
+        waiting=waited.append, say=waited.append, keep=lambda *_: None, wait=lambda _: None, pause_if_due=lambda: None
+    )
+    context.accepts = lambda rule: False
+    args = as_json(Leaving(datanodes=(NODES[4],), for_s=for_s))
+    step = Step(id="1", component="hdfs", name="x", acts=("decommission",), args=args)
+    files: Any = SimpleNamespace(found=lambda **_: (), refresh=lambda *_, **__: refreshed.append(None))
+    Leaver(files, lambda: readings[-1], each, being_written).act("decommission").perform(step, context)
+    return waited
+
+
+def test_a_writer_that_could_not_close_its_file_ends_it(healthy: HdfsState) -> None:
+    done = with_datanode(healthy, 4, admin_state="decommissioned")
+    assert len(carried_out([done], [Unreachable("a failover"), [written(1, 4)]])) == 1
+    with pytest.raises(OperationFailed, match="/log: being written"):
+        carried_out([done], [[written(4)]])
+
+
+def test_a_standstill_is_named(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(steps, "STALLED_S", 0.0)
+    monkeypatch.setattr(Leaver, "obstacles", lambda self, wish: obstacles(self.whole(), wish.datanodes, copies=3))
+    stuck = with_datanode(healthy, 4, admin_state="decommissioning", leaving=HowFar(low_redundancy=7))
+    gone = with_datanode(with_datanode(stuck, 3, live=False), 2, live=False)
+    with pytest.raises(OperationFailed, match=r"7 blocks to be copied.*HDFS_LEAVE_COPIES"):
+        carried_out([gone], [])
+
+
+def test_other_blocks_that_are_copied_hide_no_standstill(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(steps, "PATIENT_S", 0.0)
+    busy = replace(healthy, pending=Pending(reconstruction=3))
+    stuck = with_datanode(busy, 4, admin_state="decommissioning", leaving=HowFar(low_redundancy=7))
+    readings = [*[stuck] * 5, with_datanode(healthy, 4, admin_state="decommissioned")]
+    monkeypatch.setattr(Leaver, "obstacles", lambda self, wish: obstacles(stuck, wish.datanodes, copies=3))
+    assert any("It waits on" in said for said in carried_out(readings, []))
+    too_few = with_datanode(stuck, 3, live=False)
+    monkeypatch.setattr(Leaver, "obstacles", lambda self, wish: obstacles(too_few, wish.datanodes, copies=3))
+    with pytest.raises(OperationFailed, match="HDFS_LEAVE_COPIES"):
+        carried_out(readings, [])
+
+
+def test_a_namenode_that_stays_away_ends_the_wait(healthy: HdfsState, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(steps, "PATIENT_S", 0.0)
+    blind = replace(healthy, datanodes=None, unread={"datanodes": "refused"})
+    done = with_datanode(healthy, 4, admin_state="decommissioned")
+    with pytest.raises(StateUnknown, match="refused"):
+        carried_out([*[blind] * 5, done], [])
+    with pytest.raises(StateUnknown, match="a failover"):
+        carried_out([done], [Unreachable("a failover")] * 5)
+
+
+@pytest.mark.parametrize(("for_s", "ends"), [(3600.0, 1), (0.0, 4)])
+def test_a_rest_gets_a_new_end_while_the_copying_uses_up_its_time(healthy: HdfsState, for_s: float, ends: int) -> None:
+    entering = with_datanode(healthy, 4, admin_state="entering_maintenance", leaving=HowFar(low_redundancy=7))
+    refreshed: list[None] = []
+    told = carried_out([entering, with_datanode(healthy, 4, admin_state="in_maintenance")], [], for_s, refreshed)
+    assert (len(refreshed), "in maintenance until" in told[-1]) == (ends, True)
+
+
+def of(path: str, wanted: int, *, striped: bool = False) -> BlockState:
+    return BlockState(file=path, block="b", length_bytes=1, wanted=wanted, live=wanted, striped=striped)
+
+
+def test_only_files_that_want_too_many_copies_get_fewer(monkeypatch: pytest.MonkeyPatch) -> None:
+    blocks = [of("/one", 1), of("/usual", 3), of("/everywhere", 4), of("/ec", 9, striped=True)]
+    assert fewer_of(blocks, ["/every"], 3, 2) == Fewer(copies=2, files={"/everywhere": 4})
+    assert fewer_of(blocks, [], 4, 2) is None
+    with pytest.raises(Refused, match="too few for 4 copies"):
+        fewer_of(blocks, [], 3, 4)
+    with pytest.raises(Refused, match="/everywhere: in a folder with snapshots"):
+        fewer_of(blocks, ["/"], 3, 3)
+    monkeypatch.setattr(replication, "MOST_FILES", 1)
+    with pytest.raises(Refused, match="too many to take back"):
+        fewer_of(blocks, [], 2, 2)
+
+
+def test_the_proof_counts_on_the_lowered_files_alone(healthy: HdfsState) -> None:
+    def named(state: HdfsState) -> set[str]:
+        fewer = Fewer(copies=3, files={"/everywhere": 4})
+        return {o for r in obstacles(lowered(state, [NODES[4]], fewer), [NODES[4]], copies=3) for o in r.objects}
+
+    assert named(wanting(healthy, THREE, FOUR)) == set()
+    assert named(wanting(healthy, THREE, replace(FOUR, files=("/everywhere", "/new")), GROUP)) == {"/new", "/ec"}
+
+
+def test_the_end_of_a_maintenance_is_read_from_the_hosts_file() -> None:
+    text = add_exclusions(add_exclusions("[]", ["Dn1:9866"], combined=True, until=1000.5), ["dn2:9866"], combined=True)
+    assert (maintenance_expiry_times(text), maintenance_expiry_times("dn1\n")) == ({"dn1:9866": 1000.5}, {})
+
+
+@pytest.mark.parametrize(
+    ("live", "left_s", "severity", "said"),
+    [
+        (False, 7200, "warning", "it ends in 2 h"),
+        (False, 600, "critical", "it ends in 10 m"),
+        (True, 600, "warning", "it ends in 10 m"),
+        (False, None, "warning", "when it ends is not known"),
+    ],
+)
+def test_a_datanode_that_is_still_down_near_the_end_of_its_maintenance(
+    healthy: HdfsState, live: bool, left_s: float | None, severity: str, said: str
+) -> None:
+    first, *others = healthy.datanodes or ()
+    resting = replace(first, live=live, admin_state="in_maintenance", maintenance_left_s=left_s)
+    result = check_of(replace(healthy, datanodes=(resting, *others)), "HDFS_DATANODE_LEAVING")
+    assert (result.severity.value, said in result.objects[0].detail) == (severity, True)
+    assert ("--for" in (result.hint or "")) == (severity == "critical")

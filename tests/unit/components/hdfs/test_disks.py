@@ -1,0 +1,165 @@
+"""The volumes of a DataNode: what moves between them, which may come and go, and the file that names them."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from bdops.components.hdfs.client.disk_balancer import Work
+from bdops.components.hdfs.facts.status import HdfsView
+from bdops.components.hdfs.operations.decommission.streams import KEYS, put_back
+from bdops.components.hdfs.operations.disks.balance import Course, Evening
+from bdops.components.hdfs.operations.disks.moves import VolumeMove, moves, volumes_report
+from bdops.components.hdfs.operations.disks.rules import badly_mounted, folder_of, last_copies, too_few, with_entry
+from bdops.components.hdfs.operations.site_config import with_values
+from bdops.components.hdfs.state import BlockState, DataNodeProbe, DataNodeState, VolumeState
+from bdops.plugin.driver import Override
+from bdops.transport.hadoop.site_xml import parse_site_xml
+from tests.unit.components.hdfs.test_states import state_of
+
+GB = 1 << 30
+FOURTH = "prod/hdfs/node4/datanode"
+
+
+def volume(name: str, used: int, size: int = 100, *, others: int = 0, **more: Any) -> VolumeState:
+    room = (size - used - others) * GB
+    return VolumeState(uuid=name, capacity_bytes=size * GB, used_bytes=used * GB, remaining_bytes=room, **more)
+
+
+def datanode(*volumes: VolumeState) -> DataNodeState:
+    return DataNodeState(hostname="dn", address="10.0.0.1", port=9866, live=True, volumes=volumes, contact_age_s=1.0)
+
+
+def test_a_new_volume_is_filled_from_the_old_ones() -> None:
+    node = datanode(volume("a", 90), volume("b", 60), volume("new", 0))
+    assert moves(node, 5) == (
+        VolumeMove(source="a", target="new", bytes=40 * GB),
+        VolumeMove(source="b", target="new", bytes=10 * GB),
+    )
+    assert moves(node, 10) == (VolumeMove(source="a", target="new", bytes=40 * GB),)
+    assert moves(node, 50) == ()
+    report = volumes_report({"dn": node}, {"a": "/data/1"}, 10, 10 << 20)
+    assert report.summary == "40.0 GiB to move on 1 DataNode; about 1 h 8 m at 10.0 MiB/s a DataNode"
+    assert [row["volume"] for row in report.tables[0].rows] == ["/data/1", "b", "new"]
+
+
+def test_nothing_moves_to_another_storage_type_a_failed_volume_or_the_same_disk() -> None:
+    assert moves(datanode(volume("a", 90), volume("b", 0, kind="SSD"), volume("c", 0, failed=True)), 5) == ()
+    assert moves(datanode(volume("a", 40, others=40), volume("b", 40, others=40), volume("c", 0)), 5) == ()
+
+
+def test_what_other_programs_have_stays() -> None:
+    assert moves(datanode(volume("a", 5, others=85), volume("b", 10)), 5) == (
+        VolumeMove(source="a", target="b", bytes=5 * GB),
+    )
+    assert moves(datanode(volume("a", 0, others=85), volume("b", 15)), 5) == ()
+
+
+@given(st.lists(st.tuples(st.integers(0, 100), st.integers(1, 8)), min_size=1, max_size=12), st.integers(2, 30))
+def test_after_the_moves_all_is_within_the_threshold_and_a_second_plan_is_empty(
+    disks: list[tuple[int, int]], threshold: int
+) -> None:
+    volumes = {str(n): volume(str(n), share * size, 100 * size) for n, (share, size) in enumerate(disks)}
+    for move in moves(datanode(*volumes.values()), threshold):
+        for name, change in ((move.source, -move.bytes), (move.target, move.bytes)):
+            v = volumes[name]
+            volumes[name] = replace(v, used_bytes=v.used_bytes + change, remaining_bytes=v.remaining_bytes - change)
+    average = sum(v.used_bytes for v in volumes.values()) / sum(v.capacity_bytes for v in volumes.values())
+    assert all(abs(v.used_bytes / v.capacity_bytes - average) <= threshold / 100 + 1e-6 for v in volumes.values())
+    assert moves(datanode(*volumes.values()), threshold + 1e-4) == ()
+
+
+def test_a_move_is_planned_from_numbers_that_came_after_the_last_one() -> None:
+    args = Evening(datanodes=("dn",), threshold=5, bytes_per_s=1, name="ours")
+    uneven, course = datanode(volume("a", 90), volume("b", 0)), Course()
+    idle = Work(id="1", name="ours", running=False)
+    assert [course.next_step(args, uneven, idle, at) for at in (100, 101, 103)] == ["wait", "wait", "start"]
+    assert course.next_step(args, uneven, replace(idle, running=True), 105) == "wait"
+    assert course.next_step(args, uneven, idle, 200) == "wait"
+    assert course.next_step(args, datanode(volume("a", 45), volume("b", 45)), idle, 203) == "done"
+    with pytest.raises(ValueError, match="moved nothing: No source blocks"):
+        course.next_step(args, uneven, replace(idle, error="No source blocks"), 203)
+    with pytest.raises(ValueError, match="somebody else's"):
+        course.next_step(args, uneven, replace(idle, name="theirs", running=True), 204)
+
+
+# Volumes that come and go
+
+
+def test_a_volume_is_found_however_it_is_written() -> None:
+    assert {folder_of(e) for e in ("/d/1/", "file:///d/1", "[SSD]file:/d/1", " [disk] /d/1")} == {"/d/1"}
+    assert with_entry("file:///d/1,\n [SSD]/d/2", "/d/2", there=False) == "file:///d/1"
+    assert with_entry("file:///d/1, /d/2", "/d/1", there=True) == "file:///d/1, /d/2"
+    assert with_entry("/d/1", "[SSD]/d/10", there=True) == "/d/1,[SSD]/d/10"
+
+
+def test_a_new_folder_needs_a_disk_of_its_own() -> None:
+    assert not list(badly_mounted("/d/2/h", {"/d/1/h": "/d/1", "/d/2/h": "/d/2"}))
+    assert list(badly_mounted("/d/2/h", {"/d/1/h": "/d/1", "/d/2/h": "/"}))
+    assert list(badly_mounted("/d/2/h", {"/d/1/h": "/d", "/d/2/h": "/d"}))
+
+
+def test_enough_volumes_stay_for_the_next_start() -> None:
+    assert [len(list(too_few("dn", left, may))) for left, may in ((2, 1), (1, 1), (1, -1), (0, -1))] == [0, 1, 0, 1]
+
+
+def test_a_volume_with_a_last_copy_stays(tmp_path: Path) -> None:
+    state = state_of({}, tmp_path)
+
+    def verdict(*on: str, volumes: tuple[str, ...] | None = ("4a",), **more: Any) -> str | None:
+        where = tuple(f"10.0.{v[0]}.1:9866" for v in on)
+        facts = {"wanted": len(on), "live": len(on), **more}
+        block = BlockState(file="/f", block="b", length_bytes=1, locations=where, volumes=on, **facts)
+        return next((r.verdict.value for r in last_copies(HdfsView(state), [block], FOURTH, volumes)), None)
+
+    assert verdict("4a") == "refuse"
+    assert verdict("4b") is None
+    assert verdict("4b", volumes=None) == "refuse"
+    assert verdict("1a", "4a") is None
+    assert verdict("4a", wanted=3) == "wait"
+    assert verdict("1a", "4a", wanted=3, needed=2, striped=True) == "wait"
+    silent = DataNodeProbe(instance="prod/hdfs/node1/datanode", error="no answer", error_kind="silent")
+    state = replace(state, datanode_probes=(silent,))
+    assert verdict("1a", "4a") == "refuse"
+
+
+# hdfs-site.xml
+
+SITE = """<?xml version="1.0" encoding="UTF-8"?>
+<configuration>
+  <!-- <property><name>a</name><value>old</value></property> -->
+  <property>
+    <name> a </name> <!-- <value>older</value> -->
+    <value>1</value>
+    <final>true</final>
+  </property>
+  <property><name>empty</name><value/></property>
+</configuration>
+<!-- </configuration> -->
+"""
+
+
+def test_a_value_is_changed_and_nothing_else() -> None:
+    assert with_values(SITE, {"a": "x&y"}) == SITE.replace(">1<", ">x&amp;y<")
+    added = with_values(SITE, {"b": "2", "empty": "3"})
+    assert parse_site_xml(added) == {"a": "1", "empty": "3", "b": "2"}
+    assert with_values(with_values(SITE, {"b": "2"}), {"b": None}) == SITE
+
+
+def test_a_file_that_is_not_understood_is_left_alone() -> None:
+    twice = SITE.replace("<name>empty", "<name>a")
+    for text in ("<configuration>", "<configuration/>", twice):
+        with pytest.raises(ValueError):
+            with_values(text, {"a": None, "b": "1"})
+
+
+def test_streams_that_somebody_has_changed_since_stay() -> None:
+    previous, ours = json.dumps([None, "6", "2"]), json.dumps(["8", "16", "8"])
+    loan = Override(component="hdfs", object="nn", key="k", previous=previous, value=ours)
+    assert put_back(dict(zip(KEYS, ("8", "16", "50"), strict=True)), loan) == {KEYS[0]: None, KEYS[1]: "6"}

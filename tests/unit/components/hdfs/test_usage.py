@@ -1,0 +1,95 @@
+"""The age of the trash, and how gently a namespace is gone through."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+
+from bdops.components.hdfs.operations.usage import empty_trash
+from bdops.components.hdfs.operations.usage.small_files import count_files, small_files
+from bdops.components.hdfs.operations.usage.throttle import NO_TIME, REST, Gentle
+from bdops.components.hdfs.operations.usage.trash import Heap, Trash, made_at
+from bdops.components.hdfs.snapshots.calls import Entry
+from bdops.core.step_arguments import step_arguments
+from bdops.core.times import java_zone
+
+
+@pytest.mark.parametrize(
+    ("name", "zone", "hour"),
+    [
+        ("261224100000", "GMT+08:00", 2),
+        ("2612241000", "UTC", 10),
+        ("261224100000-1", "UTC", 10),
+        ("261224100000", "", 22),
+    ],
+)
+def test_a_checkpoint_is_dated_in_the_zone_of_the_namenode(name: str, zone: str, hour: int) -> None:
+    assert made_at(name, java_zone(zone)) == datetime(2026, 12, 24, hour, tzinfo=UTC)
+
+
+@pytest.mark.parametrize("name", ["Current", "20261224", "261324100000", "261224100000.bak"])
+def test_other_names_are_no_checkpoints(name: str) -> None:
+    assert made_at(name, UTC) is None
+
+
+def test_a_slow_answer_brings_a_long_rest_and_nothing_is_counted_after_the_time(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    clock, rests = [100.0], list[float]()
+    monkeypatch.setattr("time.monotonic", lambda: clock[0])
+    nobody: Any = None
+    gentle = Gentle(nobody, until=109, wait=rests.append)
+    for _ in range(2):
+        gentle.call(lambda _: clock.__setitem__(0, clock[0] + 2))
+    assert rests == [0, 2 * REST]
+    assert gentle.count("/") == NO_TIME
+
+
+def test_a_folder_without_end_does_not_hide_those_behind_it() -> None:
+    def entry(kind: str) -> Entry:
+        return Entry(kind=kind, inode=1, size_bytes=1, modified_ms=0, block_bytes=0, replication=3)
+
+    class TenPages:
+        pages = 0
+
+        @property
+        def is_over(self) -> bool:
+            return self.pages >= 10
+
+        def page(self, folder: str, after: bytes) -> tuple[dict[bytes, Entry], bool]:
+            self.pages += 1
+            if folder == "/":
+                return {b"a": entry("dir"), b"z": entry("dir")}, False
+            return {after + b"x": entry("file")}, folder == "/a"
+
+    source: Any = TenPages()
+    report = small_files(count_files(source, "/", depth=1, small_bytes=5, tell=print), small_bytes=5, top=5)
+    assert [(r["path"], r["small"], r["complete"]) for r in report.tables[0].rows] == [
+        ("/a", 8, False),
+        ("/z", 1, True),
+    ]
+    assert "time was over" in report.facts
+
+
+def test_current_is_deleted_later_only_as_the_plan_found_it() -> None:
+    seen, path = datetime(2026, 12, 24, tzinfo=UTC), "/user/a/.Trash"
+    then = Heap(path=f"{path}/Current", inode=7, names=5, space_bytes=900)
+
+    def planned(heap: Heap) -> empty_trash.Emptying:
+        target = empty_trash.target(Trash(user="a", path=path, heaps=(heap,)), seen, checkpoint=False)
+        return step_arguments(target, empty_trash.Emptying)
+
+    args, uncounted = planned(then), replace(then, names=None, space_bytes=None)
+    assert empty_trash.change(args, then) is None
+    assert "5 names, and has" in str(empty_trash.change(args, replace(then, names=6)))
+    assert empty_trash.change(args, replace(then, space_bytes=901))
+    assert empty_trash.change(args, uncounted)
+    assert empty_trash.change(planned(uncounted), uncounted)
+    assert empty_trash.change(args, None) is empty_trash.change(args, replace(then, inode=8, names=6)) is None, (
+        "it stays"
+    )
+    assert [args.is_late(seen + timedelta(minutes=n)) for n in (5, 61)] == [False, True]
+    assert not planned(replace(then, path=f"{path}/261201000000")).is_late(seen + timedelta(days=9))

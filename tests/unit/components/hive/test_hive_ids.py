@@ -1,0 +1,77 @@
+"""Faults of the database under which the servers still answer, and what only looks like one."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from bdops.checks.engine import Severity
+from bdops.components.hive.collect.ids import Sight, apart
+from bdops.components.hive.collect.metastore_load import in_use
+from bdops.components.hive.log_lines import LOG_RULES
+from bdops.components.hive.state_database import DatabaseLoad, IdCounter
+from bdops.logs.evidence import LogTail, running_server_evidence
+from bdops.render.logs import log_report
+from tests.field.test_reports_hive_doris import result
+from tests.unit.components.hive.test_hive import HEALTHY
+
+
+def sights(text: str) -> dict[str, Sight]:
+    """Of two metastores: a letter for each database, and the newest transaction."""
+    return {name: (frozenset(one[:-1]), int(one[-1])) for name, one in zip("AB", text.split(), strict=True)}
+
+
+@pytest.mark.parametrize(
+    ("first", "later", "behind"),
+    [("a1 ab2", "ab3 ab4", ""), ("ab1 a1", "a1 a1", ""), ("a5 a1", "a6 a2", "B"), ("a1 ab1", "a1 ab1", "A")],
+)
+def test_work_between_the_questions_sets_no_metastore_apart(first: str, later: str, behind: str) -> None:
+    assert "".join(one.name for one in apart(sights(first), sights(later))) == behind
+
+
+@pytest.mark.parametrize(
+    ("table", "taken", "severity"),
+    [("TBLS", 10**9, Severity.OK), ("TBLS", 20, Severity.WARNING), ("TXNS", 10**9, Severity.CRITICAL)],
+)
+def test_ids_that_are_far_ahead_matter_only_for_transactions(table: str, taken: int, severity: Severity) -> None:
+    counter = IdCounter(name="one", table=table, next_id=11, taken=taken)
+    assert result(replace(HEALTHY, counters=(counter,)), "HIVE_DATABASE").severity is severity
+
+
+@pytest.mark.parametrize(("own", "severity"), [(2, Severity.OK), (20, Severity.WARNING)])
+def test_a_replica_that_only_others_read_is_no_fault(own: int, severity: Severity) -> None:
+    load = DatabaseLoad(in_use=True, read_only=True, own_sessions=own, clients={"reports from 10.9.9.9": 30})
+    found = result(replace(HEALTHY, database_load=load), "HIVE_DATABASE")
+    assert (found.severity, "read-only" in found.summary) == (severity, True)
+
+
+@pytest.mark.parametrize(("members", "used"), [(0, False), (3, None)])
+def test_an_idle_member_of_a_galera_cluster_does_not_show_who_uses_it(members: int, used: bool | None) -> None:
+    assert in_use([{"uses_it": 0, "primary_port": 3306}], 3306, {"wsrep_cluster_size": members}) is used
+
+
+def test_a_missing_right_is_known_in_a_metastore_that_runs() -> None:
+    line = "2026-12-31T05:00:00,000 ERROR [pool-1] retry.SqlRetryHandler: permission denied for sequence TXNS_seq"
+    log = LogTail(server="one", system="hive", lines=(line,) * 3)
+    (said,) = running_server_evidence(log, LOG_RULES, is_blamed=False, serves=True, others_run=True)
+    assert said.means == "its user in the database lacks a right"
+
+
+@pytest.mark.parametrize(
+    ("key", "values", "differ"),
+    [
+        ("hive.local.time.zone", "UTC Etc/UTC GMT UTC", False),
+        ("hive.metastore.warehouse.dir", "/w hdfs://ns1/w/ hdfs:///w /w", False),
+        ("hive.metastore.warehouse.dir", "/w /w /w /x", True),
+    ],
+)
+def test_another_spelling_is_no_other_setting(key: str, values: str, differ: bool) -> None:
+    pairs = zip(HEALTHY.servers or (), values.split(), strict=True)
+    state = replace(HEALTHY, servers=tuple(replace(one, conf={key: value}) for one, value in pairs))
+    assert bool(result(state, "HIVE_SERVERS_DIFFER").objects) == differ
+
+
+def test_a_frequent_warning_does_not_hide_the_others() -> None:
+    lines = ["WARN [main] the cleaner is off", *["WARN [main] a pool is small"] * 3]
+    assert "the cleaner is off" in str(log_report(lines, LOG_RULES).facts["_advice"])

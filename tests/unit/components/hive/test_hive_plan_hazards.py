@@ -1,0 +1,157 @@
+"""On the plans of a real Hive 4.0.1. tests/lab/hive/test_plan_hazards.py records them, and compares the rows."""
+
+from __future__ import annotations
+
+import pytest
+
+from bdops.components.hive.advisor import hazards, indexes, plan_hazards, reading
+from bdops.components.hive.advisor.advise import advice
+from bdops.components.hive.advisor.explained import Explained
+from bdops.components.hive.advisor.plan import Plan, plan_of
+from bdops.components.hive.advisor.plan_hazards import BUCKET_JOIN, SCRATCH
+from bdops.components.hive.advisor.rules import BROADCAST_LIMIT
+from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.tables.facts import Table
+from bdops.components.hive.tables.problems import Problem
+from bdops.components.hive.tables.statements import VECTORIZED
+from tests.support.hive import recorded
+from tests.support.hive.recorded import Recorded, printed
+
+FILE = recorded.FILE.with_name("plan-hazards-4.0.1.json.gz")
+BY_BUCKETS = "SELECT count(*), sum(v + w) FROM {} b JOIN pairs p ON b.x = p.x AND b.y = p.y"
+EITHER = "SELECT sum(if(id > 3 OR t > 1, 1, 0)), max(s) FROM sales a LEFT JOIN rates b ON a.k = b.k"
+QUERIES = (
+    ("SELECT sum(wide * coalesce(short, 0)) FROM prices", VECTORIZED, True),
+    ("SELECT sum((short + short) / wide) FROM prices", VECTORIZED, True),
+    ("SELECT round(nvl(sum(short), 0), 1) FROM prices GROUP BY id ORDER BY 1", VECTORIZED, True),
+    ("SELECT count(id) FROM prices WHERE amount > rate", VECTORIZED, True),
+    ("SELECT sum(least(short, short + short)) FROM prices", VECTORIZED, True),
+    ("SELECT sum(trunc(short + short, 1)) FROM prices", VECTORIZED, True),
+    ("SELECT sum(least(short + short, short)) FROM prices WHERE short > rate", VECTORIZED, False),
+    ("SELECT sum(wide * short), sum(round(short, 1)) FROM prices", VECTORIZED, False),
+    ("SELECT sum(coalesce(short, 0) * (wide + 1)) FROM prices", VECTORIZED, False),
+    (BY_BUCKETS.format("by_yx"), BUCKET_JOIN, True),
+    (BY_BUCKETS.format("by_xy"), BUCKET_JOIN, False),
+    (BY_BUCKETS.format("by_yx") + " AND v = w", BUCKET_JOIN, True),
+    (BY_BUCKETS.format("by_xy") + " AND v = w", BUCKET_JOIN, False),
+)
+WRITES = (
+    "UPDATE ledger SET id = CASE WHEN id = 1 THEN 7 ELSE id END, short = {} -- as agreed\nWHERE id >= 0",
+    (
+        "MERGE INTO ledger USING (SELECT id + 9 n, short s FROM prices) p ON id = n "
+        "WHEN NOT MATCHED THEN INSERT VALUES (n, {})"
+    ),
+)
+ZEROING = (WRITES[0].format("round(short + short, 1)"), WRITES[1].format("round(s + s, 1)"))
+BROADCASTS = (
+    ("SELECT sum(r * if(t = 1, m, 0)) FROM sales a JOIN rates b ON a.k = b.k", 10_000_000, VECTORIZED),
+    (BY_BUCKETS.format("by_yx"), 300_000, BUCKET_JOIN),
+    (f"{EITHER} WHERE cast(s AS int) > 0", 4_000_000, SCRATCH),
+)
+
+
+@pytest.fixture(scope="module")
+def hive() -> Recorded:
+    return Recorded(recorded.load(FILE))
+
+
+def problems(hive: Recorded, text: str, settings: dict[str, str]) -> dict[str, Problem]:
+    found = advice(hive, Statement(name="q", text=text, database="plans", settings=settings))
+    assert found
+    return {tip.problem.rule: tip.problem for tip in found.tips}
+
+
+@pytest.mark.parametrize(("text", "switch", "is_wrong"), QUERIES)
+def test_a_plan_that_gives_wrong_rows_is_named(hive: Recorded, text: str, switch: str, is_wrong: bool) -> None:
+    assert (f"{switch}=false" in printed(hive, text, "plans")) == is_wrong
+
+
+def test_the_values_of_an_update_or_a_merge_are_looked_at(hive: Recorded) -> None:
+    assert all(VECTORIZED in printed(hive, text, "plans") for text in ZEROING)
+    assert not any("decimals" in printed(hive, text.format("1"), "plans") for text in WRITES)
+
+
+def test_an_insert_has_tasks_where_its_select_has_none(hive: Recorded) -> None:
+    text = "SELECT round(short + short, 1) FROM prices"
+    said = (printed(hive, one, "plans") for one in (text, f"INSERT INTO prices (wide) {text}"))
+    assert [VECTORIZED in one for one in said] == [False, True]
+
+
+@pytest.mark.parametrize(("text", "limit", "switch"), BROADCASTS)
+def test_a_broadcast_is_advised_only_where_it_keeps_the_rows(
+    hive: Recorded, text: str, limit: int, switch: str
+) -> None:
+    held = problems(hive, text, {BROADCAST_LIMIT: str(limit)})["NEARLY_BROADCAST"]
+    assert (held.statements, switch in held.remedy) == ((), True)
+    off = {"hive.auto.convert.join": "false", BROADCAST_LIMIT: "40000000"}
+    assert ["SWITCHED_OFF" in problems(hive, text, off | more) for more in ({}, {switch: "false"})] == [False, True]
+
+
+def test_decimals_that_were_not_looked_at_are_not_called_right(hive: Recorded) -> None:
+    refusing = {key: {"failed": "no"} if "VECTORIZATION" in key else one for key, one in hive.kept.items()}
+    for key in [key for key in refusing if "VECTORIZATION" in key]:
+        as_text = key.replace("FORMATTED ", "").replace('"hive.query.', '"hive.explain.user": "false", "hive.query.')
+        refusing[as_text] = {"failed": "no"}
+    assert "did not look for decimals" in printed(Recorded(refusing), QUERIES[0][0], "plans")
+    text, limit, _ = BROADCASTS[0]
+    assert not problems(Recorded(refusing), text, {BROADCAST_LIMIT: str(limit)})["NEARLY_BROADCAST"].statements
+
+
+def test_the_values_of_each_clause_of_a_merge_are_selected() -> None:
+    text = (
+        "MERGE INTO t USING s ON t.id = s.id WHEN MATCHED AND x = 0 THEN DELETE WHEN MATCHED THEN UPDATE SET "
+        "a = CASE WHEN NOT b THEN f(1, 2) END, b = x = ',' WHEN NOT MATCHED THEN INSERT (a, b) VALUES (x, y)"
+    )
+    (query,) = reading.queries_of(Statement(name="q", text=text, database="d"))
+    assert " ".join(reading.with_values(query, query.text).split()) == (
+        "SELECT CASE WHEN NOT b THEN f(1, 2) END , x = ',' ,struct (x, y) FROM t RIGHT JOIN s ON t.id = s.id"
+    )
+
+
+def on_hive_3(plan: Plan, kind: str, text: str = "SELECT v FROM t") -> Explained:
+    """tests/lab/hive/test_hive_3.py has the following on a server."""
+    query, *_ = reading.queries_of(Statement(name="q", text=text, database="d"))
+    table = Table(database="d", name="t", format="orc", columns={"v": kind}, before_4=True)
+    return Explained(query=query, plan=plan, tables={"d.t": table}, uses_indexes=False)
+
+
+@pytest.mark.parametrize(
+    ("kind", "unsafe", "safe"),
+    [
+        ("double", "(v < 9.0D)", "(vat < 9)"),
+        ("timestamp", "(v > TIMESTAMP'2020-01-01 10:00:00')", "v is not null"),
+        ("char(5)", "(v) IN ('ab', 'x')", "(id = 7)"),
+        ("date", "(v = DATE'0001-01-01')", "(v = DATE'2020-01-01')"),
+    ],
+)
+def test_old_indexes_stay_off_for_a_condition_that_they_can_get_wrong(kind: str, unsafe: str, safe: str) -> None:
+    plans = (plan_of({"Stage-1": {"Filter Operator": {"predicate:": one}}}) for one in (unsafe, safe))
+    assert [on_hive_3(plan, kind).unsafe_for_indexes for plan in plans] == [["v"], []]
+    several = f"FROM t INSERT INTO a SELECT 1 INSERT INTO b SELECT 1 WHERE {unsafe}"
+    assert on_hive_3(Plan(), kind, several).unsafe_for_indexes == ["v"]
+
+
+@pytest.mark.parametrize(
+    ("mode", "size", "count"), [("vectorized", "12,4", 1), ("vectorized", "12,2", 0), ("", "12,4", 0)]
+)
+def test_decimal_keys_of_two_scales_are_named(mode: str, size: str, count: int) -> None:
+    keys = dict.fromkeys("01", f"_col0 (type: decimal({size}))")
+    vertex = {"Execution mode:": mode, "Map Join Operator": {"keys:": keys}}
+    plan = plan_of({"Stage-1": {"Tez": {"Vertices:": {"Map 1": vertex}}}})
+    assert len(list(plan_hazards.notes(on_hive_3(plan, "decimal(10,2)")))) == count
+
+
+def test_a_time_that_hive_3_may_cut_holds_a_rewrite() -> None:
+    texts = (f"SELECT v FROM t WHERE v = '2020-01-01 10:00:00.123{rest}'" for rest in ("456", "000"))
+    assert [any(hazards.of_query(on_hive_3(Plan(), "timestamp", text))) for text in texts] == [True, False]
+
+
+@pytest.mark.parametrize(("kind", "names"), [("parquet", ["p"]), ("orc", [])])
+def test_hive_2_looks_for_a_partition_key_in_parquet(kind: str, names: list[str]) -> None:
+    table = Table(database="d", name="t", format=kind, keys={"p": "int"}, before_3=True, before_4=True)
+    assert list(indexes.unsafe_columns(["((p = 7) or (v = 1))"], [table])) == names
+
+
+def test_a_fault_that_both_plans_have_holds_the_new_one() -> None:
+    seen = on_hive_3(Plan(wrong_decimals=True), "decimal(10,2)")
+    assert any(plan_hazards.of_other(seen, seen.plan))

@@ -1,0 +1,120 @@
+"""What `--prove` refuses to run, and how a run is judged."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+
+import pytest
+
+from bdops.components.hive.advisor.advise import Advice, Tip, advice
+from bdops.components.hive.advisor.plan import Counters
+from bdops.components.hive.advisor.prove import NotRun, Proof, hidden_gain, refuse_local_mode
+from bdops.components.hive.advisor.sql import Statement
+from bdops.components.hive.client.server import Answer
+from bdops.components.hive.tables.facts import Part, Table
+from bdops.components.hive.tables.problems import MIB, Problem
+from tests.support.hive.recorded import Recorded
+
+PART = Part(files=1, size_bytes=MIB, rows=1_000_000, accurate=True)
+TABLE = Table(database="d", name="t", format="orc", columns={"i": "int"}, parts=(PART,))
+QUERY = "SELECT i FROM t WHERE i + 1 = 2"
+
+
+@dataclass
+class Warehouse:
+    """One table, of which every plan reads all. `ran` are the statements that are more than a question."""
+
+    one: Table = TABLE
+    on_disk: object = MIB
+    stage: str = "Tez"
+    ran: tuple[str, ...] = ()
+
+    def table(self, name: str, partitions: tuple[str, ...]) -> Table:
+        return self.one
+
+    def view_text(self, name: str) -> str:
+        return ""
+
+    def run(self, sql: str, conf: Mapping[str, str], *, log: bool = False, most_rows: int | None = None) -> Answer:
+        read = [{"partitionName": f"d@t@{name}"} for name in self.one.partitions]
+        scan = {"TableScan": {"database:": "d", "table:": "t"}}
+        answers = {
+            "USE": [],
+            "EXPLAIN DEPENDENCY": [json.dumps({"input_tables": [{"tablename": "d@t"}], "input_partitions": read})],
+            "EXPLAIN FORMATTED": [json.dumps({"STAGE PLANS": {"Stage-1": {self.stage: scan}}})],
+            "SHOW FUNCTIONS": ["abs", "d.mine"],
+            "SHOW TABLE": ["tableName:t", "totalNumberFiles:1", f"totalFileSize:{self.on_disk}"],
+        }
+        lines = next((lines for start, lines in answers.items() if sql.startswith(start)), None)
+        self.ran += (sql,) * (lines is None)
+        return Answer(columns=(), rows=tuple((line,) for line in lines or ()), log=(), seconds=0)
+
+
+def advised(hive: Warehouse, text: str, within_bytes: int | None = 10 * MIB) -> Advice:
+    found = advice(hive, Statement(name="q", text=text, database="d"), prove_within_bytes=within_bytes)
+    assert found
+    return found
+
+
+def test_only_a_proof_runs_a_query_and_never_the_part_that_writes() -> None:
+    hive = Warehouse()
+    (tip,) = advised(hive, f"INSERT INTO x {QUERY}", None).tips
+    assert (tip.problem.statements, hive.ran) == (("INSERT INTO x SELECT i FROM t WHERE i = 1",), ())
+    advised(hive, f"INSERT INTO x {QUERY}")
+    assert [text.strip() for text in hive.ran] == [QUERY, "SELECT i FROM t WHERE i = 1"]
+
+
+NAMES = tuple(f"ds={n}" for n in range(20))
+PARTITIONED = replace(TABLE, keys={"ds": "int"}, partitions=NAMES, parts=tuple(replace(PART, name=n) for n in NAMES))
+
+
+@pytest.mark.parametrize(
+    ("hive", "text", "why"),
+    [
+        (Warehouse(on_disk=100 * MIB), QUERY, "does not fit"),
+        (Warehouse(on_disk="unknown"), QUERY, "does not tell the size"),
+        (Warehouse(one=PARTITIONED), QUERY, "cannot hold it to a part"),
+        (Warehouse(stage="Move Operator"), QUERY, "not known to only read"),
+        (Warehouse(), QUERY + " AND mine(i)", "(mine)"),
+        (Warehouse(), QUERY + " AND java_method('a', 'b') = ''", "(java_method)"),
+        (Warehouse(), "SELECT TRANSFORM(i) USING 'x' AS a FROM t WHERE i + 1 = 2", "(transform)"),
+        (Warehouse(one=replace(TABLE, view_text="SELECT reflect('a', 'b')")), QUERY, "(reflect)"),
+    ],
+)
+def test_what_is_large_or_could_write_is_not_run(hive: Warehouse, text: str, why: str) -> None:
+    assert why in (advised(hive, text).not_proved or "")
+    assert hive.ran == ()
+
+
+@pytest.mark.parametrize(
+    ("rows", "equal", "verdict", "stands"),
+    [
+        (50, True, "proved", True),
+        (51, True, "no gain", False),
+        (1, False, "results differ", False),
+        (1, None, "not compared", True),
+        (None, True, "not compared", True),
+    ],
+)
+def test_advice_must_halve_the_work(rows: int | None, equal: bool | None, verdict: str, stands: bool) -> None:
+    proof = Proof(old=Counters(rows=100), new=Counters(rows=rows), equal=equal, result_rows=1, on="")
+    problem = Problem(rule="", table="", what="", remedy="", cost_bytes=0)
+    assert (proof.verdict, Tip(problem, proof).stands) == (verdict, stands)
+
+
+def test_no_proof_where_hive_does_not_tell_where_its_tasks_run() -> None:
+    hive = Recorded({"SET -v {}": {"failed": "Insufficient privileges to execute SET"}})
+    with pytest.raises(NotRun, match="does not tell"):
+        refuse_local_mode(hive)
+
+
+@pytest.mark.parametrize(
+    ("new", "hidden"),
+    [(range(70, 100), (100, 30)), (range(99, 100), None), (range(30, 100), None)],
+    ids=["it skips what was not run", "the run shows it", "it skips too little"],
+)
+def test_a_part_can_hide_a_gain(new: range, hidden: tuple[int, int] | None) -> None:
+    every, some, run = ({"shop.events": [f"n={n}" for n in one]} for one in (range(100), new, range(68, 100)))
+    assert hidden_gain(every, some, run) == hidden

@@ -1,0 +1,213 @@
+"""States that were saved from the lab while it really had a trouble, and some that only look alike."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from bdops.checks.engine import Severity, run_checks
+from bdops.collect.state_file import load_state
+from bdops.components.hive.advisor.timeline import slow_steps
+from bdops.components.hive.checks.acid import what_holds_the_cleaner
+from bdops.components.hive.checks.causation import CAUSATION
+from bdops.components.hive.component import COMPONENT
+from bdops.components.hive.facts import servers, stages, waits
+from bdops.components.hive.gates.restart import gate_facts
+from bdops.components.hive.state import (
+    Compaction,
+    HiveState,
+    Lock,
+    Query,
+    Server,
+    Transaction,
+    Transactions,
+    ZooKeeperLock,
+)
+from bdops.components.hive.views import lists
+from bdops.core.gate import Permission, evaluate
+from bdops.diagnosis.causes import CauseGraph, find_problems
+from tests.field.test_reports_hive_doris import result
+from tests.support.cli import bdops
+from tests.unit.components.hive.test_hive import DATA, HANGS, HEALTHY, M1, M2, NOW, S4, changed, failing, measured
+
+
+def saved(name: str) -> HiveState:
+    state: HiveState = load_state(DATA / f"{name}.json", {"hive": HiveState})
+    return state
+
+
+@pytest.mark.parametrize(
+    ("name", "said"),
+    [
+        ("slow-database", "<- WARNING prod/hive HIVE_METASTORE_SLOW"),
+        ("very-slow-database", "their database may only be slow"),
+        ("cleaner-is-off", "<- WARNING prod/hive HIVE_COMPACTOR"),
+        ("failures-no-longer-listed", "It lists only its last 25 statements"),
+    ],
+)
+def test_why_leads_to_the_cause(name: str, said: str, tmp_path) -> None:
+    done = bdops("why", "--state", str(DATA / f"{name}.json"), home=tmp_path)
+    assert said in " ".join(done.stdout.split()), done.stdout + done.stderr
+
+
+def test_a_server_that_only_waits_for_a_slow_metastore_is_not_taken_for_down() -> None:
+    answer = evaluate(gate_facts(saved("slow-database")), {"prod/hive/node3/hiveserver2"})
+    assert answer.verdict is Permission.UNKNOWN
+
+
+def test_a_drop_waits_for_its_table_and_not_for_the_database() -> None:
+    state = saved("drop-waits-for-a-reader")
+    (drop,) = (q for s in state.servers or () for q in s.queries or () if q.sql.startswith("drop"))
+    assert "a lock on ck.l, behind lock 83" in (waits.behind_a_lock(state, drop) or "")
+
+
+def aged(state: HiveState, by_s: float) -> HiveState:
+    servers = (
+        replace(s, queries=tuple(replace(q, elapsed_s=(q.elapsed_s or 0) + by_s) for q in s.queries or ()))
+        for s in state.servers or ()
+    )
+    return replace(state, servers=tuple(servers), taken_at=state.taken_at + timedelta(seconds=by_s))
+
+
+def test_the_list_of_queries_tells_who_waits_for_a_lock() -> None:
+    rows = lists.queries(saved("drop-waits-for-a-reader")).tables[0].rows
+    assert [row["stage"] for row in rows] == [stages.RUNNING, *[waits.FOR_A_LOCK] * 3]
+
+
+def test_why_leads_from_a_waiting_statement_to_the_holder_of_the_lock() -> None:
+    state = aged(replace(saved("drop-waits-for-a-reader"), transactions=None), 700)
+    causes = CauseGraph(find_problems(run_checks(COMPONENT.checks, state, component="hive")), CAUSATION)
+    (late,) = causes.explain(one for one in causes.problems if one.code == "HIVE_QUERY_AGE")
+    assert (len(late.objects), "waiting for a lock on ck.l" in late.detail) == (3, True)
+    assert [(cause.code, cause.objects) for cause in late.because] == [("HIVE_LOCKS", ("ck.l",))]
+
+
+@pytest.mark.parametrize(("stage", "is_told"), [("compiled", True), ("executing", False)])
+def test_a_wait_in_zookeeper_is_told_before_it_is_an_alarm(stage: Any, is_told: bool) -> None:
+    lock = ZooKeeperLock(znode="/z/db/sales/LOCK-EXCLUSIVE-0", table="db.sales", acquired_at=NOW - timedelta(minutes=1))
+    query = Query(id="q", state="RUNNING", stage=stage, sql="SELECT * FROM db.sales", elapsed_s=20)
+    state = replace(changed(HEALTHY, S4, queries=(query,)), zookeeper_locks=(lock,))
+    found = result(state, "HIVE_LOCKS")
+    assert (found.severity, "seems to keep 1 statement waiting" in found.summary) == (Severity.OK, is_told)
+    assert (lists.queries(state).tables[0].rows[0]["stage"] == waits.MAYBE_FOR_A_LOCK) is is_told
+
+
+def test_a_statement_at_work_is_not_taken_for_the_waiter_of_its_user() -> None:
+    state = replace(HEALTHY, locks=(Lock(id=2, table="db.sales", waits=True, user="etl"),))
+    query = Query(id="q", state="RUNNING", stage="executing", user="etl", sql="SELECT * FROM db.sales")
+    assert waits.behind_a_lock(state, query) is None
+
+
+def test_statements_behind_a_lock_are_not_sent_to_yarn_or_to_more_threads() -> None:
+    queries = tuple(
+        Query(id=f"q{n}", state="RUNNING", stage="compiled", sql="SELECT 1", elapsed_s=120) for n in range(12)
+    )
+    locks = tuple(Lock(id=n, table="db.t", waits=True, query=one.id) for n, one in enumerate(queries))
+    state = replace(changed(measured(waiting_for_a_thread=1), S4, queries=queries), locks=locks)
+    summary = result(state, "HIVE_QUERY_AGE").summary
+    assert ("yarn" in summary, "thread" in summary) == (False, False), summary
+
+
+def test_a_retry_that_is_queued_does_not_hide_why_the_compaction_failed() -> None:
+    one = Compaction(table="a.t", state="initiated", queued_at=NOW, failures=1, error="Permission denied")
+    summary = result(replace(HEALTHY, compactions=(one,)), "HIVE_COMPACTION_FAILED").summary
+    assert "a.t is tried again after 1 failed compaction: Permission denied" in summary
+
+
+def test_sluggish_metastores_share_one_remark() -> None:
+    summary = result(changed(HEALTHY, M1, M2, canary_ms=700), "HIVE_METASTORE_SLOW").summary
+    assert (summary.count("takes 700 ms"), summary.count("jstat")) == (2, 1)
+
+
+def test_the_alarm_of_a_long_statement_keeps_the_advice_on_the_pool() -> None:
+    state = aged(saved("small-pool-of-tez"), 7 * 3600)
+    assert "pool of Tez sessions has 1" in (result(state, "HIVE_QUERY_AGE").hint or "")
+
+
+@pytest.mark.parametrize(
+    ("cleaned_after", "said"), [(845, "the cleaner waits for it"), (844, "none holds"), (None, "if it began while")]
+)
+def test_a_transaction_that_began_during_a_compaction_holds_the_cleaner(cleaned_after: int | None, said: str) -> None:
+    began = NOW - timedelta(days=2)
+    later = Transaction(id=844, started_at=began + timedelta(seconds=4))
+    state = replace(HEALTHY, transactions=Transactions(newest_id=900, open=1, oldest=(later,)))
+    one = Compaction(table="a.t", state="ready for cleaning", uncleaned_since=began, cleaned_after=cleaned_after)
+    assert said in (what_holds_the_cleaner(state, one) or "")
+
+
+@pytest.mark.parametrize(
+    ("fields", "severity"),
+    [
+        ({"old_used_bytes": 96, "old_max_bytes": 100, "has_g1": True}, Severity.WARNING),
+        ({"old_used_bytes": 96, "old_max_bytes": 100, "has_g1": True, "since_full_s": 60}, Severity.CRITICAL),
+        ({"last_full_s": 40, "since_full_s": 60}, Severity.CRITICAL),
+        ({"last_full_s": 40, "since_full_s": 6000}, Severity.OK),
+    ],
+)
+def test_a_heap_is_judged_by_its_last_full_collection(fields: dict[str, object], severity: Severity) -> None:
+    assert result(measured(**fields), "HIVE_HEAP").severity is severity
+
+
+def last_server(state: HiveState) -> Server:
+    return (state.servers or ())[-1]
+
+
+def test_a_cleaner_that_goes_by_write_ids_blames_no_other_transaction() -> None:
+    state = changed(HEALTHY, M1, M2, settings={servers.BY_WRITE_IDS: "true"})
+    one = Compaction(table="a.t", state="ready for cleaning", uncleaned_since=NOW, cleaned_after=10**6)
+    assert "Transaction 26" in (what_holds_the_cleaner(HEALTHY, one) or "")
+    assert "Transaction 26" not in (what_holds_the_cleaner(state, one) or "")
+
+
+@pytest.mark.parametrize(
+    ("error", "severity"),
+    [
+        ("AlreadyExistsException(message:Table hive.ck.p already exists)", Severity.OK),
+        ('MetaException(message:duplicate key value: Key ("TBL_ID")=(12) already exists.)', Severity.CRITICAL),
+    ],
+)
+def test_an_id_that_exists_is_no_mistake_of_the_user(error: str, severity: Severity) -> None:
+    state = failing(f"FAILED: Execution Error, return code 40000 from org.apache.hadoop.hive.ql.ddl.DDLTask. {error}")
+    assert result(state, "HIVE_QUERIES_FAILING").severity is severity
+
+
+@pytest.mark.parametrize(
+    ("sql", "in_line", "severity"),
+    [
+        ("INSERT OVERWRITE TABLE db.sales SELECT 1", 0, Severity.WARNING),
+        ("INSERT OVERWRITE TABLE db.sales SELECT 1", 1, Severity.OK),
+        ("INSERT INTO report SELECT * FROM db.sales", 0, Severity.OK),
+    ],
+)
+def test_a_shared_lock_keeps_only_writers_of_its_table_waiting(sql: str, in_line: int, severity: Severity) -> None:
+    since = NOW - timedelta(minutes=30)
+    lock = ZooKeeperLock(znode="/z/db/sales/LOCK-SHARED-0", table="db.sales", acquired_at=since, only_reads=True)
+    query = Query(id="q", state="RUNNING", stage="compiled", sql=sql, elapsed_s=90)
+    state = replace(changed(measured(waiting_for_a_thread=in_line), S4, queries=(query,)), zookeeper_locks=(lock,))
+    assert result(state, "HIVE_LOCKS").severity is severity
+
+
+def test_one_slow_metastore_beside_a_fast_one_does_not_excuse_a_silent_server() -> None:
+    state = changed(changed(HEALTHY, M1, canary_ms=1100), S4, **HANGS)
+    assert "slow metastore" not in result(state, "HIVE_SERVER_DOWN").summary
+
+
+@pytest.mark.parametrize(("conf", "is_jammed"), [({}, False), ({servers.COMPILES_IN_PARALLEL: "false"}, True)])
+def test_a_long_compile_is_a_jam_only_where_one_compiles_at_a_time(conf: dict[str, str], is_jammed: bool) -> None:
+    query = Query(id="q", state="RUNNING", stage="compiling", sql="SELECT 1", elapsed_s=90)
+    assert stages.is_jammed(last_server(changed(HEALTHY, S4, conf=conf, queries=(query,)))) is is_jammed
+
+
+def test_a_young_statement_without_a_stage_may_be_the_one_that_waits_for_a_thread() -> None:
+    old = Query(id="old", state="RUNNING", stage="compiled", sql="DROP TABLE t", elapsed_s=700)
+    young = Query(id="young", state="RUNNING", sql="SELECT 1", elapsed_s=0.3)
+    server = last_server(changed(measured(waiting_for_a_thread=1), S4, queries=(old, young)))
+    assert stages.stage_of(server, old) == stages.RUNNING
+
+
+def test_the_summary_of_an_old_release_counts_seconds() -> None:
+    lines = ["VERTICES TOTAL_TASKS FAILED_ATTEMPTS KILLED_TASKS DURATION_SECONDS", "Reducer 2 9 0 0 7200.50 10 1 5 5"]
+    assert [told.means for told, _, _ in slow_steps(lines)] == ["Reducer 2 took longest: 2 h"]

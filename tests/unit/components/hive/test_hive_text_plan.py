@@ -1,0 +1,44 @@
+"""On a partitioned table without statistics of a real Hive 4.0.1. tests/lab/hive/test_text_plans.py records it."""
+
+from __future__ import annotations
+
+import pytest
+
+from bdops.components.hive.advisor import examine, reading, text_plan
+from bdops.components.hive.advisor.sql import Statement
+from tests.support.hive import recorded
+from tests.support.hive.recorded import Recorded, printed
+
+FILE = recorded.FILE.with_name("text-plans-4.0.1.json.gz")
+ORPHANS = "SELECT t.id FROM tiny t LEFT JOIN uncounted u ON t.id = u.id WHERE u.code IS NULL"
+QUERIES = (
+    (ORPHANS, "a match in which u.code is NULL", True),
+    ("SELECT id FROM uncounted WHERE code > 2", "optimizer", False),
+    ("SELECT id FROM uncounted WHERE code > 2 DISTRIBUTE BY id", "has distribute by", True),
+    ("SELECT sum(b * coalesce(a, 0)) FROM uncounted", "computes or compares decimals", True),
+    (ORPHANS.replace("uncounted", r"(SELECT * FROM uncounted WHERE nvl(code, '') <> '\001')"), "u.code is NULL", True),
+)
+NEED_THE_OPTIMIZER = (
+    "SELECT t.code, u.a FROM tiny t JOIN uncounted u USING (id)",
+    "SELECT id FROM uncounted EXCEPT SELECT id FROM tiny",
+)
+
+
+@pytest.mark.parametrize(("text", "words", "is_said"), QUERIES)
+def test_the_notes_are_those_of_the_plan_that_runs(text: str, words: str, is_said: bool) -> None:
+    assert (words in printed(Recorded(recorded.load(FILE)), text, "shop")) is is_said
+
+
+@pytest.mark.parametrize("text", NEED_THE_OPTIMIZER)
+def test_the_flows_of_a_text_plan_name_their_tables(text: str) -> None:
+    (query,) = reading.queries_of(Statement(name="q", text=text, database="shop"))
+    plan = examine.explained(Recorded(recorded.load(FILE)), query).plan
+    assert ("shop.uncounted",) in {flow.tables for flow in plan.flows}
+
+
+def test_a_plan_that_a_constant_has_cut_is_refused() -> None:
+    lines = ["STAGE PLANS:", "  Stage: Stage-0", "    Fetch Operator", "      Processor Tree:", "        TableScan"]
+    lines += ["          filterExpr: (code = 'a", "{}b') (type: boolean)", "          ListSink"]
+    assert text_plan.stages(line.format("  ") for line in lines)
+    with pytest.raises(ValueError, match="cut"):
+        text_plan.stages(line.format(" " * 8) for line in lines)

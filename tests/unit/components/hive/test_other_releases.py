@@ -1,0 +1,58 @@
+"""What Hive 2.3 and 3.1 tell by their source, and settings in other spellings."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from bdops.checks.engine import Severity
+from bdops.components.hive.facts import servers
+from bdops.components.hive.gates.restart import gate_facts
+from bdops.components.hive.operations import restart
+from bdops.components.hive.state import Compaction
+from tests.field.test_reports_hive_doris import result
+from tests.unit.components.hive.test_hive import HEALTHY, M1, NOW, S3, S4, changed
+
+
+@pytest.mark.parametrize(
+    ("text", "seconds"), [("2hours", 7200), ("0sec", 0), ("5 MIN", 300), ("500msec", 0.5), ("9L", 9), ("soon", None)]
+)
+def test_a_time_in_any_spelling(text: str, seconds: float | None) -> None:
+    server = replace((HEALTHY.servers or ())[0], conf={servers.GRACE: text})
+    assert servers.seconds_of(server, servers.GRACE, "s") == seconds
+
+
+def test_a_plan_promises_nothing_that_needs_the_lists_of_hive_4() -> None:
+    state = changed(HEALTHY, S3, S4, queries=None, sessions=None)
+    said = " ".join(restart.consequences(state, [M1, S3], "restart", 60))
+    assert ("waits for long DDL" in said, "are cut" in said) == (False, False)
+    assert "cannot wait for DDL" in gate_facts(state).notes[M1]
+
+
+@pytest.mark.parametrize(
+    ("version", "manager", "is_told"),
+    [
+        ("2.3.10", "DbTxnManager", True),
+        ("2.3.10", "", True),
+        ("2.3.10", "DummyTxnManager", False),
+        ("3.1.3", "", False),
+        (None, "", True),
+    ],
+)
+def test_a_plan_tells_that_sessions_of_hive_2_keep_a_dead_connection(version: str, manager: str, is_told: bool) -> None:
+    state = changed(HEALTHY, S3, S4, version=version, conf={servers.TXN_MANAGER: manager} if manager else {})
+    said = [" ".join(restart.consequences(state, [one], "restart", 60)) for one in (M1, S3)]
+    assert ["`SELECT 1`" in one for one in said] == [is_told, False]
+
+
+def test_an_initiator_that_fails_on_a_table() -> None:
+    state = replace(HEALTHY, compactions=(Compaction(id=1, table="shop.t", state="attempted"),))
+    assert result(state, "HIVE_COMPACTION_FAILED").severity is Severity.WARNING
+
+
+def test_a_queue_without_times_hides_no_worker_that_hangs() -> None:
+    hung = Compaction(id=1, table="shop.t", state="working", started_at=NOW - timedelta(days=3))
+    state = replace(HEALTHY, compactions=(hung, Compaction(id=2, table="shop.u", state="initiated")))
+    assert result(state, "HIVE_COMPACTION_AGE").severity is Severity.WARNING

@@ -1,0 +1,30 @@
+"""What a broker tells of its cluster."""
+
+from __future__ import annotations
+
+from types import SimpleNamespace
+from unittest.mock import MagicMock
+
+import pytest
+from kafka.protocol.api_key import ApiKey
+
+from bdops.components.kafka.collect import discovery
+from bdops.components.kafka.state import Broker
+from bdops.inventory.discovered import SeedAddress, seed_instance
+
+
+@pytest.mark.parametrize(("controller", "doubtful"), [("b1:9093", False), ("b1.inside:9093", True)])
+def test_a_controller_that_is_no_known_broker_is_in_doubt(
+    monkeypatch: pytest.MonkeyPatch, controller: str, doubtful: bool
+) -> None:
+    """Brokers tell their names at the listener that is asked, and the controllers have those of another."""
+    connection = SimpleNamespace(by_zookeeper=False, requests=frozenset({ApiKey.DescribeQuorum}), close=lambda: None)
+    questions = MagicMock()
+    questions.described_cluster.return_value = ("id", (Broker(id=1, host="b1", port=9092),))
+    questions.own_number.return_value = 1
+    questions.broker_configs.return_value = {discovery.BOOTSTRAP: controller}
+    monkeypatch.setattr(discovery, "connected", lambda *_: connection)
+    monkeypatch.setattr(discovery, "questions", questions)
+    found = discovery.discover(seed_instance(SeedAddress.of("kafka", "b1"), {}), 5)
+    assert len(found.servers) == 1 + doubtful
+    assert (discovery.NAMELESS in found.notes) == doubtful

@@ -1,0 +1,195 @@
+"""Sessions that have to log in, at servers that refuse them in each of their ways."""
+
+from __future__ import annotations
+
+import re
+import struct
+import time
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from dataclasses import replace
+from pathlib import Path
+from socket import socket
+
+import pytest
+
+from bdops.components.zk.client.login import DIGEST_HOST, DIGEST_SERVICE
+from bdops.components.zk.client.session import session
+from bdops.components.zk.settings import Sasl, Settings
+from bdops.core.model import Host, Instance, Kerberos, SecretRef
+from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
+from bdops.transport.sasl import DigestMd5
+from tests.support.servers import Handler, serving
+
+OK, AUTH_FAILED, LOGIN_WANTED = 0, -115, -124
+CHALLENGE = b'realm="zk-sasl-md5",nonce="abc",charset=utf-8,algorithm=md5-sess'
+SASL, CLOSE = 102, -11
+
+Answer = tuple[int, bytes | None]
+"""An error's number, and a token."""
+Answers = Callable[[int, bytes], Answer | None]
+"""What a server says to the nth token of a login; None: it closes the connection."""
+
+
+def zookeeper(answers: Answers) -> Handler:
+    """A server that gives everybody a session, and has logins of its own kind. Nothing but `getData` is asked of it."""
+
+    def handle(connection: socket) -> None:
+        stream = connection.makefile("rb")
+
+        def read() -> bytes:
+            if len(size := stream.read(4)) < 4:
+                raise ConnectionError("the client has gone")
+            return stream.read(struct.unpack(">i", size)[0])
+
+        def send(body: bytes) -> None:
+            connection.sendall(struct.pack(">i", len(body)) + body)
+
+        read()
+        send(struct.pack(">iiqi16s?", 0, 10_000, 7, 16, bytes(16), False))
+        said = 0
+        while True:
+            body = read()
+            xid, kind = struct.unpack_from(">ii", body)
+            if kind != SASL:
+                send(struct.pack(">iqi", xid, 1, LOGIN_WANTED if kind != CLOSE else OK))
+                continue
+            answer = answers(said, body[12:])
+            if answer is None:
+                return
+            error, token = answer
+            send(struct.pack(">iqii", xid, 0, error, -1 if token is None else len(token)) + (token or b""))
+            said += 1
+
+    return handle
+
+
+def well(said: int, token: bytes) -> Answer:
+    """A server that knows bob by `secret`."""
+    if said == 0:
+        return OK, CHALLENGE
+    own = DigestMd5("bob", "secret", DIGEST_SERVICE, DIGEST_HOST)
+    found = re.search(rb'cnonce="(\w+)".*response=(\w+)', token)
+    assert found
+    right, proof = own._response("zk-sasl-md5", "abc", found[1].decode())
+    return (OK, f"rspauth={proof}".encode()) if found[2] in right else (AUTH_FAILED, None)
+
+
+@pytest.fixture
+def bob(tmp_path: Path) -> Sasl:
+    return Sasl(mechanism="DIGEST-MD5", user="bob", password=secret(tmp_path, "secret"))
+
+
+def secret(folder: Path, text: str) -> SecretRef:
+    file = folder / text
+    file.touch(mode=0o600)
+    file.write_text(text)
+    return SecretRef(file=str(file))
+
+
+@contextmanager
+def servers(sasl: Sasl | None, *handlers: Answers) -> Iterator[list[Instance]]:
+    """An ensemble with these servers, each at an address of its own."""
+    with ExitStack() as stack:
+        addresses = [f"127.0.0.{n}" for n, _ in enumerate(handlers, start=1)]
+        ports = [
+            stack.enter_context(serving(zookeeper(answers), address=address))
+            for answers, address in zip(handlers, addresses, strict=True)
+        ]
+        yield [
+            Instance(
+                cluster="t",
+                component="zk",
+                host=Host(name=f"node{n}", address=address),
+                roles=frozenset({"participant"}),
+                settings=Settings(client_port=port, sasl=sasl),
+            )
+            for n, (address, port) in enumerate(zip(addresses, ports, strict=True), start=1)
+        ]
+
+
+def refused(sasl: Sasl, *handlers: Answers) -> BdopsError:
+    started = time.monotonic()
+    with servers(sasl, *handlers) as ensemble, pytest.raises(BdopsError) as raised, session(ensemble, timeout_s=8):
+        pass
+    assert time.monotonic() - started < 6, "a refusal is not waited for"
+    return raised.value
+
+
+def test_a_login_by_password(bob: Sasl) -> None:
+    with servers(bob, well) as ensemble, session(ensemble, timeout_s=8) as client:
+        assert client.connected
+
+
+def test_an_address_of_ipv6(bob: Sasl) -> None:
+    with servers(bob, well) as (one,):
+        named = replace(one, host=replace(one.host, address="::1"))
+        with pytest.raises(Unreachable, match="no server gave us a session"), session([named], timeout_s=1):
+            pass
+
+
+def test_a_name_with_capitals(bob: Sasl) -> None:
+    """kazoo has them all in small letters."""
+    with servers(bob, well) as (one,):
+        named = replace(one, host=replace(one.host, address="LocalHost"))
+        with session([named], timeout_s=4) as client:
+            assert client.connected
+
+
+@pytest.mark.parametrize(
+    ("answers", "message", "hint"),
+    [
+        (lambda said, _: (OK, None), "the server has no logins", "java.security.auth.login.config"),
+        (lambda said, _: (AUTH_FAILED, None), "takes no logins by DIGEST-MD5", "GSSAPI"),
+        (lambda said, _: (LOGIN_WANTED, None), "takes no logins by DIGEST-MD5", "GSSAPI"),
+        (lambda said, _: (OK, b"garbage"), "did not prove who it is", ""),
+        (lambda said, _: (OK, CHALLENGE) if said == 0 else (OK, None), "with this password", "sasl.user"),
+    ],
+)
+def test_why_a_server_refuses(bob: Sasl, answers: Answers, message: str, hint: str) -> None:
+    error = refused(bob, answers)
+    assert isinstance(error, NotAuthorised)
+    assert message in error.message
+    assert hint in (error.hint or "")
+    assert error.where == "t/zk/node1"
+
+
+def test_a_connection_that_is_cut_at_the_login_is_tried_again(bob: Sasl) -> None:
+    """So refuse old servers, and so does one that has just lost its leader."""
+    cut = [True, True]
+    with servers(bob, lambda *said: None if cut and cut.pop() else well(*said)) as one, session(one, timeout_s=8) as it:
+        assert it.connected
+    with (
+        servers(bob, lambda *_: None) as one,
+        pytest.raises(Unreachable, match="closes the connection at the login"),
+        session(one, timeout_s=1),
+    ):
+        pass
+
+
+def test_a_wrong_password(bob: Sasl, tmp_path: Path) -> None:
+    wrong = Sasl(mechanism="DIGEST-MD5", user="bob", password=secret(tmp_path, "canary"))
+    error = refused(wrong, well, well)
+    assert error.message == "the server does not know user 'bob' with this password"
+    assert "canary" not in error.message.replace(str(tmp_path), "")
+
+
+def test_no_password_and_no_keytab() -> None:
+    assert isinstance(refused(Sasl(mechanism="DIGEST-MD5", user="bob"), well), ConfigError)
+    keytab = Sasl(kerberos=Kerberos(keytab="/nowhere"))
+    assert "the keytab cannot be used" in refused(keytab, well, well).message
+
+
+def test_one_server_that_refuses_costs_nothing_while_another_one_takes_us(bob: Sasl) -> None:
+    for _ in range(4):  # whichever comes first
+        with servers(bob, well, lambda said, _: (AUTH_FAILED, None)) as ensemble, session(ensemble, timeout_s=8) as one:
+            assert one.connected
+
+
+def test_a_server_that_wants_a_login_says_so() -> None:
+    from bdops.components.zk.client.session import ensemble_config
+
+    with servers(None, well) as ensemble, pytest.raises(Unreachable) as raised:
+        ensemble_config(ensemble[0], timeout_s=4)
+    assert raised.value.code == "ZK_IDENTITY_WANTED"
+    assert "`sasl` of the zk settings" in (raised.value.hint or "")

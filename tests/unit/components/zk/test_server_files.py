@@ -1,0 +1,278 @@
+"""A tree that is put together from a server's own files: those of a real one (3.9.5), whose snapshot it must equal."""
+
+from __future__ import annotations
+
+import io
+import os
+import struct
+import subprocess
+import zlib
+from collections.abc import Sequence
+from functools import partial
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from bdops.components.zk.settings import Settings
+from bdops.components.zk.snapshots import data_directories
+from bdops.components.zk.snapshots.data_directories import DataFolders
+from bdops.components.zk.snapshots.format import Acl, Damaged, Node, SnapshotReader, summarise
+from bdops.components.zk.snapshots.merging import merged, new_tree
+from bdops.components.zk.snapshots.server_files import (
+    _LIST,
+    WHOLE,
+    DataFile,
+    chosen,
+    listed,
+    sends_snapshots,
+    tree_of_files,
+)
+from bdops.components.zk.snapshots.transactions import (
+    CLOSE_SESSION,
+    CREATE,
+    SET_ACL,
+    SET_DATA,
+    Transaction,
+    transactions,
+)
+from bdops.snapshots.directory import SnapshotDirectory
+from bdops.transport.ssh.command import OnOutput
+from bdops.transport.ssh.results import Completed
+
+FILES = Path(__file__).parent / "data" / "server"
+LOGS = [(FILES / name).read_bytes() for name in ("log.100000001", "log.10000000a")]
+LAST = 0x100000027
+
+
+def tree(*logs: bytes, until: int, snapshot: bytes | None = None, since: int = 0) -> bytes:
+    whole = snapshot or (FILES / "snapshot.0").read_bytes()
+    opened = [partial(io.BytesIO, log) for log in logs]
+    return b"".join(merged(partial(io.BytesIO, whole), opened, since=since, until=until))
+
+
+def log(*entries: Transaction) -> bytes:
+    """A log with these transactions."""
+    parts = [b"ZKLG" + struct.pack(">iq", 2, 0)]
+    for one in entries:
+        body = struct.pack(">qiqqi", one.session, 0, one.zxid, one.time_ms, one.kind) + one.body
+        parts.append(struct.pack(">qi", zlib.adler32(body), len(body)) + body + b"B")
+    return b"".join(parts)
+
+
+def nodes(snapshot: bytes) -> dict[str, Node]:
+    return {n.name: n for n in SnapshotReader(io.BytesIO(snapshot))}
+
+
+def test_the_tree_has_the_digest_that_the_server_says() -> None:
+    """Written, deleted, made anew, sequential, ephemeral, guarded, in transactions that held and that did not."""
+    told, mine = (
+        summarise(io.BytesIO((FILES / "told.zksnap").read_bytes())),
+        summarise(io.BytesIO(tree(*LOGS, until=LAST))),
+    )
+    assert told.digest_agrees is True
+    assert (mine.digest, mine.acl_digest, mine.znodes) == (told.digest, told.acl_digest, told.znodes)
+
+
+@pytest.mark.parametrize("at", [0x100000003, 0x100000009, 0x100000013, 0x10000001E])
+def test_what_a_snapshot_has_already_may_be_played_again(at: int) -> None:
+    """A server writes its snapshot while clients write: it has some of what came after it was begun."""
+    whole = tree(*LOGS, until=LAST)
+    for since in (at, at - 3):
+        found = summarise(io.BytesIO(tree(*LOGS, until=LAST, snapshot=tree(*LOGS, until=at), since=since)))
+        assert found.digest == summarise(io.BytesIO(whole)).digest
+
+
+@pytest.mark.parametrize(
+    ("until", "data"), [(0x100000003, b"v1"), (0x10000000A, b"v2"), (0x10000000B, b"v3"), (LAST, b"v4")]
+)
+def test_no_transaction_after_the_last_is_in_it(until: int, data: bytes) -> None:
+    assert nodes(tree(*LOGS, until=until))["/app"].data == data
+
+
+def test_the_ephemerals_of_a_session_are_there_until_it_ends() -> None:
+    """b1 and b2 are of one session, which ended last; a1 of one that its client left open."""
+    before = nodes(tree(*LOGS, until=0x10000000A))
+    assert before["/app/locks/b1"].ephemeral
+    assert "/app/locks/b1" not in nodes(tree(*LOGS, until=LAST))
+
+
+def test_the_tree_of_a_new_server_is_in_its_logs_alone() -> None:
+    """3.4 writes its first snapshot after many transactions. (The files are of 3.9, which has one znode more.)"""
+    found, whole = nodes(tree(*LOGS, until=LAST, snapshot=new_tree())), nodes(tree(*LOGS, until=LAST))
+    assert set(whole) - set(found) == {"/zookeeper/config"}
+    assert found["/app"] == whole["/app"]
+
+
+def test_a_missing_log_is_no_small_tree() -> None:
+    with pytest.raises(Damaged, match="its logs end at transaction 0x100000009, and the server is at 0x100000027"):
+        tree(LOGS[0], until=LAST)
+
+
+def test_an_election_after_the_last_transaction_is_no_gap() -> None:
+    assert tree(*LOGS, until=0x200000000) == tree(*LOGS, until=LAST)
+
+
+@pytest.mark.parametrize("cut", [1, 30, 100])
+def test_a_transaction_that_is_being_written_is_none_yet(cut: int) -> None:
+    whole = LOGS[1].rstrip(b"\0")
+    read = list(transactions(io.BytesIO(whole[:-cut])))
+    assert read == list(transactions(io.BytesIO(whole)))[: len(read)]
+    assert read
+
+
+class FewBytes(io.BytesIO):
+    """A stream that gives less than it is asked for, as those over a network do."""
+
+    def read(self, size: int | None = -1, /) -> bytes:
+        return super().read(50)
+
+
+def test_a_transaction_may_come_in_several_parts() -> None:
+    for whole in LOGS:
+        assert list(transactions(FewBytes(whole))) == list(transactions(io.BytesIO(whole)))
+
+
+def test_a_file_that_is_no_log_is_damage() -> None:
+    with pytest.raises(Damaged, match="no log of ZooKeeper"):
+        list(transactions(io.BytesIO(b"PK\3\4" + bytes(60))))
+
+
+def test_the_newest_whole_snapshot_and_the_logs_that_go_on_from_it() -> None:
+    folder = "/var/lib/zookeeper/version-2"
+    files = listed(
+        "\n".join(
+            [
+                f"@file {WHOLE} 900 {folder}/snapshot.0",
+                f"@file {WHOLE} 900 {folder}/snapshot.10000000f",
+                f"@file 0000000000 400 {folder}/snapshot.200000003",
+                f"@file 0000000000 67108880 {folder}/log.100000001",
+                f"@file 0000000000 67108880 {folder}/log.10000000a",
+                f"@file 0000000000 67108880 {folder}/log.100000010",
+                f"@file 0000000000 67108880 {folder}/log.200000001",
+                "tail: cannot open 'x'",
+            ]
+        )
+    )
+    assert [f.name for f in chosen(files)] == ["snapshot.10000000f", "log.100000010", "log.200000001"]
+    logs = [f for f in files if not f.is_snapshot]
+    assert next(f.name for f in chosen(logs)) == "log.100000001"  # all there ever were: a new server of 3.4
+    assert chosen(logs[1:]) == ()
+    assert chosen(logs[3:]) == ()  # an epoch's first transaction, and not the ensemble's
+    assert chosen(files[2:]) == ()  # a snapshot that is being written
+
+
+def test_a_log_that_was_open_when_the_snapshot_began_counts() -> None:
+    logs = [DataFile(path=f"/d/log.{zxid:x}", zxid=zxid, size_bytes=9, end="") for zxid in (1, 5, 90)]
+    snapshot = DataFile(path="/d/snapshot.32", zxid=50, size_bytes=9, end=WHOLE)
+    assert [f.zxid for f in chosen([*logs, snapshot])] == [50, 5, 90]
+
+
+@pytest.mark.parametrize(
+    ("version", "admin_port", "sends"),
+    [
+        ("3.9.4", 8080, True), ("3.10.0", 8080, True), ("3.9.10", 8080, True), (None, 8080, True),
+        ("3.8.4", 8080, False), ("3.9.5", None, False), ("3.9.0", 8080, False), ("3.9.3-c26634f", 8080, False),
+    ],
+)  # fmt: skip
+def test_who_can_be_asked_for_a_snapshot(version: str | None, admin_port: int | None, sends: bool) -> None:
+    assert sends_snapshots(version, Settings(admin_port=admin_port)) is sends
+
+
+def test_the_root_is_written_and_guarded_too() -> None:
+    """A log calls it `/`, a snapshot nothing."""
+    path = struct.pack(">i", 1) + b"/"
+    acl = struct.pack(">iii", 1, 1, 5) + b"world" + struct.pack(">i", 6) + b"anyone"
+    guarded = Transaction(zxid=1, session=1, time_ms=7, kind=SET_ACL, body=path + acl + struct.pack(">i", 1))
+    data = struct.pack(">i", 1) + b"x" + struct.pack(">i", 1)
+    written = Transaction(zxid=2, session=1, time_ms=7, kind=SET_DATA, body=path + data)
+    root = nodes(tree(log(guarded, written), until=2))["/"]
+    assert (root.data, root.version, root.acl, root.aversion) == (b"x", 1, (Acl(1, "world", "anyone"),), 1)
+
+
+def test_a_log_that_is_missing_in_the_middle_is_damage() -> None:
+    every = [one for each in LOGS for one in transactions(io.BytesIO(each))]
+    with pytest.raises(Damaged, match="a log is missing: transaction 0x100000010 comes after 0x100000009"):
+        tree(LOGS[0], log(*every[15:]), until=LAST)
+
+
+def test_a_snapshot_that_was_begun_later_is_not_the_tree_of_before() -> None:
+    with pytest.raises(Damaged, match="begun after transaction 0x100000020, and the server is at 0x100000010"):
+        tree(*LOGS, until=0x100000010, since=0x100000020)
+
+
+def test_ephemerals_of_a_server_with_a_high_number_go_with_their_session() -> None:
+    """A session's highest byte is the server's myid: above 127 it is negative."""
+    session = (131 << 56) - (1 << 64) + 5
+    path, acl = struct.pack(">i", 2) + b"/e", struct.pack(">i", -1)
+    created = Transaction(
+        zxid=1, session=session, time_ms=7, kind=CREATE, body=path + acl + acl + b"\1" + struct.pack(">i", 1)
+    )
+    closed = Transaction(zxid=2, session=session, time_ms=8, kind=CLOSE_SESSION, body=b"")
+    before = tree(log(created), until=1)
+    assert "/e" in nodes(before)
+    assert "/e" not in nodes(tree(log(created, closed), until=2, snapshot=before, since=1))
+
+
+NOW: Any = {"sent_at": 0.0, "answered_at": None}
+
+
+class ThisMachine:
+    """Runs what is for a host here."""
+
+    def run(self, host: object, argv: Sequence[str], *, on_output: OnOutput | None = None, **_: object) -> Completed:
+        done = subprocess.run(argv, capture_output=True, check=False)
+        if on_output:
+            on_output("stdout", done.stdout)
+        return Completed(
+            exit_status=done.returncode, stdout=done.stdout.decode("latin-1"), stderr="", truncated=False, **NOW
+        )
+
+
+def test_a_server_tells_how_far_it_is_when_its_snapshot_is_whole(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """What clients wrote while it was written is in it in part; and a log that is begun meanwhile counts."""
+    version_2, copies = tmp_path / "data" / "version-2", tmp_path / "copies"
+    version_2.mkdir(parents=True)
+    copies.mkdir()
+    (version_2 / "snapshot.100000003").write_bytes(tree(*LOGS, until=0x100000005))
+    (version_2 / "log.100000001").write_bytes(LOGS[0])
+    folders = DataFolders(data=str(version_2.parent), log=str(version_2.parent))
+    monkeypatch.setattr(data_directories, "data_folders", lambda *_: folders)
+
+    def position() -> int:
+        (version_2 / "log.10000000a").write_bytes(LOGS[1])
+        (version_2 / "snapshot.100000030").write_bytes(b"begun later")
+        return LAST
+
+    instance: Any = SimpleNamespace(service=None, host=SimpleNamespace(name="h"))
+    hosts: Any = ThisMachine()
+    with tree_of_files(hosts, instance, copies, position, lambda _: None) as (until, parts):
+        found = b"".join(parts)
+    assert until == LAST
+    assert summarise(io.BytesIO(found)).digest == summarise(io.BytesIO(tree(*LOGS, until=LAST))).digest
+
+
+def test_copies_of_two_clusters_in_one_folder_are_apart_and_killed_ones_go_with_their_snapshot(tmp_path: Path) -> None:
+    one, other = (SnapshotDirectory(tmp_path / "shared", "zk", cluster) for cluster in ("one", "other"))
+    with one.copies("a") as mine, other.copies("a") as theirs:
+        (mine / "snapshot.0").write_bytes(b"1")
+        assert not list(theirs.iterdir())
+        assert mine.stat().st_mode & 0o777 == mine.parent.stat().st_mode & 0o777 == 0o700
+        assert one.strays() == tuple(sorted((mine.name, theirs.name)))
+        one.discard_unfinished("a")
+        assert not mine.exists()
+    assert not list(one.folder.iterdir())
+
+
+def test_of_the_thousands_of_files_that_nobody_purges_the_newest_are_looked_at(tmp_path: Path) -> None:
+    """ZooKeeper deletes none by itself, and to look at each takes longer than there is time."""
+    for number in range(1, 301):
+        for name in (f"log.{number:x}", f"snapshot.{number:x}"):
+            (tmp_path / name).write_bytes(b"x")
+            os.utime(tmp_path / name, (number, number))
+    done = subprocess.run(("sh", "-c", _LIST, "x", str(tmp_path)), capture_output=True, text=True, check=True)
+    for one in (True, False):
+        assert sorted(f.zxid for f in listed(done.stdout) if f.is_snapshot is one) == list(range(201, 301))

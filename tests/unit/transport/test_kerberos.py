@@ -1,0 +1,237 @@
+"""Logins by Kerberos against a real KDC, and what bdops says when there is none to be had."""
+
+from __future__ import annotations
+
+import os
+import signal
+import socket
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from pathlib import Path
+from threading import Event
+from time import monotonic
+
+import pytest
+
+from bdops.components.zk.client.session import LOGIN_FAILED
+from bdops.core.model import Kerberos
+from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
+from bdops.lab import kdc
+from bdops.lab.lab import Lab
+from bdops.transport.kerberos import gssapi
+from bdops.transport.kerberos import login as kerberos
+from bdops.transport.kerberos.keytab import principals
+from bdops.transport.kerberos.login import KerberosLogin, host_names, kdc_endpoint, refusal
+from tests.support.labs import kinit
+from tests.support.realm import running_realm
+
+
+@pytest.fixture(scope="module")
+def realm(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., object]) -> Iterator[Lab]:
+    with running_realm(tmp_path_factory.mktemp("kdc"), ["hdfs"], [kdc.OPERATOR, "old"], eventually) as one:
+        yield one
+
+
+def settings(of: Lab, **changes: object) -> Kerberos:
+    return replace(Kerberos(**kdc.inventory(of)), **changes)  # type: ignore[arg-type]
+
+
+def login(of: Lab, timeout_s: float = 10, **changes: object) -> KerberosLogin:
+    return KerberosLogin(settings(of, **changes), timeout_s=timeout_s)
+
+
+def test_a_keytab_gets_a_ticket_for_a_server(realm: Lab) -> None:
+    context, token = login(realm).context("hdfs", "node1.lab.test")
+    assert token.startswith(b"\x60")  # RFC 2743: a mechanism's first token
+    assert not context.complete
+
+
+@pytest.mark.parametrize(
+    ("changes", "server", "error", "message", "hint"),
+    [
+        ({}, "nn9", NotAuthorised, "the KDC knows no hdfs/nn9@LAB.TEST", "server_name"),
+        ({"realm": "OTHER"}, "node1.lab.test", NotAuthorised, "hdfs/node1.lab.test@OTHER", "kerberos.realm"),
+        ({"keytab": "/nowhere"}, "node1.lab.test", ConfigError, "No such file", ""),
+        (
+            {"principal": "somebody@LAB.TEST"},
+            "node1.lab.test",
+            ConfigError,
+            "the keytab has keys of operator@LAB.TEST, and not of somebody@LAB.TEST",
+            "names one of them",
+        ),
+        (
+            {"keytab": None},
+            "node1.lab.test",
+            NotAuthorised,
+            "there is no Kerberos ticket of operator@LAB.TEST",
+            "kinit",
+        ),
+    ],
+)
+def test_a_refusal_says_what_to_do(
+    realm: Lab,
+    monkeypatch: pytest.MonkeyPatch,
+    changes: dict[str, str],
+    server: str,
+    error: type,
+    message: str,
+    hint: str,
+) -> None:
+    monkeypatch.setenv("KRB5CCNAME", f"FILE:{realm.folder}/no-cache")
+    with pytest.raises(error) as raised:
+        login(realm, **changes).context("hdfs", server)
+    assert isinstance(raised.value, BdopsError)
+    assert message in raised.value.message
+    assert hint in (raised.value.hint or "")
+
+
+def test_a_ticket_of_a_cache_ends_and_that_of_a_keytab_does_not(
+    realm: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, eventually: Callable[..., object]
+) -> None:
+    assert login(realm).ticket() is None
+    monkeypatch.setenv("KRB5CCNAME", f"FILE:{tmp_path}/cache")
+    kinit(realm, f"FILE:{tmp_path}/cache", lifetime_s=2)
+    own = login(realm, keytab=None)
+
+    def left_s() -> float:
+        ticket = own.ticket()
+        assert ticket is not None
+        assert (ticket.what, "kinit" in ticket.remedy) == ("the Kerberos ticket of operator@LAB.TEST", True)
+        return ticket.left_s
+
+    assert 0 < left_s() <= 2
+    eventually(lambda: left_s() == 0, 10)
+
+
+def test_of_several_names_the_one_that_the_kdc_knows(realm: Lab) -> None:
+    assert login(realm).first_known("hdfs", ["node1", "node1.lab.test"])[1]
+    with pytest.raises(NotAuthorised, match="the KDC knows no hdfs/node1@LAB"):
+        login(realm).first_known("hdfs", ["node1", "node9"])
+
+
+def test_the_door_of_the_kdc(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+    """It needs no server: who can get no ticket has no other door to go to."""
+    enter = kdc_endpoint(settings(realm)).probe
+    assert enter
+    assert enter(10) == "there is a ticket"
+    monkeypatch.setenv("KRB5CCNAME", f"FILE:{realm.folder}/no-cache")
+    for changes, why in (({"keytab": None}, "no Kerberos ticket"), ({"keytab": "/nowhere"}, "keytab cannot be used")):
+        enter = kdc_endpoint(settings(realm, **changes)).probe
+        assert enter
+        with pytest.raises(BdopsError, match=why):
+            enter(10)
+
+
+def test_the_door_of_the_kdc_for_whoever_ran_kinit(realm: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Which realm that is only the library knows."""
+    cache = f"FILE:{tmp_path}/cache"
+    monkeypatch.setenv("KRB5CCNAME", cache)
+    kinit(realm, cache, lifetime_s=60)
+    enter = kdc_endpoint(settings(realm, principal=None, keytab=None)).probe
+    assert enter
+    assert enter(10) == "there is a ticket"
+    server = int((kdc.folder(realm) / "kdc.pid").read_text())
+    os.kill(server, signal.SIGSTOP)
+    try:
+        with pytest.raises(Unreachable, match="no KDC has answered"):
+            enter(1)
+    finally:
+        os.kill(server, signal.SIGCONT)
+
+
+def test_a_web_server_that_the_kdc_does_not_know(realm: Lab) -> None:
+    """SPNEGO's errors have numbers of their own."""
+    for _ in range(2):
+        with pytest.raises(NotAuthorised, match="the KDC knows no HTTP/nn9@LAB"):
+            login(realm).negotiate("nn9")
+
+
+def test_another_clusters_krb5_conf_comes_first(realm: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    other = tmp_path / "krb5.conf"
+    other.write_text("[libdefaults]\n  default_realm = OTHER.TEST\n  dns_lookup_kdc = false\n")
+    monkeypatch.setenv("KRB5_CONFIG", f"{other}:{kdc.config_file(realm)}")
+    for principal in (None, kdc.OPERATOR):
+        assert login(realm, principal=principal).context("hdfs", "node1.lab.test")[1]
+
+
+def test_the_systems_krb5_conf_is_still_read(monkeypatch: pytest.MonkeyPatch) -> None:
+    """By clusters without a file of their own, and by ssh."""
+    monkeypatch.setenv("KRB5_CONFIG", "")
+    kerberos._use("/one")
+    kerberos._use("/two")
+    assert os.environ["KRB5_CONFIG"] == "/two:/one:/etc/krb5.conf"
+
+
+def test_a_ticket_that_another_thread_renews_just_now(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The cache is empty for a moment."""
+    missing, step = [gssapi.GssError(13 << 16, kerberos.FIRST_CODE + kerberos.NO_TICKET)], gssapi.Context.step
+
+    def once(self: gssapi.Context, token: bytes = b"") -> bytes:
+        if missing:
+            raise missing.pop()
+        return step(self, token)
+
+    monkeypatch.setattr(gssapi.Context, "step", once)
+    assert login(realm).context("hdfs", "node1.lab.test")[1]
+
+
+def test_a_key_that_the_kdc_has_changed(realm: Lab) -> None:
+    kdc.administer(realm, "change_password -randkey old")
+    old = login(realm, principal="old@LAB.TEST", keytab=str(kdc.keytab(realm, "old")))
+    for spnego in (False, True):
+        with pytest.raises(NotAuthorised, match="the principal has a newer one"):
+            old.context("hdfs", "node1.lab.test", spnego=spnego)
+    log = (kdc.folder(realm) / "kdc.log").read_text()
+    assert log.count("old@LAB.TEST for krbtgt") == 4, (
+        "by the library, once for each mechanism; a KDC may lock the account"
+    )
+
+
+def test_a_silent_kdc_is_waited_for_no_longer_than_asked(realm: Lab) -> None:
+    """The library itself would wait for a minute."""
+    server = int((kdc.folder(realm) / "kdc.pid").read_text())
+    os.kill(server, signal.SIGSTOP)
+    try:
+        with pytest.raises(Unreachable, match="no KDC has answered within 1 s"):
+            login(realm, timeout_s=1).context("hdfs", "node4.lab.test")
+    finally:
+        os.kill(server, signal.SIGCONT)
+
+
+def test_a_resolver_that_hangs_takes_no_more_than_the_logins_time(realm: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Else a server whose login comes too late is taken for one that is down."""
+    gone = Event()
+    monkeypatch.setattr(socket, "gethostbyaddr", lambda _: gone.wait(20))
+    began = monotonic()
+    with pytest.raises(Unreachable, match="no Kerberos login within 1 s") as raised:
+        login(realm, timeout_s=1).first_known("hdfs", host_names("127.0.0.9", None))
+    assert monotonic() - began < 2.5
+    assert raised.value.code in LOGIN_FAILED
+    gone.set()
+
+
+def test_who_is_in_a_keytab(realm: Lab, tmp_path: Path) -> None:
+    assert principals(kdc.keytab(realm, "node1")) == ("hdfs/node1.lab.test@LAB.TEST",)
+    (tmp_path / "none").write_bytes(b"ticket?")
+    with pytest.raises(ValueError, match="no keytab"):
+        principals(tmp_path / "none")
+
+
+@pytest.mark.parametrize(
+    ("code", "words"), [(32, "expired"), (18, "locked"), (37, "clocks"), (999, "Kerberos refuses: said")]
+)
+def test_every_code_has_words(code: int, words: str) -> None:
+    assert words in refusal(code, "said", Kerberos(), "hdfs/x").message
+
+
+def test_a_realm_of_an_older_bdops_gets_the_services_that_are_new(realm: Lab) -> None:
+    def keys(name: str) -> tuple[str, ...]:
+        return tuple(principals(kdc.keytab(realm, name)))
+
+    assert keys("node1") == ("hdfs/node1.lab.test@LAB.TEST",)
+    (kdc.folder(realm) / "made").write_text("")
+    before = kdc.keytab(realm, kdc.OPERATOR).read_bytes()
+    kdc.prepare(realm, ["hdfs", "kafka"], [kdc.OPERATOR, "old"])
+    assert set(keys("node1")) == {"hdfs/node1.lab.test@LAB.TEST", "kafka/node1.lab.test@LAB.TEST"}
+    KerberosLogin(settings(realm), timeout_s=10).context("kafka", "node1.lab.test")
+    assert kdc.keytab(realm, kdc.OPERATOR).read_bytes()[-36:] == before[-36:], "who runs has the old keys"

@@ -1,0 +1,32 @@
+"""What DNS says of hosts, and what becomes of who asks where it says nothing."""
+
+from __future__ import annotations
+
+import socket
+from threading import Event
+from time import monotonic
+
+import pytest
+
+from bdops.transport import dns
+from bdops.transport.kerberos import login
+
+
+def test_a_host_may_have_the_name_that_dns_gives_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    answer = [(0, 0, 0, "zk1.corp.example", ("10.0.0.1", 0))]
+    monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: answer)
+    assert list(login.host_names("zk1", None)) == ["zk1", "zk1.corp.example"]
+    assert list(login.host_names("zk1", "told")) == ["told"]
+
+
+def test_a_resolver_that_hangs_holds_nobody(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Its patience is the system's: 5 s for each server and try, and more where it is asked by a daemon."""
+    gone = Event()
+    for name in ("gethostbyaddr", "getaddrinfo"):
+        monkeypatch.setattr(socket, name, lambda *_, **__: gone.wait(20))
+    monkeypatch.setattr(dns, "LOOKUP_S", 0.05)
+    began = monotonic()
+    assert list(login.host_names("10.0.0.1", None, "node1")) == ["node1"]
+    assert list(login.host_names("zk1", None)) == ["zk1"]
+    assert monotonic() - began < 10
+    gone.set()

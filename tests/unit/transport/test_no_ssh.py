@@ -1,0 +1,157 @@
+"""`ssh: none`: hosts that take no logins are asked for nothing, and said to be so where one is needed."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from bdops.checks.engine import run_checks
+from bdops.collect.server_logs import read_logs
+from bdops.components.host.collect.collector import read_state
+from bdops.components.host.component import COMPONENT
+from bdops.components.kafka.collect.host_volumes import with_sizes
+from bdops.components.kafka.component import COMPONENT as KAFKA
+from bdops.components.kafka.log_lines import LOG_RULES
+from bdops.components.kafka.state import KafkaState, LogDir
+from bdops.components.zk.collect.host_files import read_files
+from bdops.core.model import Cluster
+from bdops.errors import ConfigError, Unreachable
+from bdops.inventory.load import load_inventory
+from bdops.registry import settings
+from bdops.transport.diagnostics import collect_diagnostics
+from bdops.transport.services.actions import log_tail, service_of
+from bdops.transport.ssh.pool import NONE, SshPool
+from tests.support.cli import bdops as run_bdops
+
+INVENTORY = """
+version: 1
+clusters:
+  managed:
+    ssh: none
+    hosts: {k1: , k2: {ssh: {port: 22}}}
+    components: {kafka: {hosts: "*", service: {unit: kafka}}}
+"""
+
+
+def cluster_of(folder: Path, text: str) -> Cluster:
+    file = folder / "inventory.yaml"
+    file.write_text(text)
+    (cluster,) = load_inventory(file, {"kafka": settings("kafka")}).clusters
+    return cluster
+
+
+def test_hosts_without_logins_are_left_out_and_no_check_is_about_them(tmp_path: Path) -> None:
+    cluster = cluster_of(tmp_path, INVENTORY.replace("k2: {ssh: {port: 22}}", "k2: "))
+    assert [h.ssh.none for h in cluster.hosts] == [True, True]
+    state = read_state(cluster, timeout_s=5)
+    assert (state.expected, state.hosts) == ((), ())
+    assert list(run_checks(COMPONENT.checks, replace(state, serving={}), component="host")) == []
+
+
+def test_who_needs_one_is_told(tmp_path: Path) -> None:
+    cluster = cluster_of(tmp_path, INVENTORY)
+    with SshPool(cluster.hosts) as pool, pytest.raises(Unreachable, match="takes no logins") as raised:
+        pool.run(cluster.hosts[0], ["true"], timeout_s=5)
+    assert raised.value.code == NONE
+    with pytest.raises(ConfigError, match="cannot be restarted from here") as refused:
+        service_of(cluster.deployments[0].instances[0])
+    assert "can-stop" in str(refused.value.hint)
+
+
+def test_what_cannot_be_read_is_not_said_to_be_no_restart(tmp_path: Path) -> None:
+    """`host look` where other hosts of the cluster take logins, and where nobody named the service."""
+    managed = cluster_of(tmp_path, INVENTORY)
+    unnamed = cluster_of(
+        tmp_path, INVENTORY.replace("ssh: none", "ssh: {port: 1}").replace(", service: {unit: kafka}", "")
+    )
+    with SshPool(()) as pool:
+        seen = [
+            collect_diagnostics(pool, c.deployments[0].instances[0], lines=5, stacks=True) for c in (managed, unnamed)
+        ]
+    assert [e.missing for e in seen] == [
+        {"log.txt": "cannot be read: its host takes no logins (`ssh: none`)"},
+        {"log.txt": "cannot be read: the inventory has no `service` of it"},
+    ]
+
+
+def test_a_job_that_asks_for_a_log_gets_a_line_and_no_error(tmp_path: Path) -> None:
+    """It wants to say why a server is not back, such as leaders that did not move."""
+    (kafka,) = cluster_of(tmp_path, INVENTORY).deployments
+    with SshPool([kafka.instances[0].host]) as pool:
+        (line,) = log_tail(pool, kafka.instances[0])
+    assert "takes no logins" in line
+
+
+def test_a_host_that_says_how_to_log_in_takes_logins(tmp_path: Path) -> None:
+    """Else its checks would be gone without a word."""
+    assert [h.ssh.none for h in cluster_of(tmp_path, INVENTORY).hosts] == [True, False]
+
+
+def test_who_names_services_all_the_same_is_not_told_of_each_host_that_it_cannot_be_asked(tmp_path: Path) -> None:
+    text = INVENTORY.replace("k2: {ssh: {port: 22}}", "k2: ")
+    (kafka,) = cluster_of(tmp_path, text).deployments
+    assert read_logs(kafka, {i.name for i in kafka.instances}, LOG_RULES, timeout_s=5) == ()
+    assert read_files(kafka, timeout_s=5) is None
+
+
+@pytest.mark.parametrize(("ssh", "codes"), [("none", []), ("{port: 1}", ["KAFKA_DISK_USE"])])
+def test_a_size_that_neither_broker_nor_host_will_ever_tell_is_no_check(
+    tmp_path: Path, ssh: str, codes: list[str]
+) -> None:
+    """Brokers before Kafka 3.3 do not tell it. `UNKNOWN` for ever would be in the way of what is wrong."""
+    text = INVENTORY.replace("ssh: none", f"ssh: {ssh}").replace("{k1: , k2: {ssh: {port: 22}}}", "{127.0.0.1: }")
+    (kafka,) = cluster_of(tmp_path, text).deployments
+    told = [LogDir(broker=1, path="/data", replicas={"t-0": 5})]
+    dirs = with_sizes(told, {1: kafka.instances[0]}, hosts=[kafka.instances[0].host], timeout_s=5)
+    state = KafkaState(cluster="managed", taken_at=datetime.now(UTC), log_dirs=dirs)
+    found = run_checks([c for c in KAFKA.checks if c.code == "KAFKA_DISK_USE"], state, component="kafka")
+    assert [r.code for r in found] == codes
+
+
+@pytest.mark.parametrize(
+    ("argv", "code", "words"),
+    [
+        (["exec", "@broker", "--", "true"], 4, "none of these hosts takes logins"),
+        (["host", "look"], 4, "none of these hosts takes logins"),
+        (["kafka", "restart", "--yes"], 3, "managed/kafka/k1 cannot be restarted from here"),
+        (["host", "restart", "k1", "--yes"], 3, "managed/kafka/k1 cannot be restarted from here"),
+        (
+            ["run", "replace-dead-host", "-e", "host=k1", "--yes"],
+            4,
+            "it can be reached: the inventory says that none of",
+        ),
+        (["run", "patch-rack", "-e", "hosts=k1", "-e", "command=true", "--yes"], 3, "cannot be restarted from here"),
+        (
+            ["run", "add-broker", "-e", "host=k1", "--yes"],
+            3,
+            "start it: managed/kafka/k1 cannot be restarted from here",
+        ),
+    ],
+)
+def test_what_needs_a_host_says_so_once_and_at_once(tmp_path: Path, argv: list[str], code: int, words: str) -> None:
+    """Nobody listens at these addresses: a word about that would mean that somebody was asked."""
+    file = tmp_path / "inventory.yaml"
+    file.write_text(INVENTORY.replace("{k1: , k2: {ssh: {port: 22}}}", "{k1: {address: 127.0.0.1}}"))
+    done = run_bdops(*argv, home=tmp_path, BDOPS_INVENTORY=str(file), BDOPS_STATE_DIR=str(tmp_path / "state"))
+    assert done.returncode == code, done.stderr
+    assert done.stderr.count(words) == 1
+    assert "refused" not in done.stderr + done.stdout
+    assert "doctor connect" not in done.stderr
+
+
+@pytest.mark.thorough  # a session of ZooKeeper is waited for
+def test_where_nothing_can_keep_the_lease_a_job_runs_with_alone(tmp_path: Path) -> None:
+    inventory, book = tmp_path / "inventory.yaml", tmp_path / "book.yaml"
+    inventory.write_text(
+        "version: 1\nclusters:\n  managed:\n    ssh: none\n    hosts: {z1: {address: 127.0.0.1}}\n"
+        "    components: {zk: {hosts: z1, client_port: 1, admin_port: 2}}\n"
+    )
+    book.write_text("version: 1\nhelp: Look.\nsteps:\n  - {do: check, exit_codes: [2]}\n")
+    argv = ("run", str(book), "-i", str(inventory), "--yes")
+    refused = run_bdops(*argv, home=tmp_path)
+    assert (refused.returncode, "--alone" in refused.stderr) == (3, True), refused.stderr
+    done = run_bdops(*argv, "--alone", home=tmp_path)
+    assert done.returncode == 0, done.stderr
