@@ -17,7 +17,7 @@ from generate_man import man_pages
 from generate_proto import generate_proto
 from mutate import mutations
 
-from bdops.checks.engine import Check, Threshold
+from bdops.checks.model import Check, Threshold
 from bdops.collect.state_file import state_schema
 from bdops.core.field_docs import field_docstrings
 from bdops.errors import ExitCode

@@ -9,7 +9,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.model import CheckResult, Finding, Severity
 
 ENOUGH = 0.6
 """A candidate is a common cause when it explains at least this share of the findings that blame anything."""

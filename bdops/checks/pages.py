@@ -14,7 +14,7 @@ from functools import cache, partial
 from pkgutil import get_data
 from typing import Any
 
-from bdops.checks.engine import Check, CheckText
+from bdops.checks.model import Check, CheckText
 
 REMEDY = "\n\nWhat to do: "
 

@@ -6,7 +6,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
 
-from bdops.checks.engine import CheckResult, Finding, MutedFinding, mute_findings
+from bdops.checks.engine import mute_findings
+from bdops.checks.model import CheckResult, Finding, MutedFinding
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from bdops.checks.common_cause import Cause, Place, common_cause
-from bdops.checks.engine import CheckResult, Severity, worst
+from bdops.checks.model import CheckResult, Severity, worst
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

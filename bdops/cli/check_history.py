@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.core.model import SecretRef
 from bdops.core.times import ACCEPTED, parse_moment
 from bdops.errors import BdopsError, OperationFailed, UsageError

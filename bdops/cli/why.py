@@ -8,7 +8,8 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from bdops.checks.engine import STEP, CheckResult, Severity
+from bdops.checks.engine import STEP
+from bdops.checks.model import CheckResult, Severity
 from bdops.checks.survey import Survey
 from bdops.cli.session import Session
 from bdops.cli.why_logs import BY_HAND, by_hand, from_hosts, is_called

@@ -9,7 +9,8 @@ from functools import partial
 from typing import Any
 
 from bdops.checks.common_cause import Place
-from bdops.checks.engine import Check, CheckResult, Severity, required_fields, run_checks, worst
+from bdops.checks.engine import required_fields, run_checks
+from bdops.checks.model import Check, CheckResult, Severity, worst
 from bdops.checks.pages import from_outside
 from bdops.checks.planned_work import PlannedWork, mute_planned_work
 from bdops.checks.survey import Outage, Survey, summarize_results

@@ -225,7 +225,7 @@ def check_data(result: Any, codes: Sequence[str] = ()) -> tuple[Any, dict[str, A
     """The worst severity of a survey (of those checks), and what the checks that are not ok say."""
     from fnmatch import fnmatchcase
 
-    from bdops.checks.engine import Severity, worst
+    from bdops.checks.model import Severity, worst
     from bdops.render.values import plain
 
     found = [r for r in result.results if not codes or any(fnmatchcase(r.code, c) for c in codes)]

@@ -16,7 +16,7 @@ from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.cli.site import open_site
 from bdops.commands import operations
 from bdops.core.playbook_step import PlaybookArguments, Wait

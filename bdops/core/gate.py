@@ -21,7 +21,7 @@ from typing import TYPE_CHECKING
 from bdops.core.units import format_list
 
 if TYPE_CHECKING:
-    from bdops.checks.engine import State
+    from bdops.checks.model import State
 
 
 BROKEN_CONFIG = "BROKEN_CONFIG"

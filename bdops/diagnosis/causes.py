@@ -16,7 +16,7 @@ from enum import IntEnum, auto
 from functools import cached_property
 from typing import TYPE_CHECKING, Literal
 
-from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.checks.survey import Survey
 from bdops.diagnosis.changes import Sample, Series
 from bdops.diagnosis.onset import Onset, recorded_onset

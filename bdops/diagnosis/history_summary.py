@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.checks.survey import Survey
 from bdops.diagnosis.changes import Change, Episode, Flap, Series, changes, episodes, flaps, sample_of
 from bdops.diagnosis.trends import Forecast, Recorded, forecasts

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.diagnosis.changes import MAX_OBJECTS, Sample
 
 TOLERANCE = timedelta(minutes=2)

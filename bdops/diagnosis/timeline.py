@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from itertools import pairwise
 from statistics import median
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.diagnosis.changes import Series
 from bdops.plugin.changes import PROCESS, SETTING, Difference, StartTime
 

@@ -12,7 +12,7 @@ from datetime import timedelta
 from itertools import combinations, pairwise
 from statistics import median
 
-from bdops.checks.engine import CheckResult, Metric, Severity
+from bdops.checks.model import CheckResult, Metric, Severity
 
 Point = tuple[float, float]
 """A time in seconds and a value."""

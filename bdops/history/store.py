@@ -15,7 +15,7 @@ from contextlib import closing, contextmanager
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.core.redaction import redact_data
 from bdops.core.shell import command
 from bdops.diagnosis.changes import Sample, Series, sample_of

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import Any
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.core.units import format_list, plural
 from bdops.logs.matcher import UNKNOWN, LogRule, LogRules, ServerLog, find_exit_cause, interpret_unknown_error
 

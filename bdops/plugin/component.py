@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Generic, Protocol, TypeVar
 
-from bdops.checks.engine import Check, State
+from bdops.checks.model import Check, State
 from bdops.checks.survey import Outage, Survey
 from bdops.core.gate import GateFacts
 from bdops.core.model import Deployment

@@ -9,7 +9,7 @@ from dataclasses import replace
 from itertools import groupby
 from typing import TextIO
 
-from bdops.checks.engine import CheckResult, Finding, Severity, worst
+from bdops.checks.model import CheckResult, Finding, Severity, worst
 from bdops.checks.survey import Survey
 from bdops.core.redaction import Verbatim
 from bdops.core.sanitize import sanitize, sanitize_all

@@ -5,7 +5,7 @@ The format is the Monitoring Plugins Development Guidelines': `text | 'label'=va
 
 from __future__ import annotations
 
-from bdops.checks.engine import LowIsBad, Metric, Severity
+from bdops.checks.model import LowIsBad, Metric, Severity
 from bdops.checks.survey import Survey
 
 _UNITS = {"": "", "%": "%", "s": "s", "ms": "ms", "bytes": "B"}

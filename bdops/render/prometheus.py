@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.checks.survey import Survey
 from bdops.core.redaction import Verbatim, redact
 from bdops.core.report import Series

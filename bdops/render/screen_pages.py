@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Any, Literal
 
-from bdops.checks.engine import CheckResult, Finding, Severity, worst
+from bdops.checks.model import CheckResult, Finding, Severity, worst
 from bdops.core.report import Table
 from bdops.core.shell import quote
 from bdops.diagnosis.causes import Causation, CauseGraph, Explanation, find_problems

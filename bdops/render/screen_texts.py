@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from rich.cells import cell_len
 from rich.text import Text
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.core.sanitize import sanitize
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError

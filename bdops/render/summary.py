@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 
 from bdops.checks.common_cause import Cause
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.checks.survey import Survey
 from bdops.core.units import plural
 

@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, TextIO
 
-from bdops.checks.engine import WORTH_A_LOOK, CheckResult, Severity, worst
+from bdops.checks.engine import WORTH_A_LOOK
+from bdops.checks.model import CheckResult, Severity, worst
 from bdops.core.report import Report
 from bdops.core.sanitize import sanitize, sanitize_all
 from bdops.core.shell import command

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 
-from bdops.checks.engine import Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.model import Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.core.units import format_duration
 
 HOUR_S = 3600.0

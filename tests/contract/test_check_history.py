@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.checks.survey import Survey
 from bdops.cli.check_history import parse_since
 from bdops.collect.state_file import load_state

@@ -16,7 +16,7 @@ import pytest
 import yaml
 from prometheus_client.parser import text_string_to_metric_families
 
-from bdops.checks.engine import CheckResult, Metric, Severity
+from bdops.checks.model import CheckResult, Metric, Severity
 from bdops.checks.survey import summarize_results
 from bdops.registry import COMPONENTS, component
 from bdops.render.prometheus import prometheus_text

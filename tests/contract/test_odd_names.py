@@ -12,7 +12,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult
 from bdops.collect.state_file import parse_state, state_schema
 from bdops.core.redaction import redact, redact_data
 from bdops.core.shell import command

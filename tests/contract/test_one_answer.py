@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import load_state
 from bdops.components.es.facts.nodes import Nodes
 from bdops.components.es.operations import restart as es_order

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.cli.check_history import keep
 from bdops.cli.html_output import write_check_page
 from bdops.cli.session import Session

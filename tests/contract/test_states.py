@@ -8,8 +8,8 @@ from pathlib import Path
 import jsonschema
 import pytest
 
-from bdops.checks.engine import Severity
 from bdops.checks.engine import run_checks as run
+from bdops.checks.model import Severity
 from bdops.collect.state_file import load_state, save_state
 from bdops.errors import ConfigError
 from bdops.registry import COMPONENTS, component

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.collect.state_file import load_state
 from bdops.components.kafka.collect.history import read_history, write_history
 from bdops.components.kafka.operations.planner.files import read_layout

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bdops.checks.common_cause import Place, common_cause
-from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.collect.probes import port_endpoints
 from bdops.collect.state_file import load_state
 from bdops.components.host.collect.script import parse_answer

@@ -15,7 +15,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.checks.hot_spots import crowded
 from bdops.components.es.client.http import Node
 from bdops.components.es.collect import mappings, parse

@@ -9,7 +9,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.collect.active_namenode import ActiveSource, quota_use
 from bdops.components.hdfs.collect.collector import read_router

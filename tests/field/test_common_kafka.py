@@ -10,7 +10,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.kafka.client.queries import EARLIEST, LATEST
 from bdops.components.kafka.collect.collector import READINGS
 from bdops.components.kafka.collect.history import Observation, read_history, write_history

@@ -16,7 +16,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.zk import log_lines
 from bdops.components.zk.collect import host_logs
 from bdops.components.zk.collect.collector import read_state

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.collect.state_file import save_state
 from bdops.components.es.state import Decision, EsState, Explanation, Index, Repository, SnapshotDeletion
 from bdops.components.hdfs.gates.stop import gate_facts as hdfs_facts

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity, required_fields
+from bdops.checks.engine import required_fields
+from bdops.checks.model import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.collect.collector import read_state
 from bdops.components.doris.component import COMPONENT as DORIS

@@ -9,7 +9,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import WORTH_A_LOOK, Severity
+from bdops.checks.engine import WORTH_A_LOOK
+from bdops.checks.model import Severity
 from bdops.components.doris.component import COMPONENT
 from bdops.components.doris.log_lines import LOG_RULES
 from bdops.components.doris.state import Commit, Database, Disk, DorisState, Job, Loads, Quota, Repair

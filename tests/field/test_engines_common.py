@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import CheckResult
+from bdops.checks.model import CheckResult
 from bdops.components.flink import state as flink_state
 from bdops.components.trino.state import Catalog, Ended, Failure
 from bdops.components.yarn import state as yarn_state

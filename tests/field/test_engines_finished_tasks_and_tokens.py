@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.flink import log_lines as flink_lines
 from bdops.components.flink.state import Job
 from bdops.components.trino import log_lines as trino_lines

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult
+from bdops.checks.model import CheckResult
 from bdops.components.flink import state as flink_state
 from bdops.components.flink.collect import parse
 from bdops.components.trino.state import Ended, Failure, TrinoState

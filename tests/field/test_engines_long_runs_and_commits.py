@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.flink.state import Failure
 from bdops.components.trino.log_lines import LOG_RULES as TRINO
 from bdops.components.trino.state import Query

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import CheckResult
+from bdops.checks.model import CheckResult
 from bdops.components.flink.state import Failure as JobFailure
 from bdops.components.trino.state import Ended, Failure, Memory, Query
 from bdops.components.yarn import state as yarn_state

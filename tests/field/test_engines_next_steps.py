@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult
+from bdops.checks.model import CheckResult
 from bdops.components.flink import state as flink_state
 from bdops.components.trino import state as trino_state
 from bdops.components.yarn.log_lines import LOG_RULES

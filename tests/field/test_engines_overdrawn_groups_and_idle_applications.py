@@ -6,7 +6,8 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import WORTH_A_LOOK, Severity
+from bdops.checks.engine import WORTH_A_LOOK
+from bdops.checks.model import Severity
 from bdops.components.flink.state import ExpectedServer, Failure, FlinkState, Job, JobManager, Setup
 from bdops.components.trino import state as told
 from bdops.components.trino.collect import parse

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.flink.state import Checkpoint
 from bdops.components.trino.state import Group, Query
 from bdops.components.yarn.state import App, Queue, Totals, Want

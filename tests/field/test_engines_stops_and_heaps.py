@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from bdops.checks.engine import CheckResult
+from bdops.checks.model import CheckResult
 from bdops.cli.can_stop import notes_of
 from bdops.components.flink import state as flink_state
 from bdops.components.flink.log_lines import LOG_RULES as FLINK

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.collect import mappings, parse
 from bdops.components.es.collect.collector import with_own
 from bdops.components.es.collect.lifecycle import managed_by_ism

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.facts.stale_settings import stale_settings
 from bdops.components.es.operations import restart
 from bdops.components.es.snapshots import parse as snapshots

@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.collect import parse
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.log_lines import LOG_RULES
@@ -350,7 +350,8 @@ _OLD = (
         (
             "[2020-03-13T20:49:55,626][ERROR][o.e.b.ElasticsearchUncaughtExceptionHandler] [h2] fatal error in "
             "thread [elasticsearch[h2][refresh][T#2]], exiting\njava.lang.AssertionError: Unexpected "
-            "AlreadyClosedException\n\tat org.elasticsearch.index.engine.InternalEngine.refresh(InternalEngine.java:1410)\nCaused by: org.apache.lucene.store.AlreadyClosedException: Underlying file changed by an external force at 2020-03-13T12:49:54Z"
+            "AlreadyClosedException\n\tat "
+            "org.elasticsearch.index.engine.InternalEngine.refresh(InternalEngine.java:1410)\nCaused by: org.apache.lucene.store.AlreadyClosedException: Underlying file changed by an external force at 2020-03-13T12:49:54Z"
         ),
     ],
 )

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.collect.lifecycle import managed_by_ism
 from bdops.components.es.state import (
     Decision,

@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.es.collect import parse
 from bdops.components.es.collect.lifecycle import left_out, lifecycle, policies_of_ism
 from bdops.components.es.collect.schedules import retentions, undeleted

@@ -32,7 +32,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.facts.stale_settings import stale_settings
 from bdops.components.es.operations.driver import EsActor
 from bdops.components.es.snapshots.failures import mended_by

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.collect import followers, parse
 from bdops.components.es.collect.collector import read_state
 from bdops.components.es.collect.lifecycle import lifecycle

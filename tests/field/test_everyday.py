@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.operations.retention.dates import end_of_period
 from bdops.components.es.operations.retention.selection import Aged, Wish, choose
 from bdops.components.es.operations.retention.usage import IndexFacts

@@ -15,7 +15,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.client.errors import trust_hint
 from bdops.components.es.collect.discovery import found as es_node
 from bdops.components.kafka.collect.discovery import VOTERS, described

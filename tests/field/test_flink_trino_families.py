@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import save_state
 from bdops.components.flink.collect import parse as flink_parse
 from bdops.components.flink.state import Checkpoint

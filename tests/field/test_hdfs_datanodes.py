@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.state import HdfsState, Leaving, Pending
 from tests.support.answers import checks_of

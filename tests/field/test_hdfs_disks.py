@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hdfs.client.blocks import block_state
 from bdops.components.hdfs.facts.volumes import on_one_disk
 from bdops.components.hdfs.proto import hdfs_pb2 as pb

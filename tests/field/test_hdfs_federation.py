@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity, required_fields
+from bdops.checks.engine import required_fields
+from bdops.checks.model import Severity
 from bdops.components.hdfs.checks import CHECKS
 from bdops.components.hdfs.collect.collector import read_state
 from bdops.components.hdfs.gates.stop import gate_facts

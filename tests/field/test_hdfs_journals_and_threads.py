@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hdfs.client.namenode import _report
 from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.collect.active_namenode import datanode_state

@@ -8,7 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.hdfs.checks import namenodes
 from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.state import HdfsState

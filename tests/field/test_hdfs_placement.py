@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hdfs.collect.collector import starting_state
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.gates.stop import gate_facts

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hdfs.checks import CHECKS
 from bdops.components.hdfs.collect.collector import _unheard
 from bdops.components.hdfs.state import (

@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 from dataclasses import replace
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.state import BlockState, CorruptFiles, DegradedBlocks, HdfsState, Pending
 from bdops.logs.matcher import explain

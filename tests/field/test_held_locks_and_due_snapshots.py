@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.es.gates import gate_facts as es_facts
 from bdops.components.es.state import Decision, Explanation, Index, Unassigned
 from bdops.components.hdfs.log_lines import LOG_RULES

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hive.collect import parse
 from bdops.components.hive.component import COMPONENT as HIVE
 from bdops.components.hive.log_lines import LOG_RULES

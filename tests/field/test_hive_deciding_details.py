@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.components.hive.state import Query
 from bdops.logs.matcher import explain

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult
+from bdops.checks.model import CheckResult
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.advisor import reports
 from bdops.components.hive.advisor.advise import advice

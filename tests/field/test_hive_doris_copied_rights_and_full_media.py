@@ -10,7 +10,7 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.collect.collector import COUNTED

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import Database, DorisState, Repair, Spread
 from bdops.components.doris.views.lists import remains

@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import WORTH_A_LOOK, Severity
+from bdops.checks.engine import WORTH_A_LOOK
+from bdops.checks.model import Severity
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import DorisState
 from bdops.components.hive.state import Compaction, HiveState, Process

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.facts import servers

@@ -7,7 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import Database, DorisState
 from bdops.components.hive.component import COMPONENT as HIVE

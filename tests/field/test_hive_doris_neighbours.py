@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import Repair
 from bdops.components.hive.advisor.advise import advice

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.doris.collect import parse
 from bdops.components.doris.state import Commit, DorisState, Job, Loads, OpenLoad, Repair
 from bdops.components.hive.checks.causation import CAUSATION

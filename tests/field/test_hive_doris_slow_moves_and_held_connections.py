@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.hive.checks import causation

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.collect import parse
 from bdops.components.doris.log_lines import LOG_RULES as OF_DORIS

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.doris import state as doris
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.gates.rules import gate_facts as doris_facts

@@ -8,7 +8,8 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.checks.engine import WORTH_A_LOOK, Severity
+from bdops.checks.engine import WORTH_A_LOOK
+from bdops.checks.model import Severity
 from bdops.components.hive.advisor.advise import Advice, advice
 from bdops.components.hive.advisor.sql import Statement
 from bdops.components.hive.client.server import Answer

@@ -7,7 +7,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import WORTH_A_LOOK, Severity, run_checks
+from bdops.checks.engine import WORTH_A_LOOK, run_checks
+from bdops.checks.model import Severity
 from bdops.components.hive.collect.metastore_load import load_of
 from bdops.components.hive.component import COMPONENT
 from bdops.components.hive.facts import servers

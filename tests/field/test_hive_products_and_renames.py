@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.doris.component import COMPONENT as DORIS
 from bdops.components.doris.state import DorisState
 from bdops.components.hive.component import COMPONENT as HIVE

@@ -19,7 +19,7 @@ from kafka.protocol.broker_version_data import BrokerVersionData
 from kafka.protocol.consumer import ListOffsetsRequest, ListOffsetsResponse
 from kafka.protocol.metadata import ApiVersionsResponse
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.kafka.checks.causation import CAUSATION
 from bdops.components.kafka.checks.coordinators import keeper
 from bdops.components.kafka.client.connection import Endpoint, connect

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.kafka.operations.planner.disks import propose_disks
 from bdops.components.kafka.operations.planner.files import layout_of, read_layout
 from bdops.components.kafka.operations.planner.plan_file import write_files

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.kafka.collect.describe_output import described, is_described
 from bdops.components.kafka.operations.planner.tool_formats import read_describe
 from bdops.components.kafka.state import KafkaState

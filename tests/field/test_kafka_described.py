@@ -6,7 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.cli.can_stop import answer_can_stop
 from bdops.cli.session import Session
 from bdops.collect.state_file import load_state

@@ -14,7 +14,8 @@ import pytest
 from kafka.protocol.admin import DescribeGroupsRequest, DescribeGroupsResponse
 from kafka.protocol.consumer.metadata import ConsumerProtocolAssignment
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.kafka.client.groups import left_topics, passed_over
 from bdops.components.kafka.collect import history
 from bdops.components.kafka.collect.history import (

@@ -9,7 +9,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.kafka.checks.common import down_brokers
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.facts.servers import KafkaView, Standing

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.state import KafkaState
 from tests.support.kafka.builders import cluster, name, topic

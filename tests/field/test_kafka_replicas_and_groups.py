@@ -11,7 +11,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from kafka.protocol.metadata import MetadataResponse
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.kafka.client.queries import partition_of
 from bdops.components.kafka.gates.stop import gate_facts
 from bdops.components.kafka.operations.planner.tool_formats import read_reassignment

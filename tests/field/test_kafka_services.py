@@ -13,7 +13,7 @@ from kafka.protocol.broker_version_data import BrokerVersionData
 from kafka.protocol.consumer import ListOffsetsResponse, OffsetFetchResponse
 from kafka.protocol.metadata import ApiVersionsResponse, MetadataResponse
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.kafka.collect.collector import read_state
 from bdops.components.kafka.facts.services import kept_back
 from bdops.components.kafka.gates.stop import gate_facts

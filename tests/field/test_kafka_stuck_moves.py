@@ -3,7 +3,6 @@
 What a report leaves out is healthy.
 """
 
-
 from __future__ import annotations
 
 from dataclasses import replace
@@ -11,7 +10,7 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.state import MetadataQuorum, Reassignment, ReassignmentSample
 from bdops.logs.matcher import find_exit_cause

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.kafka.client import queries
 from bdops.components.kafka.collect.largest_logs import judged
 from bdops.components.kafka.log_lines import LOG_RULES

@@ -20,7 +20,7 @@ from kafka.protocol.admin import (
 from kafka.protocol.consumer import OffsetFetchRequest
 from kafka.protocol.metadata import ApiVersionsRequest, FindCoordinatorRequest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.kafka.client.connection import lost_field
 from bdops.components.kafka.operations.planner.from_state import source_of
 from bdops.components.kafka.state import LogDir

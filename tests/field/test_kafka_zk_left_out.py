@@ -9,7 +9,8 @@ import numpy as np
 import pytest
 from numpy.typing import NDArray
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.kafka.facts.lag import Condition, Rules, judged_groups
 from bdops.components.kafka.gates.stop import gate_facts
 from bdops.components.kafka.operations.planner.files import layout_of

@@ -18,7 +18,7 @@ import pytest
 from kafka.protocol.metadata import ApiVersionsResponse, MetadataResponse
 from kafka.protocol.sasl import SaslAuthenticateResponse, SaslHandshakeResponse
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.kafka.client.sasl import aws_region
 from bdops.components.kafka.collect.endpoints import DOORS
 from bdops.core.model import Deployment, Host, Kerberos, Ssh

@@ -9,7 +9,8 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.collect.server_logs import named_in, since_started
 from bdops.components.es.collect.collector import with_logs
 from bdops.components.es.component import COMPONENT

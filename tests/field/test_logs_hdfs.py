@@ -10,7 +10,8 @@ import subprocess
 from dataclasses import replace
 from pathlib import Path
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.hdfs.component import COMPONENT
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.log_lines import LOG_RULES

@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import WORTH_A_LOOK, CheckResult, Severity
+from bdops.checks.engine import WORTH_A_LOOK
+from bdops.checks.model import CheckResult, Severity
 from bdops.cli.why_logs import in_order
 from bdops.collect.state_file import save_state
 from bdops.components.trino.state import Query

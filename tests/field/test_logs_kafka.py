@@ -11,7 +11,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.kafka.collect.collector import read_state
 from bdops.components.kafka.gates.stop import GATE_READINGS
 from bdops.components.kafka.log_lines import LOG_RULES

@@ -6,7 +6,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import timedelta
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.state import EsState, Health, MasterStability
 from bdops.components.hdfs.state import HdfsState
 from bdops.core.gate import Permission

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.collect.state_file import save_state
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.state import Decision, EsState, Explanation, Index, Shutdown, Unassigned

@@ -8,7 +8,7 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.operations.drain import exclusion
 from bdops.components.es.operations.drain.feasibility import obstacles
 from bdops.components.es.operations.rebalance.goals import Asked

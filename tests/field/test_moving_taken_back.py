@@ -6,7 +6,8 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
-from bdops.checks.engine import WORTH_A_LOOK, Severity
+from bdops.checks.engine import WORTH_A_LOOK
+from bdops.checks.model import Severity
 from bdops.collect.state_file import save_state
 from bdops.components.es.facts.stale_settings import stale_settings
 from bdops.components.es.operations.drain.exclusion import DRAIN, taken_back, target

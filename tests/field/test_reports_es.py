@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.collect import parse
 from bdops.components.es.operations.restart import targets
 from bdops.components.es.snapshots import parse as snapshots

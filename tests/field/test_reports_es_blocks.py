@@ -10,7 +10,7 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.state import Disk, EsState, Index, Lifecycle, Repository, Snapshot
 from tests.field.test_reports_es_shards import hint, without_node
 from tests.field.test_reports_es_slow import GIB, NOW, advice, with_loads

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.collect import parse
 from bdops.components.es.state import Breaker, Disk, EsState, Index, ShardSize
 from tests.field.test_reports_es_shards import explained, hint, without_node

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.core.gate import Permission
 from bdops.diagnosis.causes import CauseGraph, Explanation, find_problems
 from bdops.registry import causation

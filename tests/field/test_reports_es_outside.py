@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.collect.collector import with_logs
 from bdops.components.es.state import NOT_INITIALIZED, Decision, Disk, EsState, Explanation, Index, Repository
 from bdops.logs.matcher import ServerLog

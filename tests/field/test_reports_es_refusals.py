@@ -9,7 +9,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.state import Disk, Index, Lifecycle, Recovery, StuckIndex
 from tests.field.test_es_stop import rules
 from tests.field.test_reports_es_shards import explained, hint, without_node

@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.collect import parse
 from bdops.components.es.collect.collector import with_own
 from bdops.components.es.facts.nodes import zen_voters

@@ -10,7 +10,7 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Disk, EsState, Lifecycle, Repository, Shutdown, Snapshot, StuckIndex
 from bdops.logs.matcher import explain

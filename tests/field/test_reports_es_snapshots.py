@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.es.client.errors import trust_hint
 from bdops.components.es.collect import parse
 from bdops.components.es.collect.lifecycle import lifecycle

@@ -10,7 +10,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.collect.lifecycle import lifecycle
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import ClusterSettings, Disk, EsState, Index, Repository

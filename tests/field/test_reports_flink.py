@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import CheckResult
+from bdops.checks.model import CheckResult
 from bdops.components.flink.gates import gate_facts
 from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.state import Checkpoint, ExpectedServer, Failure, FlinkState, Job

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.facts.safe_mode import safe_mode_of
 from bdops.components.hdfs.facts.status import HdfsView

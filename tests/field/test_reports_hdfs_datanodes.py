@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hdfs.collect.collector import read_exactly
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.gates.stop import gate_facts

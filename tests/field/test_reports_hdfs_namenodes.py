@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.hdfs.collect import parse
 from bdops.components.hdfs.collect.collector import starting_state
 from bdops.components.hdfs.facts.status import HdfsView

@@ -12,7 +12,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import load_state
 from bdops.components.doris.collect import parse as doris_parse
 from bdops.components.doris.component import COMPONENT as DORIS
@@ -31,7 +32,9 @@ from tests.support.hive import recorded
 from tests.support.hive.queries import BAD
 from tests.unit.components.hive.test_hive import HEALTHY, M1, M2, NOW, S3, S4, changed
 
-OLAP: DorisState = load_state(Path(__file__).parents[1] / "unit/components/doris/data/backend_down.json", {"doris": DorisState})
+OLAP: DorisState = load_state(
+    Path(__file__).parents[1] / "unit/components/doris/data/backend_down.json", {"doris": DorisState}
+)
 NO_LOCK = "FAILED: Error in acquiring locks: Locks on the underlying objects cannot be acquired. retry after some time"
 LOGS = [
     # http://qna.dwh4u.com/index.php?qa=11770

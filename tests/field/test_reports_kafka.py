@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.kafka.checks.partitions import left_alone
 from bdops.components.kafka.operations.planner.files import read_layout
 from bdops.components.kafka.operations.planner.plan_file import write_reassignment

@@ -18,7 +18,8 @@ from kafka.protocol.admin import ListPartitionReassignmentsResponse
 from kafka.protocol.broker_version_data import BrokerVersionData
 from kafka.protocol.metadata import ApiVersionsResponse, MetadataResponse
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.kafka.collect.collector import read_state
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.facts.servers import KafkaView

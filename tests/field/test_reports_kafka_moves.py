@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.kafka.collect.history import copied_bytes
 from bdops.components.kafka.gates.stop import gate_facts
 from bdops.components.kafka.operations.planner.files import Loaded, layout_of, read_layout

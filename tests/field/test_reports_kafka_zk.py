@@ -9,7 +9,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.component import COMPONENT as ZK
 from bdops.components.zk.facts import ensemble

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.gates import gate_facts
 from bdops.components.es.state import Index, Repository, Snapshot
 from bdops.components.hdfs.state import DataNodeProbe

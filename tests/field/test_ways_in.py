@@ -19,7 +19,7 @@ import pytest
 from kafka.protocol.api_key import ApiKey
 from paramiko import AuthenticationException, SSHException
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.client.errors import BY_KEY, JsonResponse, not_let_in, reason_of
 from bdops.components.host.operations.driver import HostDriver
 from bdops.components.zk.snapshots.data_directories import DataFolders, tidy

@@ -11,7 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import State, required_fields
+from bdops.checks.engine import required_fields
+from bdops.checks.model import State
 from bdops.collect.state_file import load_state, save_state
 from bdops.components.flink.state import FlinkState
 from bdops.components.yarn import facts

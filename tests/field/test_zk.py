@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.collect.state_file import load_state
 from bdops.components.zk.collect import host_files
 from bdops.components.zk.facts import ensemble

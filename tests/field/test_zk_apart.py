@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.zk.collect import host_files
 from bdops.components.zk.collect.collector import read_state
 from bdops.core.gate import Permission

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.zk.state import Server, ZkState
 from bdops.core.gate import Permission
 from tests.field.test_common_zk import HEALTHY, ensemble, with_log

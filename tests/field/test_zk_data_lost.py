@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.collect.state_file import load_state
 from bdops.components.zk.collect.snapshot_history import marks_of
 from bdops.components.zk.state import ZkState

@@ -17,7 +17,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.zk import log_lines
 from bdops.components.zk.checks.files import CHECKS as OF_FILES
 from bdops.components.zk.collect import collector as reader

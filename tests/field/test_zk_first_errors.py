@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.logs.matcher import explain
 from bdops.registry import component
 from tests.field.test_common_zk import HEALTHY, ensemble, with_log

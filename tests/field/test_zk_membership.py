@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.zk.checks.diagnosis import KEEP_TREES
 from bdops.components.zk.checks.elections import OWN_HOST, THESE_FIRST, TOO_MANY
 from bdops.components.zk.collect import host_files

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.zk.gates.rules import gate_facts
 from bdops.components.zk.state import ServerFiles
 from bdops.diagnosis.causes import CauseGraph, find_problems

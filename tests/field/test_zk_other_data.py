@@ -10,7 +10,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.zk import log_lines
 from bdops.components.zk.state import ZkState
 from bdops.core.gate import Permission

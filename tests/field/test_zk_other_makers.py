@@ -13,7 +13,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.zk.collect import parse
 from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.component import COMPONENT

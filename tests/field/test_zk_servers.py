@@ -14,7 +14,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.checks.pages import with_texts
 from bdops.components.zk.checks.files import CHECKS as OF_FILES
 from bdops.components.zk.collect import host_files, parse

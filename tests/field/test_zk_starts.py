@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.zk.state import ServerFiles
 from bdops.logs.matcher import explain, find_exit_cause, relevant_log_lines
 from bdops.registry import component

@@ -7,7 +7,8 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from bdops.checks.engine import CheckResult, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult
 from bdops.core.model import Deployment
 from bdops.inventory.load import load_inventory
 from bdops.logs.matcher import explain

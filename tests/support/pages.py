@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bdops.checks.common_cause import Place
-from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.checks.survey import Survey, summarize_results
 from bdops.cli.html_output import write_check_page, write_job_page, write_plan_page
 from bdops.cli.session import Session

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from bdops.checks.engine import CheckResult, Severity, worst
+from bdops.checks.model import CheckResult, Severity, worst
 from bdops.checks.survey import Survey
 from bdops.core.units import format_list, plural
 from bdops.diagnosis.causes import Explanation, host_of

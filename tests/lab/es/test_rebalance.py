@@ -9,7 +9,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.es.component import COMPONENT
 from bdops.components.es.facts.stale_settings import THRESHOLD
 from bdops.components.es.lab import servers as es

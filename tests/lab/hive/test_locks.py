@@ -9,7 +9,8 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.hive.client.server import Server
 from bdops.components.hive.collect.collector import read_state
 from bdops.components.hive.component import COMPONENT

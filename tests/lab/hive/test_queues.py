@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hive.advisor.running import slow_compiles
 from bdops.components.hive.client.server import Server, StatementFailed
 from bdops.components.hive.client.sessions import free_server

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.components.hive.client import database
 from bdops.components.hive.client.server import StatementFailed
 from bdops.components.hive.collect.collector import read_database, read_state

@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hive.checks.acid import what_holds_the_cleaner
 from bdops.components.hive.client.metastore import Metastore, shapes
 from bdops.components.hive.client.server import Server, StatementFailed

@@ -12,7 +12,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult
 from bdops.components.kafka.collect.collector import connected
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.facts.identity import broker_numbers

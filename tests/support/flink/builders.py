@@ -7,7 +7,8 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import load_state
 from bdops.components.flink.component import COMPONENT
 from bdops.components.flink.state import FlinkState, Job

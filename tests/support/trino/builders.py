@@ -6,7 +6,8 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
 
-from bdops.checks.engine import CheckResult, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult
 from bdops.components.trino.component import COMPONENT
 from bdops.components.trino.state import Catalog, Ended, ExpectedServer, Memory, Node, Server, TrinoState
 

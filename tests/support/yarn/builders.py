@@ -6,7 +6,8 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import load_state
 from bdops.components.yarn.component import COMPONENT
 from bdops.components.yarn.state import YarnState

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from bdops.checks.common_cause import Place, common_cause
-from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.model import CheckResult, Finding, Severity
 
 PLACES = {
     f"prod/{component}/node{n}": Place(f"prod/node{n}", f"prod/rack:r{(n + 1) // 2}")

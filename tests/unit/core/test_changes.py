@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.checks.survey import summarize_results
 from bdops.diagnosis.changes import FLAPS, MAX_OBJECTS, Sample, Series, changes, episodes, flaps, is_news, sample_of
 from bdops.diagnosis.history_summary import first_occurrences

@@ -5,19 +5,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.checks.engine import (
-    Check,
-    CheckText,
-    Finding,
-    Limits,
-    Severity,
-    Threshold,
-    Verdict,
-    first_advice,
-    required_fields,
-    run_checks,
-    worst,
-)
+from bdops.checks.engine import first_advice, required_fields, run_checks
+from bdops.checks.model import Check, CheckText, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.core.model import CheckOverride, Mute
 
 NOW = datetime(2026, 3, 1, tzinfo=UTC)

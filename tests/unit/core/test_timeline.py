@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.core.plan import Plan, Step
 from bdops.diagnosis.changes import Sample, Series
 from bdops.diagnosis.timeline import Timeline, check_events, dated_events, difference_events, longest_gap, merge_events

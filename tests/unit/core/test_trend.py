@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.checks.engine import CheckResult, Metric, Severity
+from bdops.checks.model import CheckResult, Metric, Severity
 from bdops.diagnosis.trends import DAY_S, MAX_POINTS, Forecast, Point, Recorded, forecasts, slopes_of, thinned
 
 

@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.checks.survey import summarize_results
 from bdops.diagnosis.causes import Causation, CauseGraph, ExternalDependency, Problem, Tier, merge_causation
 from bdops.diagnosis.dependencies import causes_elsewhere, unread_notes, used_by

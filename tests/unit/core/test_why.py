@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.diagnosis.causes import CauseGraph, Explanation, Problem, find_problems, host_of, matching
 from bdops.registry import COMPONENTS, causation, component
 

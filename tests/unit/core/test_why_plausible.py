@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.diagnosis.causes import CauseGraph, find_problems, matching
 from bdops.diagnosis.changes import Series, sample_of
 from tests.support.answers import checks_of

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Finding, Metric, Severity
+from bdops.checks.model import CheckResult, Finding, Metric, Severity
 from bdops.diagnosis.changes import MAX_OBJECTS
 from bdops.errors import ConfigError, OperationFailed
 from bdops.history import store

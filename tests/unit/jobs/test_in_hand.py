@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
-from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.checks.planned_work import mute_planned_work
 from bdops.core.plan import EMPTY, Plan, Step
 from bdops.jobs.expected_alerts import PATIENCE, REMOVAL_GRACE, expected_alerts, removals

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.commands.operations import operations
 from bdops.core.plan import Target
 from bdops.playbooks.load import load_playbook

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from textual.pilot import Pilot
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.cli.checking import saved_observation
 from bdops.collect.survey import check_states
 from bdops.components.kafka.state import Group

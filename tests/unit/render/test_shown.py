@@ -10,7 +10,7 @@ from typing import TextIO
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.checks.survey import summarize_results
 from bdops.core.plan import Plan
 from bdops.core.report import Column, Report, Table

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Finding, LowIsBad, Metric, Severity
+from bdops.checks.model import CheckResult, Finding, LowIsBad, Metric, Severity
 from bdops.checks.survey import Survey, summarize_results
 from bdops.errors import OperationFailed
 from bdops.render.checks import show_survey

@@ -9,7 +9,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.hdfs.snapshots.health import image_snapshots
 from bdops.components.kafka.state import KafkaState
 from bdops.components.zk.state import ZkState

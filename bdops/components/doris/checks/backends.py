@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from math import inf
 
-from bdops.checks.engine import NOT_TOLD, Check, Finding, Limits, Severity, Threshold, Verdict, with_step
+from bdops.checks.engine import NOT_TOLD, with_step
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris.checks.balance import (
     BALANCE_OFF,
     BALANCE_SWITCHES,

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict, with_step
+from bdops.checks.engine import with_step
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris.checks.balance import (
     BALANCE_OFF,
     BALANCE_SWITCHES,

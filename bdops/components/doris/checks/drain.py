@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.doris.checks.common import in_lines, in_one_line, load_in_the_way, with_looks
 from bdops.components.doris.checks.known_bugs import if_no_cause
 from bdops.components.doris.checks.scheduler import (

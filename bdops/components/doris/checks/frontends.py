@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from bdops.checks.engine import NOT_TOLD, Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.engine import NOT_TOLD
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris.checks.common import in_lines, with_looks
 from bdops.components.doris.checks.notices import of_connections
 from bdops.components.doris.facts import status

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict, with_step
+from bdops.checks.engine import with_step
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris.checks.common import (
     LONG_OPEN_S,
     first_looks,

@@ -6,7 +6,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import partial
 
-from bdops.checks.engine import Check, Limits, Severity, Verdict, first_advice, with_step
+from bdops.checks.engine import first_advice, with_step
+from bdops.checks.model import Check, Limits, Severity, Verdict
 from bdops.components.doris.checks.common import for_error
 from bdops.components.doris.facts import status
 from bdops.components.doris.state import DorisState, Member

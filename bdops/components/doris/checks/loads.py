@@ -6,7 +6,8 @@ import re
 from collections.abc import Container, Iterator
 from itertools import islice
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
+from bdops.checks.engine import with_step
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.doris.checks.common import (
     LONG_OPEN_S,
     SEND_AGAIN,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris.checks.common import for_failure, in_lines, with_looks
 from bdops.components.doris.facts import status
 from bdops.components.doris.state import DorisState, short

@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.doris.checks import known_bugs, notices, quorum
 from bdops.components.doris.checks.common import before_a_start, in_lines, with_looks
 from bdops.components.doris.facts import status

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from functools import partial
 
-from bdops.checks.engine import ABSENT, Finding, Limits, LowIsBad, Severity, Verdict
+from bdops.checks.engine import ABSENT
+from bdops.checks.model import Finding, Limits, LowIsBad, Severity, Verdict
 from bdops.components.doris.facts import status
 from bdops.components.doris.state import DorisState, short
 from bdops.core.units import format_list, plural

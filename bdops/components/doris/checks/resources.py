@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict, with_step
+from bdops.checks.engine import with_step
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris.checks.common import COMPACTS_LESS, busy_compacting, first_looks, with_looks
 from bdops.components.doris.checks.notices import FOR_WHAT, of_memory
 from bdops.components.doris.state import DorisState, Memory, Query, short

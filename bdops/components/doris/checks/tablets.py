@@ -6,7 +6,8 @@ from collections import Counter
 from collections.abc import Iterator
 from itertools import islice
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
+from bdops.checks.engine import with_step
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.doris.checks.common import before_a_start, in_lines, in_one_line, with_looks
 from bdops.components.doris.checks.scheduler import (
     BEHIND_LOADS,

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Collection
 from datetime import timedelta
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.es.checks.common import LOST, instances, silent
 from bdops.components.es.checks.data_paths import lopsided, uneven_paths
 from bdops.components.es.checks.disk_usage import filled_by_moves, make_room, overfilled

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from bdops.checks.engine import NOT_TOLD, Finding, Severity
+from bdops.checks.engine import NOT_TOLD
+from bdops.checks.model import Finding, Severity
 from bdops.components.es.facts.lookups import instances_by_node
 from bdops.components.es.facts.nodes import numbers, unread_part, versions
 from bdops.components.es.state import EsState, Server

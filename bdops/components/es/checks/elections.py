@@ -6,7 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Sequence
 
-from bdops.checks.engine import Finding, Severity
+from bdops.checks.model import Finding, Severity
 from bdops.components.es.client.names import escape
 from bdops.components.es.state import EsState, PendingTask, PendingTasks
 from bdops.core.quorum import majority

@@ -6,7 +6,7 @@ import json
 from collections import defaultdict
 from collections.abc import Iterable
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.es.checks.common import instances, is_opensearch
 from bdops.components.es.facts.nodes import age, numbers, versions
 from bdops.components.es.facts.stale_settings import archived

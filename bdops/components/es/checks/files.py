@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Collection
 from statistics import median_low
 
-from bdops.checks.engine import Finding, Limits, Severity, Verdict
+from bdops.checks.model import Finding, Limits, Severity, Verdict
 from bdops.components.es.state import EsState
 from bdops.core.units import format_list
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.es.checks.common import is_opensearch
 from bdops.components.es.state import EsState, Follower
 from bdops.core.units import format_list, plural

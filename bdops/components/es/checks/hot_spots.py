@@ -6,7 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator
 from statistics import median
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.es.checks.common import instances
 from bdops.components.es.collect.mappings import newest_of_series
 from bdops.components.es.facts.allocation import Allocation

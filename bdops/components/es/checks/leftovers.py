@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable
 from datetime import timedelta
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.es.checks.common import LOST, instances
 from bdops.components.es.checks.elections import busy_with_moves
 from bdops.components.es.client.names import escape

@@ -6,7 +6,8 @@ from collections import defaultdict
 from collections.abc import Collection
 from datetime import timedelta
 
-from bdops.checks.engine import ABSENT, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
+from bdops.checks.engine import ABSENT
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
 from bdops.components.es.checks.common import before_7, instances, missing_nodes
 from bdops.components.es.checks.elections import (
     MINIMUM,

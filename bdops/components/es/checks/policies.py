@@ -6,7 +6,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.es.checks.advice import asking_for_too_many, fewer_copies
 from bdops.components.es.client.names import escape
 from bdops.components.es.collect.lifecycle import FOR_SNAPSHOT, ROLLS_OVER

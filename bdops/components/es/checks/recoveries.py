@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.es.checks.common import instances
 from bdops.components.es.facts.allocation import MAX_RETRIES
 from bdops.components.es.facts.suggestions import cancel_command

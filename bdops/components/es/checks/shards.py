@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.es.checks.advice import advice, asked_for, too_many_copies
 from bdops.components.es.checks.common import LOST, before_7, bring_back, instances, missing_nodes, short_of_heap
 from bdops.components.es.checks.disk_usage import small_shards

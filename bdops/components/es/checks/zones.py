@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
 
-from bdops.checks.engine import Finding, Severity, Verdict
+from bdops.checks.model import Finding, Severity, Verdict
 from bdops.components.es.facts.allocation import Allocation
 from bdops.components.es.facts.nodes import holds_data, roles
 from bdops.components.es.state import EsState, Explanation

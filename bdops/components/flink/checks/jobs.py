@@ -6,18 +6,8 @@ import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
-from bdops.checks.engine import (
-    NOT_TOLD,
-    WORTH_A_LOOK,
-    Check,
-    Finding,
-    Limits,
-    Metric,
-    Severity,
-    Threshold,
-    Verdict,
-    with_step,
-)
+from bdops.checks.engine import NOT_TOLD, WORTH_A_LOOK, with_step
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.flink import facts
 from bdops.components.flink.checks import causes, notices
 from bdops.components.flink.checks.causes import ENDS

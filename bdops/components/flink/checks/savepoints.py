@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.flink.state import FlinkState
 from bdops.core.units import format_list, plural
 from bdops.snapshots.checks import AGE, RESTORE_TEST_AGE

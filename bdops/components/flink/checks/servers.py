@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import WORTH_A_LOOK, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
+from bdops.checks.engine import WORTH_A_LOOK, with_step
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.flink import facts
 from bdops.components.flink.checks import causes, notices
 from bdops.components.flink.facts import short

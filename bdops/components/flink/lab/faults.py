@@ -6,7 +6,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.flink import facts
 from bdops.components.flink.lab import servers as flink
 from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from bdops.checks.engine import WORTH_A_LOOK, Severity, run_checks
+from bdops.checks.engine import WORTH_A_LOOK, run_checks
+from bdops.checks.model import Severity
 from bdops.components.flink import facts
 from bdops.components.flink.checks.causes import ENDED_BY
 from bdops.components.flink.checks.jobs import CHECKS as OF_JOBS

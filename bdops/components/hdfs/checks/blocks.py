@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict, worst
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.components.hdfs.facts.placement import at_other_ports, emptied, half_reported, kept_corrupt, places
 from bdops.components.hdfs.facts.safe_mode import uncounted
 from bdops.components.hdfs.state import BlockState, HdfsState, datanode_at, instance_of, name_of, unreported

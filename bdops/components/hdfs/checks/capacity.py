@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import WORTH_A_LOOK, Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.engine import WORTH_A_LOOK
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
 from bdops.components.hdfs.checks.namenode_advice import not_to_be_finalised
 from bdops.components.hdfs.facts.placement import COPIES, emptied

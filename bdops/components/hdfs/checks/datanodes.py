@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import timedelta
 from math import ceil
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hdfs.checks.logs import by_logs, of_stopped
 from bdops.components.hdfs.facts.placement import finds_no_place
 from bdops.components.hdfs.facts.status import STALE_S, unresponsive_datanodes

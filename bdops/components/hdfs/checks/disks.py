@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import Check, Limits, Metric, Severity, Verdict
+from bdops.checks.model import Check, Limits, Metric, Severity, Verdict
 from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
 from bdops.components.hdfs.facts.placement import not_mounted
 from bdops.components.hdfs.facts.safe_mode import uncounted

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.hdfs.checks.datanodes import live_datanodes
 from bdops.components.hdfs.checks.logs import by_logs
 from bdops.components.hdfs.facts.status import HdfsView

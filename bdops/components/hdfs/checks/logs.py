@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
-from bdops.checks.engine import Check, Severity
+from bdops.checks.model import Check, Severity
 from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.state import HdfsState
 from bdops.core.units import format_list

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from math import inf
 
-from bdops.checks.engine import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.engine import NOT_TOLD
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hdfs.checks.logs import by_logs
 from bdops.components.hdfs.checks.namenode_advice import (
     CHECKPOINT_NOW,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterable
 
-from bdops.checks.engine import Check, Limits, Severity, Verdict
+from bdops.checks.model import Check, Limits, Severity, Verdict
 from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
 from bdops.components.hdfs.state import DataNodeState, HdfsState, instance_of
 from bdops.core.units import format_list, plural

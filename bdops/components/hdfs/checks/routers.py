@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.hdfs.state import HdfsState, RouterState
 from bdops.core.units import format_list, plural
 

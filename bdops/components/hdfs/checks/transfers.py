@@ -5,7 +5,7 @@ from __future__ import annotations
 from math import ceil
 from statistics import median
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
 from bdops.components.hdfs.facts.versions import slows_with_age
 from bdops.components.hdfs.facts.volumes import KINDS, by_kind

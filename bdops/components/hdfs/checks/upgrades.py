@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
 from bdops.components.hdfs.checks.namenode_advice import not_to_be_finalised
 from bdops.components.hdfs.facts.versions import line_of, newer

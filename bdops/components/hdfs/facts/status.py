@@ -11,7 +11,7 @@ from datetime import timedelta
 from functools import cached_property
 from typing import Literal
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hdfs.facts.placement import at_other_ports
 from bdops.components.hdfs.settings import HdfsRules
 from bdops.components.hdfs.state import (

@@ -7,7 +7,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import islice
 
-from bdops.checks.engine import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict, with_step
+from bdops.checks.engine import NOT_TOLD, with_step
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hive.checks.compactor import NO_WORKER
 from bdops.components.hive.checks.database import GROWING
 from bdops.components.hive.checks.verdicts import hint_for, remarked, verdict

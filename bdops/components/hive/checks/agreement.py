@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.hive.checks.verdicts import verdict
 from bdops.components.hive.facts import servers
 from bdops.components.hive.settings import METASTORE, SERVER

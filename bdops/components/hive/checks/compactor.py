@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.hive.checks.verdicts import remarked, verdict
 from bdops.components.hive.facts import servers, waits
 from bdops.components.hive.settings import METASTORE

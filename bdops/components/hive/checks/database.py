@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.hive.checks import writes
 from bdops.components.hive.checks.metastores import EVENTS, MANY_EVENTS, database_load
 from bdops.components.hive.checks.verdicts import advised, remarked, verdict

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.hive.checks import metastores
 from bdops.components.hive.checks.metastores import PAUSED_S, WARM_S
 from bdops.components.hive.checks.verdicts import NO_METRICS, about, remarked, untold, verdict

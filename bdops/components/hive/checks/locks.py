@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hive.checks.statements import LATE_S, RECENT_S, SHORT_WAIT_S
 from bdops.components.hive.checks.verdicts import remarked, verdict
 from bdops.components.hive.facts import servers, waits

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
-from bdops.checks.engine import Finding, Metric, Threshold
+from bdops.checks.model import Finding, Metric, Threshold
 from bdops.components.hive.checks.verdicts import about
 from bdops.components.hive.facts import servers
 from bdops.components.hive.settings import METASTORE

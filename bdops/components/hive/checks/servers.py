@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hive.checks.database import large_tables
 from bdops.components.hive.checks.metastores import long_statements, why_long
 from bdops.components.hive.checks.verdicts import about, advised, remarked, verdict

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.hive.checks.verdicts import NO_METRICS, about, hint_for, remarked, untold, verdict
 from bdops.components.hive.facts import metadata_statements, servers, stages, waits
 from bdops.components.hive.log_lines import LOG_RULES

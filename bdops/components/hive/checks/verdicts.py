@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from bdops.checks.engine import NOT_TOLD, WORTH_A_LOOK, Finding, Metric, Severity, Verdict
+from bdops.checks.engine import NOT_TOLD, WORTH_A_LOOK
+from bdops.checks.model import Finding, Metric, Severity, Verdict
 from bdops.components.hive.log_lines import LOG_RULES, NO_SESSION
 from bdops.components.hive.state import Server
 from bdops.logs.matcher import NOT_THE_CAUSE, READ, describe_error, match_error

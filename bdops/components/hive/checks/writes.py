@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.checks.engine import Finding, Severity
+from bdops.checks.model import Finding, Severity
 from bdops.components.hive.facts import servers
 from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import HiveState

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from functools import partial
 from statistics import median
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
 from bdops.components.host.state import DataDir, ExpectedHost, HostService, HostState, ObservedHost
 from bdops.core.units import format_duration, format_size, plural
 

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from ipaddress import ip_address
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.kafka.checks.common import instance_names, named, shorts
 from bdops.components.kafka.state import KafkaState
 from bdops.core.units import plural

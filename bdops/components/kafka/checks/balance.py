@@ -9,7 +9,7 @@ from math import ceil
 from math import floor as floor_of
 from typing import TypeVar
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.common import (
     by_name,
     down_brokers,

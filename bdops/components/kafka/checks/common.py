@@ -6,7 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from itertools import chain, pairwise, takewhile
 
-from bdops.checks.engine import Finding, Severity
+from bdops.checks.model import Finding, Severity
 from bdops.components.kafka.facts.min_isr import effective_min_isr, is_capped
 from bdops.components.kafka.state import (
     OFFSETS_TOPIC,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping, Sequence
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.common import (
     adding_replicas,
     brokers_meant,

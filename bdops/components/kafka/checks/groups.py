@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.common import name_of, not_answering, unread_parts
 from bdops.components.kafka.checks.configuration import offsets_kept_s
 from bdops.components.kafka.checks.coordinators import hint_of_commits, hint_of_shared, refused

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bdops.checks.engine import Check, Limits, Severity, Verdict, worst
+from bdops.checks.model import Check, Limits, Severity, Verdict, worst
 from bdops.components.kafka.collect.describe_output import WHOLE_OUTPUT
 from bdops.components.kafka.state import PARTIAL_TOPICS, KafkaState
 

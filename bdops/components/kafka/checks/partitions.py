@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict, worst
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.components.kafka.checks.broker_ids import hint_of_new, hint_of_renumbered
 from bdops.components.kafka.checks.common import (
     adding_replicas,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterator
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.common import (
     by_name,
     down_brokers,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import Check, Finding, Limits, Metric, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.kafka.checks.broker_ids import at_addresses, hint_of_numbers
 from bdops.components.kafka.checks.common import (
     has_process,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import Check
+from bdops.checks.model import Check
 from bdops.components.kafka.state import KafkaState
 from bdops.snapshots.status import snapshot_checks
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.common import instance_names, named, outside
 from bdops.components.kafka.checks.lagging_replicas import hint_of_protocol, not_understood
 from bdops.components.kafka.facts.servers import KafkaView, Standing, short

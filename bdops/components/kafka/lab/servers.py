@@ -13,7 +13,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import users as kafka_users

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from bdops.checks.engine import Check, Severity
+from bdops.checks.model import Check, Severity
 from bdops.components.trino.checks import catalogs, queries, servers
 from bdops.components.trino.log_lines import LOG_RULES
 from bdops.logs.check import log_check

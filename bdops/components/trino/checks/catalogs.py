@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import WORTH_A_LOOK, Check, Finding, Limits, Severity, Threshold, Verdict, with_step
+from bdops.checks.engine import WORTH_A_LOOK, with_step
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.trino.checks.failures import known_error
 from bdops.components.trino.state import Catalog, TrinoState
 from bdops.core.units import format_duration, format_list, plural

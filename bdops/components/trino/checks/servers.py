@@ -5,18 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from bdops.checks.engine import (
-    NOT_TOLD,
-    WORTH_A_LOOK,
-    Check,
-    Finding,
-    Limits,
-    Metric,
-    Severity,
-    Threshold,
-    Verdict,
-    with_step,
-)
+from bdops.checks.engine import NOT_TOLD, WORTH_A_LOOK, with_step
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.trino.checks.memory import is_skewed, leaked, left_over_bytes, of_ended
 from bdops.components.trino.checks.notices import LATELY_S, WHY_IT_ENDED, looks_at_coordinator, looks_at_workers
 from bdops.components.trino.facts.queries import SPILLS, running_s

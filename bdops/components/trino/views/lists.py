@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from fnmatch import fnmatchcase
 from typing import Any
 
-from bdops.checks.engine import Severity, worst
+from bdops.checks.model import Severity, worst
 from bdops.components.trino.checks.catalogs import judged
 from bdops.components.trino.checks.failures import next_step
 from bdops.components.trino.checks.servers import used_percent

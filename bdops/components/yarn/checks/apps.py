@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict, worst
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.components.yarn.checks.app_failures import advice_for, failure_of
 from bdops.components.yarn.checks.app_notices import of_killed, of_running
 from bdops.components.yarn.checks.app_pending import (

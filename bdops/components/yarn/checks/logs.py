@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.yarn.facts import left_out
 from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.state import YarnState

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from bdops.checks.engine import NOT_TOLD, Check, Finding, Limits, Severity, Threshold, Verdict, worst
+from bdops.checks.engine import NOT_TOLD
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.components.yarn.checks.logs import why_left_out
 from bdops.components.yarn.checks.notices import look, worth_a_look
 from bdops.components.yarn.facts import BY_HAND, MANY_EVENTS, YOUNG_S, actives, lacks, servers, short, why_no_heir

@@ -7,7 +7,8 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from statistics import median
 
-from bdops.checks.engine import NOT_TOLD, Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.checks.engine import NOT_TOLD
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.yarn.checks.app_failures import failure_of
 from bdops.components.yarn.checks.logs import why_left_out
 from bdops.components.yarn.checks.node_notices import odd_labels, odd_use

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.zk.collect.zoo_cfg import instead
 from bdops.components.zk.facts.ensemble import short
 from bdops.components.zk.state import ServerFiles, ZkState

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.facts.ensemble import short
 from bdops.components.zk.facts.servers import (

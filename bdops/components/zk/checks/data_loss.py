@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import timedelta
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.facts.servers import NEW_TREE
 from bdops.components.zk.state import Server, SnapshotMark, ZkState, Zxid

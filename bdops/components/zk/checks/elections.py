@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.zk.checks.logs import hint_by_logs
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.facts.ensemble import short

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
-from bdops.checks.engine import Check, Finding, Limits, Severity, Threshold, Verdict, worst
+from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.components.zk.checks.diagnosis import SERVERS_FIRST, nobody_serves
 from bdops.components.zk.collect.parse import WRITE_LIMIT_BYTES
 from bdops.components.zk.facts import ensemble

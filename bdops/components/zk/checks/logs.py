@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from bdops.checks.engine import Check, Limits, Severity, Verdict
+from bdops.checks.model import Check, Limits, Severity, Verdict
 from bdops.components.zk.checks.diagnosis import same_id
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.facts.servers import NEW_TREE, Standing, standings

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.checks.engine import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, LowIsBad, Metric, Severity, Threshold, Verdict
 from bdops.components.zk.checks.diagnosis import (
     KEEP_TREES,
     OBSERVES,

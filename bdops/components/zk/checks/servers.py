@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable
 
-from bdops.checks.engine import WORTH_A_LOOK, Check, Finding, Limits, Metric, Severity, Verdict
+from bdops.checks.engine import WORTH_A_LOOK
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.zk.checks.diagnosis import (
     KEEP_TREES,
     NOT_WHITELISTED,

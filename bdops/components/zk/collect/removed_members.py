@@ -11,7 +11,7 @@ from dataclasses import replace
 from pathlib import Path
 from urllib.parse import quote
 
-from bdops.checks.engine import Check, Limits, Verdict
+from bdops.checks.model import Check, Limits, Verdict
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.state import ZkState
 

@@ -10,7 +10,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import load_state, save_state
 from bdops.components.doris.component import COMPONENT
 from bdops.components.doris.gates.rules import gate_facts

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.doris.checks import CHECKS
 from bdops.components.doris.collect.collector import read_state
 from bdops.components.doris.gates.rules import READINGS, RULES, gate_facts

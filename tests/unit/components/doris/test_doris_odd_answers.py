@@ -10,7 +10,8 @@ import pytest
 from mysql_mimic import ResultSet, packets
 from mysql_mimic.connection import Connection
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.doris.checks import CHECKS
 from bdops.components.doris.collect import parse
 from bdops.components.doris.facts import colocation

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.doris.checks.resources import runs
 from bdops.components.doris.gates.rules import gate_facts
 from bdops.components.doris.state import Query, Repair

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.doris.views.subjects import named_work
 from tests.field.test_hive_doris_mutual_waits_and_lost_reasons import hint, read
 from tests.field.test_reports_hive_doris import result

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.doris.collect import parse, parse_jobs
 from bdops.components.doris.state import DorisState
 from bdops.components.doris.views import lists

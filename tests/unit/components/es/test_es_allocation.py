@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from dataclasses import replace
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.state import ClusterSettings, Index
 from tests.support.answers import check_of
 from tests.support.es.states import WATERMARKS, cluster, copies

@@ -13,7 +13,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.es.checks import CHECKS
 from bdops.components.es.client.http import Node
 from bdops.components.es.collect.collector import MAX_EXPLANATIONS, read_state, worth_explaining

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.es.client.errors import JsonResponse, reason_of
 from bdops.components.es.collect import parse
 from bdops.components.es.gates import gate_facts

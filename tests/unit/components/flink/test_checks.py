@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Finding, Severity
+from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.components.flink.state import DRILL_MARK, NO_LEADER, Checkpoint, Failure, FlinkState, JobManager, Pressure
 from bdops.diagnosis.causes import CauseGraph, Explanation, find_problems, matching
 from bdops.registry import causation

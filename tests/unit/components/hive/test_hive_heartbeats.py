@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hive.facts import servers, waits
 from bdops.components.hive.state import Compaction, HiveState, Lock, Transaction, Transactions
 from tests.field.test_reports_hive_doris import result

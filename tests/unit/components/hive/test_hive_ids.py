@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hive.collect.ids import Sight, apart
 from bdops.components.hive.collect.metastore_load import in_use
 from bdops.components.hive.log_lines import LOG_RULES

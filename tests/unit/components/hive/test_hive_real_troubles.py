@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.collect.state_file import load_state
 from bdops.components.hive.advisor.timeline import slow_steps
 from bdops.components.hive.checks.acid import what_holds_the_cleaner

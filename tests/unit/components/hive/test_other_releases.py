@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.hive.facts import servers
 from bdops.components.hive.gates.restart import gate_facts
 from bdops.components.hive.operations import restart

@@ -6,7 +6,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.checks.planned_work import PlannedWork, mute_planned_work
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.state import OFFSETS_TOPIC, Group, GroupSample

@@ -8,7 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import CheckResult, Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import load_state, save_state
 from bdops.components.kafka.collect.collector import READINGS
 from bdops.components.kafka.component import COMPONENT

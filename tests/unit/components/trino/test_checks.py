@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.collect.state_file import load_state
 from bdops.components.trino.state import Catalog, Ended, Failure, Memory, Query, TrinoState
 from bdops.components.trino.views import lists

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.yarn.checks import app_pending
 from bdops.components.yarn.facts import NODE_ADDRESS, workers
 from bdops.components.yarn.log_lines import LOG_RULES

@@ -8,7 +8,8 @@ from socket import socket
 
 import pytest
 
-from bdops.checks.engine import Severity, run_checks
+from bdops.checks.engine import run_checks
+from bdops.checks.model import Severity
 from bdops.components.yarn.collect.collector import MOST_ASKED, read_state
 from bdops.components.yarn.component import COMPONENT
 from tests.support.answers import deployment_of

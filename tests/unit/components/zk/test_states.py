@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import CheckResult
+from bdops.checks.model import CheckResult
 from bdops.collect.state_file import load_state, save_state
 from bdops.components.zk.component import COMPONENT
 from bdops.components.zk.facts import ensemble

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.components.zk.collect.removed_members import read_removed, record_removed
 from bdops.components.zk.commands import maintenance
 from bdops.components.zk.operations import members

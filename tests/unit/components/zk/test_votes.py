@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.checks.engine import Severity
+from bdops.checks.model import Severity
 from bdops.collect.state_file import load_state
 from bdops.components.zk.facts.votes import Votes
 from bdops.components.zk.gates.rules import gate_facts

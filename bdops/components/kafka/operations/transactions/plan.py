@@ -6,7 +6,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from bdops.checks.engine import CheckOverride, Severity, effective_thresholds
+from bdops.checks.engine import CheckOverride, effective_thresholds
+from bdops.checks.model import Severity
 from bdops.components.kafka.checks.groups import TRANSACTION_OPEN
 from bdops.components.kafka.state import OFFSETS_TOPIC, OpenTransaction, split_partition
 from bdops.core.gate import Permission, Reason
