@@ -1,8 +1,7 @@
-"""Checks: pure functions from an observed state to a verdict, and the one engine that runs them.
+"""The engine that runs checks.
 
-A check names the readings that it `needs`. A reading is a field of the component's state; when it is None,
-it was not read, and the engine answers UNKNOWN with the reason instead of asking the check. So a check
-never has to decide what an absent fact means: unknown is not OK.
+A check names the state fields that it needs. If one of them could not be collected, the engine reports UNKNOWN with the
+reason and does not call the check. No check can therefore mistake missing data for good health.
 """
 
 from __future__ import annotations
@@ -13,6 +12,7 @@ from datetime import datetime
 from fnmatch import fnmatchcase
 from typing import Any
 
+from bdops.checks.advice import Advice, Hint, render_all
 from bdops.checks.model import (
     Check,
     CheckResult,
@@ -25,17 +25,20 @@ from bdops.checks.model import (
     worst,
 )
 from bdops.core.model import CheckOverride, Mute
-from bdops.core.shell import quote
 
-ABSENT = "absent from the state"
-"""Why a reading is not known that no reader has failed at: a state's file does not have it."""
-NOT_TOLD = "the server answers, and does not tell it"
-"""Why a figure of a server is not known that has answered without an error."""
+ABSENT = "not in the state file"
+"""The reason for a missing field without a collection error: the state file does not contain it."""
+NOT_REPORTED = "the server does not report it"
+"""The reason for a missing value when the server responded without an error."""
 WORTH_A_LOOK = "; worth a look: "
 """In the summary of a check that is OK, before what is no alarm and may be what somebody is looking for."""
 STEP = " What to do: "
 NO_SUCH_QUESTION = "the server does not know "
 """With these words a reader says that a server's version, or a service, has no answer to a question at all."""
+
+
+AdviseUnknown = Callable[[Any, str, Sequence[str]], Advice | None]
+"""Advises on an UNKNOWN result, given the state, the check's code and the missing fields."""
 
 
 def run_checks(
@@ -46,36 +49,36 @@ def run_checks(
     overrides: Mapping[str, CheckOverride] | None = None,
     mutes: Iterable[Mute] = (),
     now: datetime | None = None,
+    advise_unknown: AdviseUnknown | None = None,
 ) -> tuple[CheckResult, ...]:
-    """Judge one state by every check that is on, in the order given.
+    """Run the enabled checks on a state, in the given order.
 
-    `overrides` maps a check's code to what the inventory says of it. Mutes count while `now` (default: when
-    the state was taken) is before their end. A check that itself breaks is UNKNOWN with the reason: one
-    broken rule must not hide the others.
+    `overrides` holds the inventory's settings by check code. A mute applies if it ends after `now`, which defaults to
+    the time of the state. A check that raises an exception is UNKNOWN, so that it does not hide the others.
     """
     overrides = overrides or {}
-    moment = now or state.taken_at
-    active = [m for m in mutes if moment < m.until]
-    results = []
-    for check in checks:
-        override = overrides.get(check.code)
-        if not (override.enabled if override else check.on):
-            continue
-        if result := _run_one(check, state, f"{state.cluster}/{component}", override):
-            results.append(_mute(result, active))
-    return tuple(results)
+    active_mutes = [mute for mute in mutes if (now or state.taken_at) < mute.until]
+    results = (
+        _run_check(check, state, component, overrides.get(check.code), advise_unknown)
+        for check in enabled_checks(checks, overrides)
+    )
+    return tuple(_apply_mutes(result, active_mutes) for result in results if result)
+
+
+def enabled_checks(checks: Iterable[Check[Any]], overrides: Mapping[str, CheckOverride]) -> list[Check[Any]]:
+    """Return the checks that are enabled by the inventory or by default."""
+    return [check for check in checks if (overrides[check.code].enabled if check.code in overrides else check.on)]
 
 
 def required_fields(checks: Iterable[Check[Any]], overrides: Mapping[str, CheckOverride]) -> frozenset[str]:
-    """The readings that the checks which are on need: a reader asks the servers for nothing else."""
-    on = (c for c in checks if (overrides[c.code].enabled if c.code in overrides else c.on))
-    return frozenset(name for check in on for name in (*check.needs, *check.uses))
+    """Return the state fields that the enabled checks read. A collector requests nothing else."""
+    return frozenset(name for check in enabled_checks(checks, overrides) for name in (*check.needs, *check.uses))
 
 
 def effective_thresholds(check: Check[Any], override: CheckOverride | None) -> dict[str, Threshold]:
-    """The check's thresholds with the inventory's values in place of the defaults.
+    """Return a check's thresholds with the inventory's overrides applied.
 
-    A pair that the inventory gives without a name (under "") is the check's only threshold's.
+    Limits without a name (under "") apply to a check that has only one threshold.
     """
     override = override or CheckOverride()
     limits = {}
@@ -90,79 +93,68 @@ def effective_thresholds(check: Check[Any], override: CheckOverride | None) -> d
     return limits
 
 
-def _run_one(check: Check[Any], state: State, subject: str, override: CheckOverride | None) -> CheckResult | None:
-    absent = [name for name in check.needs if getattr(state, name) is None]
-    if absent and {*absent} <= {*getattr(state, "kept_back", ())}:
+def _run_check(
+    check: Check[Any],
+    state: State,
+    component: str,
+    override: CheckOverride | None,
+    advise_unknown: AdviseUnknown | None,
+) -> CheckResult | None:
+    missing = [name for name in check.needs if getattr(state, name) is None]
+    if missing and set(missing) <= set(getattr(state, "kept_back", ())):
         return None
-    if absent:
-        return CheckResult(
-            code=check.code,
-            severity=Severity.UNKNOWN,
-            subject=subject,
-            summary=f"not known: {_why_unread(absent, state.unread)}",
-            hint=_hint_of_unknown(check.code, subject, state, [state.unread.get(n, ABSENT) for n in absent]),
-        )
+    subject = f"{state.cluster}/{component}"
     try:
-        verdict = check.judge(state, effective_thresholds(check, override))
-    except Exception as e:
-        return CheckResult(
-            code=check.code,
-            severity=Severity.UNKNOWN,
-            subject=subject,
-            summary=f"the check itself failed: {type(e).__name__}: {e}",
-            hint="this is a bug of bdops: save the state (`bdops ... state save FILE`) and report it with that file",
-        )
-    if verdict is None:
-        return None
-    severity = verdict.severity or worst(f.severity for f in verdict.findings)
-    return CheckResult(
+        if missing:
+            verdict = Verdict(f"unknown: {_describe_missing(missing, state.unread)}", severity=Severity.UNKNOWN)
+        elif (evaluated := check.evaluate(state, effective_thresholds(check, override))) is None:
+            return None
+        else:
+            verdict = evaluated
+        severity = verdict.severity or worst(finding.severity for finding in verdict.findings)
+        advice = () if severity is Severity.OK else render_all(verdict.advice)
+        if verdict.hint and severity is not Severity.OK:
+            advice = (*advice, Hint(_default_cause(check), verdict.hint))
+        if not advice and severity is Severity.UNKNOWN:
+            specific = advise_unknown(state, check.code, missing) if advise_unknown else None
+            advice = render_all([specific or _advise_unknown(state, component, missing)])
+        elif not advice and severity is not Severity.OK:
+            advice = (Hint(_default_cause(check), first_advice(check.text().remedy)),)
+        notices = render_all(verdict.notices)
+    except Exception as error:
+        summary = f"the check failed: {type(error).__name__}: {error}"
+        crashed = CheckResult(code=check.code, severity=Severity.UNKNOWN, subject=subject, summary=summary)
+        return crashed.with_advice([Advice("check.crashed", component=component).render()])
+    result = CheckResult(
         code=check.code,
         severity=severity,
         subject=subject,
         summary=verdict.summary,
-        hint=None if severity is Severity.OK else verdict.hint or _hint(check, verdict, severity, subject, state),
         objects=verdict.findings,
         metrics=verdict.metrics,
+        notices=notices,
     )
+    return result.with_advice(advice)
 
 
-def _why_unread(absent: Iterable[str], unread: Mapping[str, str]) -> str:
-    """`topics, groups: cannot connect`: each reason once."""
-    names: dict[str, list[str]] = {}
-    for name in absent:
-        names.setdefault(unread.get(name, ABSENT), []).append(name)
-    return "; ".join(f"{', '.join(those)}: {why}" for why, those in names.items())
+def _default_cause(check: Check[Any]) -> str:
+    """Return the cause ID of a result without specific advice: `es.heap` for ES_HEAP."""
+    return check.code.lower().replace("_", ".", 1)
 
 
-def _hint(check: Check[Any], verdict: Verdict, severity: Severity, subject: str, state: State) -> str:
-    """What to do about it. The remedy is for the bad state: who does not know must ask first."""
-    if severity is not Severity.UNKNOWN:
-        return first_advice(check.text().remedy)
-    reasons = [f.detail for f in verdict.findings if f.severity is Severity.UNKNOWN] or [verdict.summary]
-    return _hint_of_unknown(check.code, subject, state, reasons)
+def _describe_missing(missing: Iterable[str], errors: Mapping[str, str]) -> str:
+    """List the missing fields by error, as in `topics, groups: cannot connect`."""
+    fields_by_error: dict[str, list[str]] = {}
+    for name in missing:
+        fields_by_error.setdefault(errors.get(name, ABSENT), []).append(name)
+    return "; ".join(f"{', '.join(names)}: {error}" for error, names in fields_by_error.items())
 
 
-def _hint_of_unknown(code: str, subject: str, state: State, reasons: Sequence[str]) -> str:
-    """By why it could not be asked. A state's NO_LEADER is what its reader says when servers answer and none leads.
-
-    Its `mend_first` is a trouble of the cluster itself that keeps servers from telling, in words; None: there is none.
-    """
-    if all(ABSENT in why for why in reasons):
-        return file_hint(subject)
-    reasons = [why for why in reasons if ABSENT not in why]
-    no_leader = getattr(state, "NO_LEADER", None)
-    if no_leader and all(no_leader in why for why in reasons):
-        return f"Nobody can tell this until a server leads again. `bdops why {quote(subject)}` says what to mend first"
-    if all(NO_SUCH_QUESTION in why or NOT_TOLD in why for why in reasons):
-        return (
-            f"this server cannot tell. `bdops doctor connect {quote(subject)}` says what it is, and whether the "
-            f"inventory is right. Then `checks: {{{code}: {{enabled: false}}}}` leaves the check out"
-        )
-    if trouble := getattr(state, "mend_first", None):
-        return f"Mend this first: {trouble}. `bdops why {quote(subject)}` says how"
-    # Hosts are no component: those of a cluster are asked with all that runs on them.
-    cluster = subject.removesuffix("/host")
-    return f"bdops could not ask. Is a way in shut? `bdops doctor connect {quote(cluster)}` tells"
+def _advise_unknown(state: State, component: str, missing: Sequence[str]) -> Advice:
+    if missing and not any(name in state.unread for name in missing):
+        return Advice("check.absent_from_file", component=component)
+    # `doctor connect` tests the hosts together with everything that runs on them.
+    return Advice("check.query_failed", target=state.cluster if component == "host" else f"{state.cluster}/{component}")
 
 
 def file_hint(subject: str) -> str:
@@ -172,44 +164,43 @@ def file_hint(subject: str) -> str:
 
 
 def first_advice(remedy: str) -> str:
-    """The first line of a remedy, without a last sentence that only leads to the lines below it ("By hand:")."""
+    """Return the first line of a remedy, without a final sentence that only introduces the lines below."""
     line = remedy.partition("\n")[0]
     if line.endswith(":") and ". " in line:
         return line[: line.rindex(". ") + 1]
     return line
 
 
-def _mute(result: CheckResult, mutes: list[Mute]) -> CheckResult:
-    mine = [m for m in mutes if fnmatchcase(result.code, m.check)]
+def _apply_mutes(result: CheckResult, mutes: list[Mute]) -> CheckResult:
+    matching = [mute for mute in mutes if fnmatchcase(result.code, mute.check)]
 
     def muted(finding: Finding) -> MutedFinding | None:
-        mute = next((m for m in mine if m.object == "*" or fnmatchcase(finding.object, m.object)), None)
+        mute = next((mute for mute in matching if mute.object == "*" or fnmatchcase(finding.object, mute.object)), None)
         return MutedFinding(finding=finding, reason=mute.reason, until=mute.until) if mute else None
 
-    return mute_findings(result, muted) if mine else result
+    return mute_findings(result, muted) if matching else result
 
 
-def mute_findings(result: CheckResult, pick: Callable[[Finding], MutedFinding | None]) -> CheckResult:
-    """The result without the findings that `pick` silences: they are shown, and do not count."""
+def mute_findings(result: CheckResult, mute: Callable[[Finding], MutedFinding | None]) -> CheckResult:
+    """Move the findings for which `mute` returns a value to the result's `muted`, and recompute the severity."""
     if result.severity is Severity.OK:
         return result
     kept: list[Finding] = []
     muted: list[MutedFinding] = []
-    # A result without objects (a reading that failed, say) is muted as a whole.
+    # A result without objects, such as a failed query, is muted as a whole.
     for finding in result.objects or (Finding(result.subject, result.severity, result.summary),):
-        if silent := pick(finding):
-            muted.append(silent)
+        if muted_finding := mute(finding):
+            muted.append(muted_finding)
         else:
             kept.append(finding)
     if not muted:
         return result
     return replace(
-        result,
-        severity=worst(f.severity for f in kept),
+        result if kept else result.with_advice(()),
+        severity=worst(finding.severity for finding in kept),
         objects=tuple(kept) if result.objects else (),
         muted=(*result.muted, *muted),
         summary=result.summary if kept else f"muted: {result.summary}",
-        hint=result.hint if kept else None,
     )
 
 

@@ -1,14 +1,18 @@
+"""The data types of checks: what a check declares, what it returns, and the result that the engine makes of it."""
+
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
-from dataclasses import KW_ONLY, dataclass, field
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import KW_ONLY, dataclass, field, replace
 from datetime import datetime
 from enum import Enum
 from typing import Generic, Literal, Protocol, TypeVar
 
+from bdops.checks.advice import Advice, Hint
+
 
 class Severity(Enum):
-    """In order of badness; `exit_code` is the monitoring plugins' (0, 1, 2, 3)."""
+    """A severity, from best to worst. `exit_code` follows the Nagios plugin convention."""
 
     OK = "ok"
     WARNING = "warning"
@@ -28,13 +32,13 @@ _RANK = {s: i for i, s in enumerate(Severity)}
 
 
 def worst(severities: Iterable[Severity]) -> Severity:
-    """The worst of them; OK for none. A known critical is worse than an unknown."""
+    """Return the worst severity, or OK if there is none. CRITICAL is worse than UNKNOWN."""
     return max(severities, key=lambda s: s.rank, default=Severity.OK)
 
 
 @dataclass(frozen=True, slots=True)
 class Metric:
-    """A number with its unit ("" for a count, "%", "s", "ms", "bytes") and the thresholds that judged it."""
+    """A number with its unit ("" for a count, "%", "s", "ms", "bytes") and the thresholds that apply to it."""
 
     name: str
     value: float
@@ -51,12 +55,11 @@ class LowIsBad(Metric):
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """One object that is not as it should be.
+    """One object with a problem, such as the partition `orders-3`. `detail` is the evidence, with numbers.
 
-    `object` is its name in the component's own words (`orders-3`, `/data/x`, `logs-2026[2]`), `detail` the
-    evidence with numbers. `blames` are the instances (`prod/kafka/node3`) or hosts (`prod/node3`) whose state
-    explains it: what the common cause is computed from. `since` is when it began, if a server reports that.
-    `unaffected` are instances on a blamed host that it cannot explain.
+    `blames` are the instances (`prod/kafka/node3`) or hosts (`prod/node3`) whose state explains the problem, and
+    `unaffected` the instances on a blamed host that it cannot explain. `since` is the start time, if a server reports
+    it. `cause` is an ID, for code that needs to distinguish the findings of one check.
     """
 
     object: str
@@ -65,11 +68,12 @@ class Finding:
     blames: tuple[str, ...] = ()
     since: datetime | None = None
     unaffected: tuple[str, ...] = ()
+    cause: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Threshold:
-    """A limit with defaults that the inventory may change. `above`: values over the limit are bad."""
+    """Warning and critical limits, which the inventory can override. `bad` is the side that raises an alert."""
 
     name: str
     unit: str
@@ -78,7 +82,7 @@ class Threshold:
     bad: Literal["above", "below"] = "above"
 
     def severity(self, value: float) -> Severity:
-        """OK, WARNING or CRITICAL. A value equal to the limit is over it, but a limit of 0 is passed by 0."""
+        """Return OK, WARNING or CRITICAL. A value equal to a limit exceeds it, except that 0 passes a limit of 0."""
         for severity, limit in ((Severity.CRITICAL, self.critical), (Severity.WARNING, self.warning)):
             if limit is None:
                 continue
@@ -89,7 +93,7 @@ class Threshold:
         return Severity.OK
 
     def metric(self, value: float, name: str | None = None) -> Metric:
-        """The value as a metric that carries these limits."""
+        """Return the value as a metric with these limits."""
         kind = Metric if self.bad == "above" else LowIsBad
         return kind(name or self.name, value, self.unit, self.warning, self.critical)
 
@@ -99,21 +103,27 @@ Limits = Mapping[str, Threshold]
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """What a check says. Its severity is the worst of its findings unless `severity` says otherwise."""
+    """The return value of a check. Its severity defaults to the worst severity of its findings.
+
+    The first entry of `advice` is the cause; advice is ignored if the result is OK. `notices` are observations below
+    the level of a warning. None entries are skipped in both.
+    """
 
     summary: str
     findings: tuple[Finding, ...] = ()
     metrics: tuple[Metric, ...] = ()
     severity: Severity | None = None
     hint: str | None = None
+    advice: Sequence[Advice | Hint | None] = ()
+    notices: Sequence[Advice | Hint | None] = ()
 
 
 class State(Protocol):
-    """What every component's state has: whose it is, when it was taken, and what could not be read and why.
+    """The part that all components' states have in common.
 
-    `unread` maps a reading (a field of the state that is None, or `field/instance` for a part of one) to the
-    reason in words. A state may have `kept_back` too: readings that no server of its kind tells, so that a check which
-    needs them does not apply.
+    `unread` maps each field that could not be collected (or `field/instance`, for a part of one) to the error. A state
+    can also have `kept_back`: the fields that this kind of server never reports. A check that needs them does not
+    apply.
     """
 
     @property
@@ -129,7 +139,7 @@ S = TypeVar("S", bound=State, contravariant=True)
 
 @dataclass(frozen=True, slots=True)
 class CheckText:
-    """What a check means and what to do about it, as Markdown. The first line of `remedy` is the default hint."""
+    """A check's page, in Markdown. The first line of `remedy` is the default hint."""
 
     meaning: str = ""
     remedy: str = ""
@@ -137,16 +147,14 @@ class CheckText:
 
 @dataclass(frozen=True, slots=True)
 class Check(Generic[S]):
-    """A check.
+    """A check: a pure function from a state to a verdict, or to None if the check does not apply.
 
-    `judge` answers None where the check does not apply to what is there: it is left out, neither OK nor unknown.
-    `needs` are the readings without which it is unknown, `uses` those that it can do without.
-    `text` reads its text, which is in a file: it is called only for what is shown. `words` are what the code knows and
-    the text says: `{start}` there is `words["start"]`.
+    The result is UNKNOWN if a state field in `needs` is None; fields in `uses` are optional. `text` loads the check's
+    page on demand, with `words` as the values of its placeholders.
     """
 
     code: str
-    judge: Callable[[S, Limits], Verdict | None]
+    evaluate: Callable[[S, Limits], Verdict | None]
     _: KW_ONLY
     needs: tuple[str, ...] = ()
     uses: tuple[str, ...] = ()
@@ -158,7 +166,7 @@ class Check(Generic[S]):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MutedFinding:
-    """A finding that a mute of the inventory silences, shown but not counted."""
+    """A finding that is shown but does not count toward the severity."""
 
     finding: Finding
     reason: str
@@ -167,7 +175,10 @@ class MutedFinding:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CheckResult:
-    """The contract of every sink and gate. `subject` is `cluster/component`."""
+    """The result of one check, as all output formats use it. `subject` is `cluster/component`.
+
+    `cause` is the ID of the first entry of `advice`, and `hint` is the text of all entries.
+    """
 
     code: str
     severity: Severity
@@ -176,4 +187,17 @@ class CheckResult:
     hint: str | None = None
     objects: tuple[Finding, ...] = ()
     metrics: tuple[Metric, ...] = ()
-    muted: tuple[MutedFinding, ...] = field(default=())
+    muted: tuple[MutedFinding, ...] = ()
+    cause: str | None = None
+    advice: tuple[Hint, ...] = ()
+    notices: tuple[Hint, ...] = ()
+
+    @property
+    def causes(self) -> tuple[str, ...]:
+        """The IDs of all advice and notices."""
+        return tuple(dict.fromkeys(hint.id for hint in (*self.advice, *self.notices)))
+
+    def with_advice(self, advice: Sequence[Hint]) -> CheckResult:
+        """Return this result with other advice, and the matching cause and hint."""
+        cause = advice[0].id if advice else None
+        return replace(self, advice=tuple(advice), cause=cause, hint="\n".join(map(str, advice)) or None)

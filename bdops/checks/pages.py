@@ -18,12 +18,6 @@ from bdops.checks.model import Check, CheckText
 
 REMEDY = "\n\nWhat to do: "
 
-AT_ITS_PROVIDER = (
-    "bdops cannot log in to its host (`ssh: none`): look at the server in its provider's console, or at its pod: "
-    "`kubectl describe pod POD`, `kubectl logs POD --previous`"
-)
-"""What to do instead of the section `at_its_host`."""
-
 
 def with_texts(checks: Iterable[Check[Any]]) -> tuple[Check[Any], ...]:
     """The checks, each with the way to its text. Nothing is read yet."""
@@ -39,11 +33,6 @@ def check_text(code: str, words: Mapping[str, object]) -> CheckText:
     text = re.sub(r"\{(\w+)\}", lambda name: str(known[name[1]]), sections.get(code) or sections[shared])
     meaning, _, remedy = text.partition(REMEDY)
     return CheckText(meaning, remedy)
-
-
-def from_outside(hint: str, component: str) -> str:
-    """The hint for servers whose hosts take no logins: nobody is sent there."""
-    return AT_ITS_PROVIDER if read_sections(component)["at_its_host"] in hint else hint
 
 
 @cache

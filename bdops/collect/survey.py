@@ -8,10 +8,10 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
+from bdops.checks.advice import Advice, Hint
 from bdops.checks.common_cause import Place
-from bdops.checks.engine import required_fields, run_checks
-from bdops.checks.model import Check, CheckResult, Severity, worst
-from bdops.checks.pages import from_outside
+from bdops.checks.engine import enabled_checks, required_fields, run_checks
+from bdops.checks.model import CheckResult, Severity, worst
 from bdops.checks.planned_work import PlannedWork, mute_planned_work
 from bdops.checks.survey import Outage, Survey, summarize_results
 from bdops.collect.parallel import read_all
@@ -92,10 +92,21 @@ def observe(
 
 
 def check_states(saved: Sequence[tuple[Component[Any], Any]]) -> Survey:
-    """Run the checks on states, each with its component and their defaults: what `--state FILE` answers."""
-    results = [r for component, state in saved for r in run_checks(component.checks, state, component=component.name)]
+    """Run the checks on saved states with their default thresholds, as `--state FILE` does."""
+    results = [result for component, state in saved for result in _check_saved_state(component, state)]
     where = {name: place for _, state in saved for name, place in state_locations(state).items()}
     return replace(summarize_results(results, where, max(state.taken_at for _, state in saved)), silent=_silent(saved))
+
+
+def _check_saved_state(component: Component[Any], state: Any) -> list[CheckResult]:
+    """Run the checks on a saved state. Advice to test connections does not apply to a file."""
+    results = run_checks(component.checks, state, component=component.name, advise_unknown=component.advise_unknown)
+    return [
+        result.with_advice([Advice("check.absent_from_file", component=component.name).render()])
+        if result.cause == "check.query_failed"
+        else result
+        for result in results
+    ]
 
 
 def _silent(read: Iterable[tuple[Component[Any], Any]]) -> dict[str, Outage]:
@@ -168,32 +179,45 @@ def _with_serving(subjects: Sequence[Subject], states: dict[str, Any]) -> dict[s
 def _judge(subject: Subject, state: Any, now: datetime) -> tuple[CheckResult, ...]:
     overrides, mutes = _settings(subject)
     found = run_checks(
-        subject.component.checks, state, component=subject.component.name, overrides=overrides, mutes=mutes, now=now
+        subject.component.checks,
+        state,
+        component=subject.component.name,
+        overrides=overrides,
+        mutes=mutes,
+        now=now,
+        advise_unknown=subject.component.advise_unknown,
     )
     return tuple(_with_usable_hint(result, subject.target) for result in found)
 
 
 def _with_usable_hint(result: CheckResult, target: Deployment | Cluster) -> CheckResult:
-    """Nobody is sent to hosts that take no logins, as in a managed service or on Kubernetes."""
-    if result.hint is None or not isinstance(target, Deployment):
+    """Replace advice that needs SSH if the hosts have none, as in a managed service or on Kubernetes."""
+    if not isinstance(target, Deployment) or not any(_needs_ssh(hint) for hint in result.advice):
         return result
     hosts = {instance.name: instance.host for instance in target.instances}
-    named = [hosts[name] for finding in result.objects for name in finding.blames if name in hosts]
-    if not all(host.ssh.none for host in named or hosts.values()):
+    blamed = [hosts[name] for finding in result.objects for name in finding.blames if name in hosts]
+    if not all(host.ssh.none for host in blamed or hosts.values()):
         return result
-    return replace(result, hint=from_outside(result.hint, target.component))
+    # A warning about the server holds however the operator reaches it.
+    remaining = [replace(hint, command=()) if _needs_ssh(hint) else hint for hint in result.advice]
+    return result.with_advice([*remaining, Advice("check.no_ssh").render()])
 
 
-def _all_unknown(subject: Subject, why: str) -> tuple[CheckResult, ...]:
+def _needs_ssh(hint: Hint) -> bool:
+    match hint.command:
+        case ["bdops", "logs" | "ssh" | "exec" | "host", *_] | ["bdops", _, "start" | "stop" | "restart", *_]:
+            return True
+    return False
+
+
+def _all_unknown(subject: Subject, error: str) -> tuple[CheckResult, ...]:
     overrides, _ = _settings(subject)
-
-    def is_on(check: Check[Any]) -> bool:
-        return overrides[check.code].enabled if check.code in overrides else check.on
-
+    advice = [Advice("check.query_failed", target=subject.label.removesuffix("/host")).render()]
     return tuple(
-        CheckResult(code=c.code, severity=Severity.UNKNOWN, subject=subject.label, summary=f"not known: {why}")
-        for c in subject.component.checks
-        if is_on(c)
+        CheckResult(
+            code=check.code, severity=Severity.UNKNOWN, subject=subject.label, summary=f"unknown: {error}"
+        ).with_advice(advice)
+        for check in enabled_checks(subject.component.checks, overrides)
     )
 
 
@@ -206,4 +230,4 @@ def _only(result: CheckResult, names: frozenset[str]) -> CheckResult:
         return result
     severity = worst(f.severity for f in kept)
     summary = result.summary if kept else "nothing about what was selected"
-    return replace(result, objects=kept, severity=severity, summary=summary, hint=result.hint if kept else None)
+    return replace(result if kept else result.with_advice(()), objects=kept, severity=severity, summary=summary)

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Generic, Protocol, TypeVar
 
+from bdops.checks.engine import AdviseUnknown
 from bdops.checks.model import Check, State
 from bdops.checks.survey import Outage, Survey
 from bdops.core.gate import GateFacts
@@ -116,6 +117,7 @@ class Component(Generic[StateT]):
     missing_permission: Callable[[Deployment, str, float], str | None] | None = None
     kept_files: Callable[[Deployment, float], Sequence[AccessFile]] | None = None
     file_sizes: Callable[[Deployment, str, float], Mapping[str, int]] | None = None
+    advise_unknown: AdviseUnknown | None = None
     read_file: Callable[[Deployment, str], Iterable[bytes]] | None = None
     work: Callable[[StateT, str], Sequence[Work]] = lambda state, word: ()
     effective_settings: Callable[[Any], Any] | None = None

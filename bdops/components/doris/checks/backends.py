@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from math import inf
 
-from bdops.checks.engine import NOT_TOLD, with_step
+from bdops.checks.engine import NOT_REPORTED, with_step
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris.checks.balance import (
     BALANCE_OFF,
@@ -108,7 +108,7 @@ def _compaction(state: DorisState, limits: Limits) -> Verdict | None:
     dead = {be.instance or be.address for be in state.backends or () if not be.alive}
     scores = {name: score for name, score in master.compaction.items() if name not in dead}
     if not scores:
-        return Verdict(f"not known: {NOT_TOLD}", severity=Severity.UNKNOWN)
+        return Verdict(f"not known: {NOT_REPORTED}", severity=Severity.UNKNOWN)
     findings = tuple(
         Finding(short(name), severity, f"a tablet has a compaction score of {score}", (name,) if "/" in name else ())
         for name, score in sorted(scores.items())

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from bdops.checks.engine import NOT_TOLD
+from bdops.checks.engine import NOT_REPORTED
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.doris.checks.common import in_lines, with_looks
 from bdops.components.doris.checks.notices import of_connections
@@ -67,7 +67,7 @@ def _lag(state: DorisState, limits: Limits) -> Verdict | None:
     findings = []
     for fe, lag in lags.items():
         if lag is None:
-            findings.append(Finding(fe.name, Severity.UNKNOWN, NOT_TOLD, fe.blames))
+            findings.append(Finding(fe.name, Severity.UNKNOWN, NOT_REPORTED, fe.blames))
         elif (severity := limits["behind"].severity(lag)) is not Severity.OK:
             findings.append(Finding(fe.name, severity, f"{lag:,} entries behind the master's journal", fe.blames))
     most = max(lag or 0 for lag in lags.values())
@@ -131,7 +131,7 @@ def _image(state: DorisState, limits: Limits) -> Verdict:
     if master is None:
         return without_master(state)
     if not master.failed:
-        return Verdict(f"not known: {NOT_TOLD}", severity=Severity.UNKNOWN)
+        return Verdict(f"not known: {NOT_REPORTED}", severity=Severity.UNKNOWN)
     name, findings = short(master.name), []
     for step, count in master.failed.items():
         if (severity := limits["failures"].severity(count)) is not Severity.OK:
@@ -177,7 +177,7 @@ def _connections(state: DorisState, limits: Limits) -> Verdict:
         if server.is_full:
             severity, detail = Severity.CRITICAL, f"it refuses bdops: {server.error}"
         elif count is None:
-            severity, detail = Severity.UNKNOWN, state.unread.get(f"figures/{server.name}", NOT_TOLD)
+            severity, detail = Severity.UNKNOWN, state.unread.get(f"figures/{server.name}", NOT_REPORTED)
         else:
             shares.append(100 * count / int(allowed or USUAL_CONNECTIONS))
             severity, detail = limit.severity(shares[-1]), f"{count} of {allowed} connections"

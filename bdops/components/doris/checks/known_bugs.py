@@ -87,13 +87,13 @@ def of_age(state: DorisState) -> Iterator[str]:
 def with_faults(checks: Iterable[Check[DorisState]]) -> tuple[Check[DorisState], ...]:
     """The checks, whose hints then end with this possibility. They must have their texts."""
     return tuple(
-        replace(check, judge=partial(_judge, check)) if check.code in CRASHES | MISBEHAVES else check
+        replace(check, evaluate=partial(_judge, check)) if check.code in CRASHES | MISBEHAVES else check
         for check in checks
     )
 
 
 def _judge(check: Check[DorisState], state: DorisState, limits: Limits) -> Verdict | None:
-    verdict = check.judge(state, limits)
+    verdict = check.evaluate(state, limits)
     if verdict is None or not any(one.severity in (Severity.WARNING, Severity.CRITICAL) for one in verdict.findings):
         return verdict
     hint = verdict.hint or first_advice(check.text().remedy)

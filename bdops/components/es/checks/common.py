@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from bdops.checks.engine import NOT_TOLD
+from bdops.checks.engine import NOT_REPORTED
 from bdops.checks.model import Finding, Severity
 from bdops.components.es.facts.lookups import instances_by_node
 from bdops.components.es.facts.nodes import numbers, unread_part, versions
@@ -71,7 +71,7 @@ def bring_back(state: EsState, names: Iterable[str]) -> str:
 
 def silent(state: EsState, server: Server, what: str, reading: str) -> Finding:
     """The finding for a server that did not tell what a check asks of each; `reading` is its name in `unread`."""
-    why = server.error or unread_part(state, server, reading) or NOT_TOLD
+    why = server.error or unread_part(state, server, reading) or NOT_REPORTED
     # That its answer hung on another node is no reason to blame this one.
     blamed = (server.instance,) if server.error else ()
     return Finding(server.instance, Severity.UNKNOWN, f"{what} not known: {why}", blamed)

@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
-from bdops.checks.engine import NOT_TOLD, WORTH_A_LOOK, with_step
+from bdops.checks.engine import NOT_REPORTED, WORTH_A_LOOK, with_step
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.flink import facts
 from bdops.components.flink.checks import causes, notices
@@ -101,7 +101,7 @@ def _untold(state: FlinkState) -> list[tuple[str, str]]:
 
 
 def _unknown(job: Job) -> Finding:
-    return Finding(job.name, Severity.UNKNOWN, job.unread or NOT_TOLD)
+    return Finding(job.name, Severity.UNKNOWN, job.unread or NOT_REPORTED)
 
 
 def _worst(limit: Threshold, values: Iterable[float], name: str) -> tuple[Metric, ...]:

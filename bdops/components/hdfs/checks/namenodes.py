@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from math import inf
 
-from bdops.checks.engine import NOT_TOLD
+from bdops.checks.engine import NOT_REPORTED
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hdfs.checks.logs import by_logs
 from bdops.components.hdfs.checks.namenode_advice import (
@@ -67,7 +67,7 @@ def _started(state: HdfsState) -> list[NameNodeState]:
 
 
 def _unknown(node: NameNodeState, what: str) -> Finding:
-    reason = node.error or node.http_error or NOT_TOLD
+    reason = node.error or node.http_error or NOT_REPORTED
     return Finding(node.instance, Severity.UNKNOWN, f"{what} is not known: {reason}", (node.instance,))
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import islice
 
-from bdops.checks.engine import NOT_TOLD, with_step
+from bdops.checks.engine import NOT_REPORTED, with_step
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.hive.checks.compactor import NO_WORKER
 from bdops.components.hive.checks.database import GROWING
@@ -106,7 +106,7 @@ def judge_transactions(state: HiveState, limits: Limits) -> Verdict:
     assert found
     ages = [(t, (state.taken_at - t.started_at).total_seconds()) for t in found.oldest if t.started_at]
     if found.open and not ages:
-        return Verdict(f"the age of {found.open} open transactions: {NOT_TOLD}", severity=Severity.UNKNOWN)
+        return Verdict(f"the age of {found.open} open transactions: {NOT_REPORTED}", severity=Severity.UNKNOWN)
     oldest_s = max(0, max((age for _, age in ages), default=0))
     good = f"{found.open} open, the oldest for {format_duration(oldest_s)}" if ages else "no transaction is open"
     remarks = [f"{found.aborted:,} {ABORTED}"] if found.aborted >= MANY_ABORTED else []
@@ -179,7 +179,7 @@ def judge_queue(state: HiveState, limits: Limits) -> Verdict:
     good = remarked(good if ages else "no compaction waits", (*long[:1], *_backlog(state, len(queued))))
     found = verdict(findings, good, metrics)
     if queued and not ages and not found.findings:
-        summary = f"since when {len(queued)} compactions wait: {NOT_TOLD}"
+        summary = f"since when {len(queued)} compactions wait: {NOT_REPORTED}"
         return Verdict(remarked(summary, _backlog(state, len(queued))), severity=Severity.UNKNOWN)
     if is_held:
         return replace(found, hint=HELD_WORKERS)
@@ -231,7 +231,9 @@ def judge_cleaning(state: HiveState, limits: Limits) -> Verdict:
     left = [c for c in state.compactions or () if c.uncleaned_since or c.state == UNCLEANED]
     ages = [(c, (state.taken_at - at).total_seconds()) for c in left if (at := c.uncleaned_since or c.queued_at)]
     if left and not ages:
-        return Verdict(f"since when {len(left)} compactions wait for cleaning: {NOT_TOLD}", severity=Severity.UNKNOWN)
+        return Verdict(
+            f"since when {len(left)} compactions wait for cleaning: {NOT_REPORTED}", severity=Severity.UNKNOWN
+        )
     oldest_s = max(0, max((age for _, age in ages), default=0))
     good = f"{len(left)} wait for cleaning, the first for {format_duration(oldest_s)}" if left else "nothing to clean"
     if oldest_s >= HOUR_S:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from bdops.checks.engine import NOT_TOLD, WORTH_A_LOOK
+from bdops.checks.engine import NOT_REPORTED, WORTH_A_LOOK
 from bdops.checks.model import Finding, Metric, Severity, Verdict
 from bdops.components.hive.log_lines import LOG_RULES, NO_SESSION
 from bdops.components.hive.state import Server
@@ -20,7 +20,7 @@ def about(server: Server, severity: Severity, detail: str) -> Finding:
 
 def untold(server: Server, more: str = "") -> Finding:
     """That a HiveServer2's web port has not told what a check needs."""
-    return about(server, Severity.UNKNOWN, server.web_error or f"{NOT_TOLD}{more}")
+    return about(server, Severity.UNKNOWN, server.web_error or f"{NOT_REPORTED}{more}")
 
 
 def verdict(findings: Iterable[Finding], good: str, metrics: Iterable[Metric] = ()) -> Verdict:

@@ -13,11 +13,11 @@ def unknown_if_partial(check: Check[KafkaState]) -> Check[KafkaState]:
     """Return the check so that it reports the problems of the listed partitions, but is never OK for the cluster."""
 
     def judge(state: KafkaState, limits: Limits) -> Verdict | None:
-        verdict = check.judge(state, limits)
+        verdict = check.evaluate(state, limits)
         if verdict is None or PARTIAL_TOPICS not in state.unread:
             return verdict
         if (verdict.severity or worst(f.severity for f in verdict.findings)) is Severity.OK:
             return Verdict(state.unread[PARTIAL_TOPICS], severity=Severity.UNKNOWN, hint=WHOLE_OUTPUT)
         return replace(verdict, summary=f"among the listed partitions only: {verdict.summary}")
 
-    return replace(check, judge=judge) if "topics" in check.needs else check
+    return replace(check, evaluate=judge) if "topics" in check.needs else check

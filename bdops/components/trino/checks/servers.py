@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from bdops.checks.engine import NOT_TOLD, WORTH_A_LOOK, with_step
+from bdops.checks.engine import NOT_REPORTED, WORTH_A_LOOK, with_step
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.trino.checks.memory import is_skewed, leaked, left_over_bytes, of_ended
 from bdops.components.trino.checks.notices import LATELY_S, WHY_IT_ENDED, looks_at_coordinator, looks_at_workers
@@ -294,10 +294,10 @@ def memory_is_free(state: TrinoState, limits: Limits) -> Verdict:
     if state.memory and (untold or not told or (state.workers or 0) > len(pool)):
         told.append(("the cluster", state.memory, ()))
     elif untold:
-        why = state.unread.get("memory", NOT_TOLD)
+        why = state.unread.get("memory", NOT_REPORTED)
         findings = [Finding(m.short, Severity.UNKNOWN, f"its memory is not known: {why}", m.blames) for m in untold]
     if not told:
-        return Verdict(f"not known: {state.unread.get('memory', NOT_TOLD)}", severity=Severity.UNKNOWN)
+        return Verdict(f"not known: {state.unread.get('memory', NOT_REPORTED)}", severity=Severity.UNKNOWN)
     hint = None
     for name, memory, blames in told:
         severity = limits["used"].severity(used_percent(memory))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from bdops.checks.engine import NOT_TOLD
+from bdops.checks.engine import NOT_REPORTED
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.components.yarn.checks.logs import why_left_out
 from bdops.components.yarn.checks.notices import look, worth_a_look
@@ -142,7 +142,7 @@ def rm_load(state: YarnState, limits: Limits) -> Verdict | None:
     for m in answering:
         events = state.totals.events if state.totals and m.ha_state == "active" else None
         if m.heap_percent is None:
-            findings.append(_finding(m.instance, Severity.UNKNOWN, f"its heap: {m.untold or NOT_TOLD}"))
+            findings.append(_finding(m.instance, Severity.UNKNOWN, f"its heap: {m.untold or NOT_REPORTED}"))
         over: dict[str, Severity] = {}
         for name, value, words in (
             ("heap", m.heap_percent, "its heap is {:.0f}% full"),
@@ -170,7 +170,9 @@ def recovery_off(state: YarnState, limits: Limits) -> Verdict | None:
     findings, off = [], 0
     for server in answering:
         if (lacking := lacks(server, len(state.managers or ()))) is None:
-            findings.append(_finding(server.instance, Severity.UNKNOWN, f"its settings: {server.untold or NOT_TOLD}"))
+            findings.append(
+                _finding(server.instance, Severity.UNKNOWN, f"its settings: {server.untold or NOT_REPORTED}")
+            )
         elif lacking:
             off += 1
             what = "all applications" if isinstance(server, Manager) else "its containers"

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from statistics import median
 
-from bdops.checks.engine import NOT_TOLD
+from bdops.checks.engine import NOT_REPORTED
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.yarn.checks.app_failures import failure_of
 from bdops.components.yarn.checks.logs import why_left_out
@@ -328,7 +328,7 @@ def node_fails_all(state: YarnState, limits: Limits) -> Verdict | None:
     ended = {n.instance: (n.completed or 0) + (n.failed or 0) + (n.killed or 0) for n in answering}
     shares = {n.instance: 100 * (n.failed or 0) / ended[n.instance] for n in answering if ended[n.instance]}
     findings = [
-        Finding(host_of(n.instance), Severity.UNKNOWN, f"its counters: {n.untold or NOT_TOLD}", (n.instance,))
+        Finding(host_of(n.instance), Severity.UNKNOWN, f"its counters: {n.untold or NOT_REPORTED}", (n.instance,))
         for n in answering
         if n.failed is None
     ]

@@ -66,6 +66,6 @@ def ignoring_removed(check: Check[ZkState]) -> Check[ZkState]:
     """Return the check that evaluates only the servers which were not removed."""
 
     def judge(state: ZkState, limits: Limits) -> Verdict | None:
-        return check.judge(without_removed(state), limits)
+        return check.evaluate(without_removed(state), limits)
 
-    return replace(check, judge=judge)
+    return replace(check, evaluate=judge)

@@ -17,7 +17,7 @@ def _dark(state: BeaconState, limits: Limits) -> Verdict:
 CHECKS = (
     Check(
         code="BEACON_DARK",
-        judge=_dark,
+        evaluate=_dark,
         needs=("lit",),
     ),
 )

@@ -1,0 +1,24 @@
+# Advice that is the same for all components. CONTRIBUTING.md describes the format.
+
+check.query_failed:
+  text: Could not query the cluster. Test the connections.
+  command: [bdops, doctor, connect, "{target}"]
+
+check.absent_from_file:
+  text: The state file does not contain this data. Save a complete state.
+  command: [bdops, "{component}", state, save, FILE]
+
+check.not_reported:
+  text: "The server does not report this. If the inventory is correct, disable the check with `checks: {{{code:quote}: {{enabled: false}}}}`."
+  command: [bdops, doctor, connect, "{subject}"]
+
+check.no_leader:
+  text: This is unknown until a leader is elected. Fix the quorum first.
+  command: [bdops, why, "{subject}"]
+
+check.crashed:
+  text: This is a bug in bdops. Save the state and attach it to a bug report.
+  command: [bdops, "{component}", state, save, FILE]
+
+check.no_ssh:
+  text: "The host has `ssh: none`. Inspect the server in its provider's console, or with `kubectl describe pod POD` and `kubectl logs POD --previous`."
