@@ -179,7 +179,7 @@ def _owner(whose: str, file: str, seen: Observation) -> tuple[str, str]:
     if len(found) == 1 or whose in servers:
         return (whose, servers[whose]) if whose in servers else (found[0], servers[found[0]])
     said = f"{whose} names {plural(len(found), 'server')}" if whose else f"whose log is {label}?"
-    names = format_list(sorted({one.name for one in systems.values()}))
+    names = format_list(sorted({system.name for system in systems.values()}))
     option = command("--log", f"{found[0] if found else 'NAME'}={file}")
     hint = f"name a server or its system ({names}): {option}"
     raise UsageError(said, hint=hint)

@@ -103,8 +103,8 @@ def _is_same(one: TimelineEvent, other: TimelineEvent) -> bool:
 def _folded(happenings: Sequence[TimelineEvent]) -> list[TimelineEvent]:
     """The same at the same time is one entry: a default that changes for a thousand topics."""
     objects: dict[TimelineEvent, list[str]] = {}
-    for one in happenings:
-        objects.setdefault(replace(one, objects=()), []).extend(one.objects)
+    for happening in happenings:
+        objects.setdefault(replace(happening, objects=()), []).extend(happening.objects)
     return [replace(one, objects=tuple(names)) for one, names in objects.items()]
 
 

@@ -282,7 +282,7 @@ class PlaybookDriver(StatelessDriver):
             code = json.loads(self._result_path(step).read_text()).get("code")
         except (OSError, ValueError):
             return False
-        return code == "STEP_FAILED" and all(one.group for one in child.plan().steps)
+        return code == "STEP_FAILED" and all(step.group for step in child.plan().steps)
 
     def _of_job(self, job: Job) -> dict[str, Any]:
         state, steps = job.state(), job.plan().steps

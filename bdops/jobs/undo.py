@@ -27,9 +27,9 @@ def undoing_parts(plan: Plan, state: JobState, site: Site, leaves: Callable[[Tar
 
     def reversal(driver: Driver[Any], now: Any, _: object) -> tuple[Target, ...]:
         targets = driver.reversal(now, begun)
-        for one in (one for one in targets if not one.acts):
+        for one in (target for target in targets if not target.acts):
             leaves(one)
-        return tuple(one for one in targets if one.acts)
+        return tuple(target for target in targets if target.acts)
 
     # A step that was cut off after its stop has left its instance down as well.
     cut_off = {s.instance for s in begun if "stop" in state.step(s.id).attempts and not state.step(s.id).done}

@@ -71,7 +71,9 @@ def choose_network(folder: Path, taken: Iterable[int], hosts: int) -> int:
     state folders are seen by what listens, and before that by their claims.
     """
     _CLAIM.close()
-    used = set(taken) | {int(one.address.split(".")[1]) for one in listeners() if one.address.startswith("127.")}
+    used = set(taken) | {
+        int(listener.address.split(".")[1]) for listener in listeners() if listener.address.startswith("127.")
+    }
     start = int.from_bytes(hashlib.sha256(f"{os.getuid()}:{folder}".encode()).digest()[:4], "big")
     for i in range(254):
         network = (start + i) % 254 + 1

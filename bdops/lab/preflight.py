@@ -39,9 +39,9 @@ def check(lab: Lab, releases: Mapping[str, Release], *, fresh_hosts: Sequence[st
         lambda: _ports(lab, to_start, fresh_hosts),
     )
     errors: list[ConfigError] = []
-    for one in checks:
+    for check in checks:
         try:
-            one()
+            check()
         except ConfigError as e:
             errors.append(e)
     if len(errors) == 1:

@@ -171,7 +171,7 @@ def silent_s(lines: Sequence[str], clocks: Iterable[str]) -> float | None:
 
 def longest_pause(entries: Sequence[Entry]) -> tuple[float, Entry] | None:
     """The most seconds between two entries that follow each other, and the first of the two."""
-    timed = [(at, one) for one in entries if (at := _stamp(one.lines[0]))]
+    timed = [(at, entry) for entry in entries if (at := _stamp(entry.lines[0]))]
     pauses = (((later - at).total_seconds(), one) for (at, one), (later, _) in pairwise(timed))
     return max(pauses, key=lambda pause: pause[0], default=None)
 

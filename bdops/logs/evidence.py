@@ -139,7 +139,7 @@ def running_server_evidence(
     recent = [(line, age) for raw, age in aged if age <= RECENT_S for line in plain(raw)]
     lines, age_of = [line for line, _ in recent], dict(recent)
     # Most of what ends a process has advice for one that has ended. This one has not.
-    ends = tuple(one for one in known.ends if one.may_run_on)
+    ends = tuple(end for end in known.ends if end.may_run_on)
     found = [
         _known(log, trouble, times, shorten_line(line, trouble.marks), age_of.get(line))
         for trouble, times, line in match_all(lines, known, ends=ends)

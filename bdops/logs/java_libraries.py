@@ -440,5 +440,5 @@ def is_foreign_call(call: str) -> bool:
 def _library(name: str) -> Library | None:
     """Of a class or a method. The package that begins last counts: a shaded library has its host's before its own."""
     dotted = f".{name}."
-    found = ((dotted.find(f".{package}."), one) for one in LIBRARIES for package in one.packages.split())
+    found = ((dotted.find(f".{package}."), library) for library in LIBRARIES for package in library.packages.split())
     return max((each for each in found if each[0] >= 0), key=lambda each: each[0], default=(0, None))[1]

@@ -299,7 +299,9 @@ def error_text(trouble: LogRule, line: str, entries: Sequence[Entry]) -> str:
         return line
     entry, thread = entries[at], _THREAD.search(entries[at].lines[0])
     before = [
-        one for one in entries[max(0, at - _BEFORE) : at] if thread and thread[0] in one.lines[0] and one.is_error
+        entry
+        for entry in entries[max(0, at - _BEFORE) : at]
+        if thread and thread[0] in entry.lines[0] and entry.is_error
     ]
     stack = next((one for one in (entry, *reversed(before)) if any(thrown.frames for thrown in one.trace)), entry)
     return entry.text if stack is entry else "\n".join((entry.text, *stack.lines[1:]))
@@ -435,7 +437,7 @@ def is_known(entry: Entry, known: LogRules) -> bool:
 def most_relevant_entry(entries: Sequence[Entry]) -> tuple[Entry, int] | None:
     """The last of these entries with an exception, else the most frequent one; and how often it comes."""
     alike: dict[str, list[Entry]] = {}
-    for one in reversed([one for one in entries if one.trace] or entries):
+    for one in reversed([entry for entry in entries if entry.trace] or entries):
         alike.setdefault(re.sub(r"[\da-f]{8,}|\d+", "", one.shown), []).append(one)
     chief = max(alike.values(), key=lambda each: 0 if each[0].trace else len(each), default=None)
     return (chief[0], len(chief)) if chief else None
@@ -444,7 +446,7 @@ def most_relevant_entry(entries: Sequence[Entry]) -> tuple[Entry, int] | None:
 def entries_since_start(lines: Iterable[str], known: LogRules) -> list[Entry]:
     """The entries of a server's last run."""
     entries = parse_entries(_since_start([line for raw in lines for line in plain(raw)], known))
-    return [replace(one, level=ERROR[0]) if _is_of_failed_work(one, known) else one for one in entries]
+    return [replace(entry, level=ERROR[0]) if _is_of_failed_work(entry, known) else entry for entry in entries]
 
 
 def _is_of_failed_work(entry: Entry, known: LogRules) -> bool:

@@ -84,8 +84,8 @@ def parse_native_threads(lines: Iterable[str]) -> list[NativeThread]:
 
 def find_stalls(threads: Sequence[NativeThread], known: Sequence[LogRule]) -> Iterator[tuple[LogRule, int, str]]:
     """What threads wait for, how many do, and where: known waits, locks, other crowds, and floods of threads."""
-    left = [one for one in threads if one.is_in(_LOCKS) or one.is_in(_WAITS)]
-    elsewhere = [one for one in threads if not any(map(one.is_in, (_LOCKS, _WAITS, _RESTS)))]
+    left = [thread for thread in threads if thread.is_in(_LOCKS) or thread.is_in(_WAITS)]
+    elsewhere = [thread for thread in threads if not any(map(thread.is_in, (_LOCKS, _WAITS, _RESTS)))]
     for trouble in known:
         if waiting := [one for one in left if trouble.lines_in(one.place)]:
             left = [one for one in left if not trouble.lines_in(one.place)]
@@ -100,7 +100,7 @@ def find_stalls(threads: Sequence[NativeThread], known: Sequence[LogRule]) -> It
             if count >= least:
                 advice = f"That may be where they idle. {AGAIN}. Then look for that function in the issue tracker"
                 yield LogRule(marks=(), means=f"threads {verb} in {place}", advice=advice), count, place
-    for name, count in Counter(one.name for one in threads if one.name).most_common(1):
+    for name, count in Counter(thread.name for thread in threads if thread.name).most_common(1):
         if count >= _FLOOD:
             advice = "If they only ever get more, they leak. Their name tells the pool. A restart helps for a time"
             yield LogRule(marks=(), means=f"very many threads are named `{name}`", advice=advice), count, name
@@ -115,7 +115,7 @@ def describe_no_stall(threads: Sequence[NativeThread]) -> str:
             "`log` its .out file, which tells what it was working on, and look for these functions in the issue "
             "tracker. Does the server still run? Then take the stacks of all its threads, twice"
         )
-    has_symbols = any(one.place != _NO_PLACE for one in threads)
+    has_symbols = any(thread.place != _NO_PLACE for thread in threads)
     return (
         "These are stacks of `pstack` or gdb. None waits for a lock, and no crowd waits outside a pool. "
         + ("" if has_symbols else "Do they show `??`? Then the program has no symbols. ")

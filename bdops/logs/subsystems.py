@@ -278,7 +278,7 @@ def _origin(error: _Error, table: SubsystemTable) -> tuple[Subsystem | None, tup
         return None, (*meant, *(who for who, _ in whose if who)), ()
     if part and not part.foreign and not meant and _is_own_bug(error, table):
         meant = (A_BUG,)
-    if meant and not whose and (own := next((one for one in error.calls if re.match(table.own, one)), None)):
+    if meant and not whose and (own := next((call for call in error.calls if re.match(table.own, call)), None)):
         meant = (meant[0].replace(THAT_METHOD, ".".join(own.split(".")[-2:])),)
     return part, tuple(said for each in whose for said in each if said), meant
 

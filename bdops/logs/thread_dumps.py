@@ -111,7 +111,7 @@ def deadlocks_in(lines: Iterable[str]) -> Iterator[tuple[LogRule, int, str]]:
 
 def waits_of(threads: Sequence[Thread], known: Sequence[LogRule]) -> Iterator[tuple[LogRule, int, str]]:
     """What threads wait for, how many do, and the name of one: the known waits, then the most wanted monitors."""
-    left = [one for one in threads if one.state != "RUNNABLE"]
+    left = [thread for thread in threads if thread.state != "RUNNABLE"]
     for trouble in known:
         if waiting := [one for one in left if trouble.lines_in(one.stack)]:
             left = [one for one in left if not trouble.lines_in(one.stack)]
@@ -121,14 +121,14 @@ def waits_of(threads: Sequence[Thread], known: Sequence[LogRule]) -> Iterator[tu
         if wanted := _WANTED.search(one.stack):
             by_lock.setdefault(wanted[1], []).append(one)
     for lock, blocked in sorted(by_lock.items(), key=lambda each: -len(each[1]))[:_MOST_LOCKS]:
-        holder = next((one for one in threads if one.holds(lock)), None)
+        holder = next((thread for thread in threads if thread.holds(lock)), None)
         who = f'"{holder.name}" holds it, in {holder.place}: read its stack' if holder else "No thread here holds it"
         if holder and (taken := holder.where_it_took(lock)) != holder.place:
             who += f". It took the lock in {taken}"
         means = f"threads wait for a lock in {blocked[0].place}"
         yield LogRule(marks=(), means=means, advice=f"{who}. {AGAIN}"), len(blocked), blocked[0].name
     # Java calls a thread RUNNABLE while it waits for a socket.
-    if writing := [one for one in threads if ".awaitWritable(" in one.stack]:
+    if writing := [thread for thread in threads if ".awaitWritable(" in thread.stack]:
         advice = f"`ss -tn` shows who, by a Send-Q that stays full: have that client read or close. {AGAIN}"
         means = f"threads wait in {writing[0].place} until the other end reads"
         yield LogRule(marks=(), means=means, advice=advice), len(writing), writing[0].name
@@ -137,9 +137,9 @@ def waits_of(threads: Sequence[Thread], known: Sequence[LogRule]) -> Iterator[tu
 def leaks_of(threads: Sequence[Thread]) -> Iterator[tuple[LogRule, int, str]]:
     """Many idle threads whose names repeat. A pool numbers its threads, so one pool is no leak, however large it is."""
     families: dict[str, list[str]] = {}
-    for one in threads:
-        if one.state.endswith("WAITING"):
-            families.setdefault(one.family, []).append(one.name)
+    for thread in threads:
+        if thread.state.endswith("WAITING"):
+            families.setdefault(thread.family, []).append(thread.name)
     for family, names in sorted(families.items(), key=lambda each: -len(each[1])):
         pools = max(Counter(_POOL_NUMBER.sub("pool", name) for name in names).values())
         if len(names) >= _MANY_THREADS and pools >= _MANY_POOLS:
@@ -149,5 +149,5 @@ def leaks_of(threads: Sequence[Thread]) -> Iterator[tuple[LogRule, int, str]]:
 
 def most_frequent(threads: Sequence[Thread]) -> str:
     """A sentence on the largest family, with a space after it; nothing where no name is frequent."""
-    families = Counter(one.family for one in threads).most_common(1)
+    families = Counter(thread.family for thread in threads).most_common(1)
     return "".join(f"{count:,} are named `{family}`. " for family, count in families if count >= _MANY_THREADS)

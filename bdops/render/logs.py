@@ -111,7 +111,7 @@ class _Log:
     @property
     def is_vague(self) -> bool:
         messages = [one for one, _, _ in self.told if one.marks]
-        return bool(messages) and all(one in self.known.troubles().get("vague", ()) for one in messages)
+        return bool(messages) and all(message in self.known.troubles().get("vague", ()) for message in messages)
 
     @property
     def only_wraps(self) -> bool:
@@ -326,7 +326,7 @@ def _instead(log: _Log) -> str:
         )
     if log.is_foreign and (native := parse_native_threads(log.end)):
         return describe_no_stall(native)
-    if log.has_progress and not any(one.trace for one in log.entries):
+    if log.has_progress and not any(entry.trace for entry in log.entries):
         return NO_SLOW_STEP
     if not log.is_foreign:
         return "\n".join((*_of_the_run_before(log), _without_error(log)))
@@ -381,9 +381,9 @@ def _ends_during_start(log: _Log) -> bool:
 
 def _without_error(log: _Log) -> str:
     """Flink and Hadoop log the exception of work that fails as a warning, or as mere news."""
-    warnings = [one for one in log.entries if one.is_warning]
-    thrown = [one for one in warnings if one.trace or _FAILED.search(one.text)]
-    thrown = thrown or [one for one in log.entries if one.trace] or failures_in(log.entries, log.known)
+    warnings = [entry for entry in log.entries if entry.is_warning]
+    thrown = [warning for warning in warnings if warning.trace or _FAILED.search(warning.text)]
+    thrown = thrown or [entry for entry in log.entries if entry.trace] or failures_in(log.entries, log.known)
     chief = most_relevant_entry(thrown or warnings)
     ending = [NEVER_STARTED] if _ends_during_start(log) else []
     if chief is None:
@@ -399,6 +399,8 @@ def _without_error(log: _Log) -> str:
     before = next((one for one, after in pairwise(log.entries) if after is entry and one.is_warning), None)
     if before and thrown and before not in thrown and not entry.trace:
         rest = (f"The warning before it may have the reason: {before.shown}", *rest)
-    if not thrown and (others := [*{one.gist: one.shown for one in warnings if one.gist != entry.gist}.values()]):
+    if not thrown and (
+        others := [*{warning.gist: warning.shown for warning in warnings if warning.gist != entry.gist}.values()]
+    ):
         rest = (*rest, "Its last warnings of other kinds:", *others[-OTHER_WARNINGS:])
     return "\n".join((f"The log has no error, but this {what} ({plural(times, 'time')}):", entry.shown, *rest))

@@ -155,7 +155,7 @@ class Http:
     def known_as(self) -> str | None:
         """Our user's short name at a server of Hadoop, once SPNEGO has let us in. Its cookie says it (AuthToken)."""
         fields = self._cookie.partition("=")[2].strip('"').split("&")
-        return next((one[2:] for one in fields if one.startswith("u=")), None)
+        return next((field[2:] for field in fields if field.startswith("u=")), None)
 
     def ask(
         self,

@@ -54,7 +54,9 @@ class Gssapi:
                 self._next = self._context.step(answer)
             else:
                 offered, _ = self._context.unwrap(answer)
-                chosen = next((one for one in self._protections if offered and offered[0] & one), 0)
+                chosen = next(
+                    (protection for protection in self._protections if offered and offered[0] & protection), 0
+                )
                 if not chosen:
                     raise ValueError("it wants all that follows sealed by Kerberos, which is left to TLS")
                 size = bytes(3) if chosen == AUTHENTICATION else MOST_BYTES

@@ -112,17 +112,17 @@ def members(kind: Any) -> Iterator[type]:
 
 def keys(kind: Any, seen: set[type]) -> Iterator[str]:
     """The keys that a file may have by a model or settings, all levels of it."""
-    for one in members(kind):
-        if one in seen:
+    for member in members(kind):
+        if member in seen:
             continue
-        seen.add(one)
-        if issubclass(one, BaseModel):
-            for name, found in one.model_fields.items():
+        seen.add(member)
+        if issubclass(member, BaseModel):
+            for name, found in member.model_fields.items():
                 yield found.alias or name
                 yield from keys(found.annotation, seen)
-        elif dataclasses.is_dataclass(one) and one is not documents.Amount:
-            for name, hint in typing.get_type_hints(one).items():
-                if name in {f.name for f in dataclasses.fields(one)}:
+        elif dataclasses.is_dataclass(member) and member is not documents.Amount:
+            for name, hint in typing.get_type_hints(member).items():
+                if name in {f.name for f in dataclasses.fields(member)}:
                     yield name
                     yield from keys(hint, seen)
 

@@ -42,6 +42,6 @@ WARNINGS = {
 @pytest.mark.parametrize(("step", "warning"), WARNINGS.items())
 def test_a_risky_step_comes_with_its_warning(step: str, warning: str) -> None:
     troubles = (one for system in SYSTEMS for kind in load_rules(system).values() for one in kind)
-    risky = [one.advice_in_both_cases for one in troubles if re.search(step, one.advice_in_both_cases)]
+    risky = [trouble.advice_in_both_cases for trouble in troubles if re.search(step, trouble.advice_in_both_cases)]
     assert risky, "no advice names this step any more"
     assert not (bare := [advice for advice in risky if not re.search(warning, advice)]), "\n".join(bare)

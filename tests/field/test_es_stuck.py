@@ -3,8 +3,6 @@
 What a report leaves out is healthy.
 """
 
-
-
 from __future__ import annotations
 
 from dataclasses import replace

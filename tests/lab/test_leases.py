@@ -104,7 +104,7 @@ def test_where_nobody_can_tell_the_operator_may(lab: Lab, bdops: Bdops, no_ssh: 
 
 
 def test_a_broker_that_hangs_leaves_time_for_the_others(lab: Lab) -> None:
-    brokers = [one for one in lab.deployment("kafka").instances if "broker" in one.roles]
+    brokers = [instance for instance in lab.deployment("kafka").instances if "broker" in instance.roles]
     with socket.create_server((brokers[0].host.address, 0)) as silent:
         hung = replace(brokers[0], settings=replace(brokers[0].settings, port=silent.getsockname()[1]))
         mine = GroupBoard([replace(hung, host=replace(hung.host, name="hung")), *brokers])

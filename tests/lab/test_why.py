@@ -53,7 +53,7 @@ def test_what_a_server_that_serves_has_logged_is_told_and_is_no_warning(lab: Lab
 
     def logged() -> list[dict[str, Any]]:
         data = bdops(*asked).json["data"]
-        assert (sorted(data["logs"]["read"]), data["logs"]["unread"]) == ([one.name for one in servers], {})
+        assert (sorted(data["logs"]["read"]), data["logs"]["unread"]) == ([server.name for server in servers], {})
         every = [*data["logs"]["logged"], *(said for one in data["why"] for said in one["logged"])]
         return [said for said in every if "lost their sessions" in (said["means"] or "")]
 

@@ -45,8 +45,10 @@ class OpaqueVault(TableVault):
 
     def restore_tests(self, reliances: Sequence[Reliance], at: datetime) -> Sequence[Target]:
         return [
-            Target(name=one.kept.id, acts=(RESTORE_TEST,), args=as_json(_drill(one.kept.id, self.files.folder)))
-            for one in reliances
+            Target(
+                name=reliance.kept.id, acts=(RESTORE_TEST,), args=as_json(_drill(reliance.kept.id, self.files.folder))
+            )
+            for reliance in reliances
         ]
 
     def act(self, step: Step, name: str) -> Action:

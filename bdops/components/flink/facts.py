@@ -35,7 +35,10 @@ def setup(state: FlinkState) -> Setup | None:
 
 def setup_of(state: FlinkState, job: Job | None) -> Setup | None:
     """The configuration that holds for a job: on YARN each application has its own."""
-    return next((one.setup for one in state.jobmanagers or () if job and one.name == job.jobmanager), setup(state))
+    return next(
+        (jobmanager.setup for jobmanager in state.jobmanagers or () if job and jobmanager.name == job.jobmanager),
+        setup(state),
+    )
 
 
 def is_silent(state: FlinkState, taskmanager: TaskManager) -> bool:
@@ -44,7 +47,7 @@ def is_silent(state: FlinkState, taskmanager: TaskManager) -> bool:
 
 def working(state: FlinkState) -> list[TaskManager]:
     """The TaskManagers that are registered and heard of."""
-    return [one for one in state.taskmanagers or () if not is_silent(state, one)]
+    return [taskmanager for taskmanager in state.taskmanagers or () if not is_silent(state, taskmanager)]
 
 
 def lost(state: FlinkState) -> dict[str, str]:
@@ -52,7 +55,7 @@ def lost(state: FlinkState) -> dict[str, str]:
     if state.taskmanagers is None:
         return {}
     there = {one.instance for one in working(state)}
-    silent = {one.instance: one.silent_s or 0 for one in state.taskmanagers}
+    silent = {taskmanager.instance: taskmanager.silent_s or 0 for taskmanager in state.taskmanagers}
     return {
         name: f"has sent no heartbeat for {format_duration(silent[name])}" if name in silent else "is not registered"
         for name in expected(state, TASKMANAGER)
@@ -62,7 +65,7 @@ def lost(state: FlinkState) -> dict[str, str]:
 
 def serving(state: FlinkState) -> Mapping[str, bool | None]:
     """Whether each server serves: a JobManager by its own answer, a TaskManager by the leader's. None: not known."""
-    answers = {one.name: one.answers for one in state.jobmanagers or ()}
+    answers = {jobmanager.name: jobmanager.answers for jobmanager in state.jobmanagers or ()}
     gone = lost(state)
     return {
         **{name: answers.get(name) for name in expected(state, JOBMANAGER)},

@@ -191,7 +191,9 @@ def _standby(state: FlinkState, jobmanagers: frozenset[str]) -> Iterator[Budget]
     setup = facts.setup(state)
     if facts.live(state) and setup and setup.ha != "none":
         path = (setup.ha_place or "").partition("/")[2]
-        told = (one.setup for one in state.jobmanagers or () if one.setup and not one.cut_off)
+        told = (
+            jobmanager.setup for jobmanager in state.jobmanagers or () if jobmanager.setup and not jobmanager.cut_off
+        )
         ready = sum(s.ha == setup.ha and (s.ha_place or "").partition("/")[2] == path for s in told)
         # One that is not ready takes nothing away when it stops.
         members = frozenset(o.name for o in state.jobmanagers or () if o.setup and not o.cut_off) & jobmanagers
@@ -201,7 +203,9 @@ def _standby(state: FlinkState, jobmanagers: frozenset[str]) -> Iterator[Budget]
 
 def _of_the_leader(state: FlinkState) -> Iterator[Obstacle]:
     jobs = format_list((job.name for job in facts.live(state)), 4)
-    without_ha = frozenset(one.name for one in state.jobmanagers or () if one.setup and one.setup.ha == "none")
+    without_ha = frozenset(
+        jobmanager.name for jobmanager in state.jobmanagers or () if jobmanager.setup and jobmanager.setup.ha == "none"
+    )
     if jobs and without_ha:
         harm = "HA is off, and they would be gone. Stop each with `bdops flink job stop` first"
         yield Obstacle(JOBS_LOST, jobs, harm, Permission.REFUSE, without_ha, acceptable=True)
@@ -218,7 +222,7 @@ def _of_the_leader(state: FlinkState) -> Iterator[Obstacle]:
 def _unmatched(state: FlinkState) -> Iterator[Obstacle]:
     """One that seems to be down may work under an address that the inventory does not have, as in a second network."""
     busy = [o.id for o in facts.working(state) if not o.instance and (o.slots is None or o.free_slots != o.slots)]
-    missing = facts.lost(state).keys() - {one.instance for one in state.taskmanagers or ()}
+    missing = facts.lost(state).keys() - {taskmanager.instance for taskmanager in state.taskmanagers or ()}
     if busy and missing:
         harm = "bdops cannot tell on which host of the inventory these tasks run: it may be this one"
         yield Obstacle(UNKNOWN, format_list(busy, 3), harm, Permission.UNKNOWN, frozenset(missing), acceptable=True)
@@ -227,15 +231,15 @@ def _unmatched(state: FlinkState) -> Iterator[Obstacle]:
 def _silent(state: FlinkState) -> Iterator[Obstacle]:
     """Until Flink drops it, a silent TaskManager may wake, as from a long collection, and its jobs go on."""
     frail = {job.id: job for job in facts.live(state) if not _comes_back(state, job)}
-    for one in state.taskmanagers or ():
-        held = [job.name for job in _held_by(one, frail)]
-        if one.instance and held and facts.is_silent(state, one):
+    for taskmanager in state.taskmanagers or ():
+        held = [job.name for job in _held_by(taskmanager, frail)]
+        if taskmanager.instance and held and facts.is_silent(state, taskmanager):
             harm = (
                 "its TaskManager is silent and may still wake, and a stop may lose the job or its state. "
                 "Flink drops that TaskManager after `heartbeat.timeout`"
             )
             yield Obstacle(
-                UNKNOWN, format_list(held, 3), harm, Permission.WAIT, frozenset({one.instance}), acceptable=True
+                UNKNOWN, format_list(held, 3), harm, Permission.WAIT, frozenset({taskmanager.instance}), acceptable=True
             )
 
 

@@ -136,4 +136,4 @@ SETTINGS = ComponentSettings(
 
 def with_role(deployment: Deployment, role: str) -> tuple[Instance, ...]:
     """The metastores, or the HiveServer2, in the inventory's order."""
-    return tuple(one for one in deployment.instances if role in one.roles)
+    return tuple(instance for instance in deployment.instances if role in instance.roles)

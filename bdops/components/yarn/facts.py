@@ -121,7 +121,7 @@ def workers(state: YarnState) -> list[Worker]:
 
     A NodeManager without a fixed port leaves a LOST entry at each restart. Those of a host that is back are left out.
     """
-    own = {one.instance: one for one in state.nodemanagers or ()}
+    own = {nodemanager.instance: nodemanager for nodemanager in state.nodemanagers or ()}
     expected = [e for e in state.expected if e.role == NODE]
     whose = _names(expected, own)
     mine: dict[str, Node] = {}
@@ -266,5 +266,5 @@ def why_no_drain(state: YarnState) -> str | None:
             f"{shared.shared} goes by the exclude file of {short(shared.instance)} too, and would take the host out as "
             f"well: set {EXCLUDE_PATH} to a file of its own"
         )
-    xml = next((one for one in exclude_paths(state).values() if one.lower().endswith(".xml")), None)
+    xml = next((path for path in exclude_paths(state).values() if path.lower().endswith(".xml")), None)
     return f"bdops changes only plain exclude files, and {xml} is XML" if xml else None

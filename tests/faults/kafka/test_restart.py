@@ -81,7 +81,9 @@ def test_a_full_restart_under_load_loses_nothing_and_fails_no_request(lab: Lab, 
     assert all(after[name] not in (None, pid) for name, pid in before.items())
     assert set(job_control.restarts(lab, "kafka", starts).values()) == {1}
     # After an election that nobody asked for, the job puts the new controller last.
-    elected = [one["name"].rpartition("/")[2] for one in job_control.newest_events(lab) if one["event"] == "deferred"]
+    elected = [
+        event["name"].rpartition("/")[2] for event in job_control.newest_events(lab) if event["event"] == "deferred"
+    ]
     assert job_control.steps_done(lab)[-1] == [last, *elected][-1], done.stdout + done.stderr
     assert orders(lab) == first, "every order of replicas is what it was, and so is every leader"
     assert_nothing_is_left(lab)

@@ -40,7 +40,7 @@ def test_who_may_read_sees_all_of_it_and_all_is_well(user: str, secured: Secured
     instances = tuple(replace(i, settings=replace(i.settings, **login)) for i in deployment.instances)
     state = COMPONENT.read_state(replace(deployment, instances=instances), timeout_s=10)
     assert set(state.unread) <= {"stability"}, "which no OpenSearch tells"
-    assert {one.index for one in state.shards or ()} == {*es_load.INDICES, OWN}
+    assert {shard.index for shard in state.shards or ()} == {*es_load.INDICES, OWN}
 
 
 def test_a_restart_with_no_more_than_the_documented_permissions(secured: Secured) -> None:

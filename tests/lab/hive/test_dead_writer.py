@@ -38,7 +38,7 @@ def test_its_lock_is_named_with_the_setting_that_would_end_it(
     def held() -> list[Lock]:
         locks = read_state(lab.deployment("hive"), timeout_s=30).locks
         assert locks is not None
-        return [one for one in locks if one.table == "default.orphan"]
+        return [lock for lock in locks if lock.table == "default.orphan"]
 
     lab = optional_lab
     ids(lab, f"CREATE TABLE orphan (id int, s string) {FULL}", "INSERT INTO orphan VALUES (1, 'a')")

@@ -87,6 +87,6 @@ def test_old_columns_are_found_between_mended_partitions(optional_bdops: Bdops, 
         f"ALTER TABLE {name} ADD COLUMNS (code string)",
         f"ALTER TABLE {name} ADD PARTITION (d=1) PARTITION (d=4)",
     )
-    (note,) = (one for one in notes(optional_bdops, name) if "other columns" in one)
+    (note,) = (note for note in notes(optional_bdops, name) if "other columns" in note)
     assert "d=2" in note
     assert "d=3" in note

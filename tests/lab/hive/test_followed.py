@@ -255,7 +255,7 @@ def test_no_copy_where_hives_readers_disagree(
     owner.own("odd_new")
     owner.run(f"INSERT INTO odd VALUES ({row})")
     copy = statements.copy(real.table("shop.odd", ()))
-    owner.run(*(f"ALTER TABLE odd {one}" for one in changes), *copy)
+    owner.run(*(f"ALTER TABLE odd {change}" for change in changes), *copy)
     assert fetched(owner, "odd_new") != fetched(owner, "odd")
     assert not statements.copy(real.table("shop.odd", ("m=1", "m=2") if "PARTITIONED" in definition else ()))
 

@@ -166,10 +166,10 @@ def test_a_lookup_that_no_index_helps_is_no_finding(real: Hive, within_bytes: in
 
 def test_counters_and_settings_are_read_and_raise_no_alarm(optional_lab: Lab) -> None:
     state = read_state(optional_lab.deployment("hive"), timeout_s=60)
-    assert {"NEXT_TXN_ID", "MDatabase in SEQUENCE_TABLE"} <= {one.name for one in state.counters or ()}
+    assert {"NEXT_TXN_ID", "MDatabase in SEQUENCE_TABLE"} <= {counter.name for counter in state.counters or ()}
     assert (state.apart, len(state.schema_versions or ())) == ((), 1)
     assert [result(state, code).objects for code in ("HIVE_DATABASE", "HIVE_SERVERS_DIFFER")] == [(), ()]
-    assert not [one for one in state.servers or () if standing.HOUSEKEEPING in one.conf]
+    assert not [server for server in state.servers or () if standing.HOUSEKEEPING in server.conf]
 
 
 def test_a_counter_that_is_behind_transactions_which_have_left_txns(owner: Owner) -> None:

@@ -74,7 +74,7 @@ def test_a_forgotten_lock_and_the_statement_behind_it(old_style: Lab, optional_b
 
     def severity(after: timedelta) -> Severity:
         results = run_checks(COMPONENT.checks, replace(state, taken_at=state.taken_at + after), component="hive")
-        return next(one.severity for one in results if one.code == "HIVE_LOCKS")
+        return next(result.severity for result in results if result.code == "HIVE_LOCKS")
 
     assert (severity(timedelta(0)), severity(timedelta(hours=2))) == (Severity.OK, Severity.WARNING)
     assert read_state(old_style.deployment("hive"), timeout_s=30).zookeeper_locks == ()
@@ -124,7 +124,7 @@ def test_a_writer_waits_for_the_reader_of_its_partition(old_style: Lab, eventual
                 owner.execute("UNLOCK TABLE shared PARTITION (d=1)")
             dropping.result()
         owner.execute("DROP TABLE shared")
-    assert "HIVE_DDL_RUNS" not in {one.rule for one in gate_facts(later(state, 60)).obstacles}
+    assert "HIVE_DDL_RUNS" not in {obstacle.rule for obstacle in gate_facts(later(state, 60)).obstacles}
     found = result(replace(later(state, 3600), taken_at=state.taken_at + timedelta(hours=1)), "HIVE_LOCKS")
     assert "on d=1, held for 1 h, seems to keep 1 statement waiting" in found.summary
     assert "UNLOCK TABLE" in (found.hint or "")

@@ -267,12 +267,14 @@ def test_all_connections_are_counted_and_a_long_statement_is_seen_by_who_may(
 
 
 def test_a_counter_that_is_behind_and_a_read_only_server(owner: Database, reader: Database) -> None:
-    assert [one for one in read_counters(reader, 30) if one.taken or one.rows != 1] == []
+    assert [counter for counter in read_counters(reader, 30) if counter.taken or counter.rows != 1] == []
     assert read_database_load(reader, 30).read_only is False
     counter = "SEQUENCE_TABLE VALUES ('org.apache.hadoop.hive.metastore.model.MColumnDescriptor', 900)"
     client.run(owner, f"INSERT CDS VALUES (905); REPLACE {counter}; SET GLOBAL read_only = 1", timeout_s=30)
     try:
-        assert [(one.table, one.taken) for one in read_counters(reader, 30) if one.taken] == [("CDS", 905)]
+        assert [(counter.table, counter.taken) for counter in read_counters(reader, 30) if counter.taken] == [
+            ("CDS", 905)
+        ]
         assert read_database_load(reader, 30).read_only
     finally:
         client.run(owner, "SET GLOBAL read_only = 0; DELETE FROM CDS WHERE CD_ID = 905", timeout_s=30)
@@ -282,15 +284,15 @@ def test_write_ids_that_are_behind(owner: Database, reader: Database) -> None:
     rows = "INSERT TXN_TO_WRITE_ID VALUES (1, 'a', 'b', 7), (1, 'a', 'c', 6); INSERT NEXT_WRITE_ID VALUES"
     client.run(owner, f"{rows} ('a', 'b', 7), ('a', 'c', 7)", timeout_s=30)
     try:
-        assert [one.name for one in read_counters(reader, 30) if one.taken] == ["NEXT_WRITE_ID of a.b"]
+        assert [counter.name for counter in read_counters(reader, 30) if counter.taken] == ["NEXT_WRITE_ID of a.b"]
         client.run(owner, "DELETE FROM NEXT_WRITE_ID WHERE NWI_TABLE = 'c'", timeout_s=30)
-        assert all(one.rows for one in read_counters(reader, 30)), "no such table exists"
+        assert all(counter.rows for counter in read_counters(reader, 30)), "no such table exists"
         table = (
             "SET foreign_key_checks = 0; INSERT IGNORE DBS (DB_ID, NAME) VALUES (-1, 'a'); "
             "INSERT IGNORE TBLS (TBL_ID, DB_ID, TBL_NAME) VALUES (-1, -1, 'c')"
         )
         client.run(owner, table, timeout_s=30)
-        assert [one.name for one in read_counters(reader, 30) if not one.rows] == ["NEXT_WRITE_ID of a.c"]
+        assert [counter.name for counter in read_counters(reader, 30) if not counter.rows] == ["NEXT_WRITE_ID of a.c"]
     finally:
         client.run(owner, "DELETE FROM TBLS WHERE DB_ID = -1; DELETE FROM DBS WHERE DB_ID = -1", timeout_s=30)
         client.run(owner, "DELETE FROM TXN_TO_WRITE_ID; DELETE FROM NEXT_WRITE_ID", timeout_s=30)

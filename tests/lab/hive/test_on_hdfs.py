@@ -35,7 +35,7 @@ class Far:
 
     def run(self, *statements: str) -> list[int]:
         """The first column of the last one."""
-        return [row[0] for row in [self.server.execute(one, deadline_s=300) for one in statements][-1].rows]
+        return [row[0] for row in [self.server.execute(statement, deadline_s=300) for statement in statements][-1].rows]
 
 
 def hadoop(lab: Lab, *words: str) -> str:

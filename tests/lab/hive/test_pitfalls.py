@@ -141,7 +141,7 @@ def test_the_size_of_a_computed_decimal_is_hives(owner: Owner) -> None:
     ((_, select),) = lineage.selects(query, tables)
     told = zip(select.tree.expressions, owner.server.execute("DESCRIBE pit_new").rows, strict=True)
     sizes = ((one.sql(), row[1], f"decimal{decimals.size(select, one.this)}".replace(" ", "")) for one, row in told)
-    assert not [one for one in sizes if one[1] != one[2]]
+    assert not [size for size in sizes if size[1] != size[2]]
 
 
 @pytest.mark.parametrize(("key", "rows"), [("t.b = s.b", 2), ("coalesce(t.b, -1) = coalesce(s.b, -1)", 1)])

@@ -83,9 +83,9 @@ def test_a_rewrite_keeps_the_rows(
         LARGE,
     )
     text = f"SELECT * FROM printed WHERE {condition}"
-    forms = [one.problem.statements[-1] for one in advised(real, text, None).tips if one.problem.statements]
-    forms = [one for one in forms if one.startswith("SELECT")]
-    assert [sorted(owner.measured(one).rows) for one in forms] == [sorted(owner.measured(text).rows)] * is_rewritten
+    forms = [tip.problem.statements[-1] for tip in advised(real, text, None).tips if tip.problem.statements]
+    forms = [form for form in forms if form.startswith("SELECT")]
+    assert [sorted(owner.measured(form).rows) for form in forms] == [sorted(owner.measured(text).rows)] * is_rewritten
 
 
 def said(bdops: Bdops, *argv: str) -> str:
@@ -235,7 +235,7 @@ def test_no_alter_is_printed_for_a_partition_without_a_name(
         "MSCK REPAIR TABLE printed",
         "ALTER TABLE printed ADD COLUMNS (s string)",
     )
-    (note,) = (one for one in notes(optional_bdops, "printed") if "other columns" in one)
+    (note,) = (note for note in notes(optional_bdops, "printed") if "other columns" in note)
     assert ("ADD COLUMNS" in note, "new external table" in note) == (False, True)
 
 
@@ -248,7 +248,7 @@ def test_a_partition_gets_the_format_of_its_files_again(
         "INSERT INTO printed PARTITION (k='a') VALUES (1, 'x')",
         f"ALTER TABLE printed PARTITION (k='a') SET FILEFORMAT {wrong}",
     )
-    (note,) = (one for one in notes(optional_bdops, "printed") if "already: " in one)
+    (note,) = (note for note in notes(optional_bdops, "printed") if "already: " in note)
     owner.run(*note.partition("already: ")[2].split("; "))
     assert owner.server.execute("SELECT * FROM printed").rows == ((1, "x", "a"),)
     assert notes(optional_bdops, "printed") == []

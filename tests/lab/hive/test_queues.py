@@ -81,7 +81,7 @@ def configured(lab: Lab, changed: dict[str, object]) -> Iterator[None]:
 def with_stages(lab: Lab, wanted: dict[str, int]) -> HiveState | None:
     """The state, once so many statements are at these stages and none at another."""
     state = read_state(lab.deployment("hive"), timeout_s=60)
-    (server,) = (one for one in state.servers or () if one.short == f"{HOST}/{SERVER}")
+    (server,) = (server for server in state.servers or () if server.short == f"{HOST}/{SERVER}")
     return state if {stage: len(its) for stage, its in stages.by_stage(server).items() if its} == wanted else None
 
 
@@ -107,7 +107,7 @@ def test_one_statement_that_compiles_holds_up_all(optional_lab: Lab, optional_bd
     assert "one statement at a time" in (found.hint or "")
     jammed, free = (servers.instance(optional_lab, SERVER, host).name for host in (HOST, "node3"))
     facts = gate_facts(later(state, 300))
-    assert [one.rule for one in evaluate(facts, {free}).reasons] == ["HIVE_OTHERS_JAMMED"]
+    assert [reason.rule for reason in evaluate(facts, {free}).reasons] == ["HIVE_OTHERS_JAMMED"]
     assert not evaluate(facts, {jammed}).reasons
     is_hive_2 = optional_lab.release("hive").name == "2.3"
     with pytest.raises(BdopsError, match="has no KILL QUERY" if is_hive_2 else "KILL QUERY would wait"):

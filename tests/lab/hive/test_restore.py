@@ -36,7 +36,7 @@ NO_CHORES = {
 def ids(lab: Lab, *statements: str) -> list[int]:
     """The first column of the last answer."""
     with Server(servers.instance(lab, SERVER, "node3"), timeout_s=300) as server:
-        return sorted(row[0] for row in [server.execute(one) for one in statements][-1].rows)
+        return sorted(row[0] for row in [server.execute(statement) for statement in statements][-1].rows)
 
 
 def start_anew(lab: Lab, changed: Mapping[str, str]) -> None:

@@ -97,7 +97,9 @@ def _is_ready(row: Mapping[str, Any], one: Mapping[str, Any]) -> bool:
 
 
 @pytest.fixture(
-    scope="module", params=[(one.name, login) for one in RELEASES for login in ("--secure", "--kerberos")], ids="".join
+    scope="module",
+    params=[(release.name, login) for release in RELEASES for login in ("--secure", "--kerberos")],
+    ids="".join,
 )
 def secured(request: pytest.FixtureRequest, home: Path, new_state_dir: Callable[[], Path]) -> Iterator[Lab]:
     version, login = request.param

@@ -114,7 +114,7 @@ def test_a_job_sees_a_site_file_that_breaks_while_it_runs(optional_lab: Lab) -> 
         actor = HiveActor(optional_lab.deployment("hive"), pool)
 
         def file() -> SiteFile:
-            return next(one for one in actor.read(timeout_s=30).site_files or () if one.path == str(path))
+            return next(file for file in actor.read(timeout_s=30).site_files or () if file.path == str(path))
 
         try:
             path.unlink()

@@ -40,7 +40,7 @@ NO_CLEANER = "SET TBLPROPERTIES ('no_cleanup'='true')"
 def test_the_holder_of_a_lock_is_named_and_not_who_waits(owner: Owner, eventually: Callable[..., Any]) -> None:
     def with_lock(*, waiting: bool) -> HiveState | None:
         state = read_state(owner.lab.deployment("hive"), timeout_s=30)
-        return state if any(one.table == "shop.held" and one.waits == waiting for one in state.locks or ()) else None
+        return state if any(lock.table == "shop.held" and lock.waits == waiting for lock in state.locks or ()) else None
 
     owner.run(f"CREATE TABLE {owner.own('held')} (id int, s string) {FULL}", "INSERT INTO held VALUES (1, 'a')")
     slow = "INSERT OVERWRITE TABLE shop.held SELECT id, reflect('java.lang.Thread','sleep',30000L+id) FROM shop.held"
@@ -54,7 +54,7 @@ def test_the_holder_of_a_lock_is_named_and_not_who_waits(owner: Owner, eventuall
         query for server in state.servers for query in server.queries or () if query.runs and "held" in query.sql
     ]
     waiter, holder = sorted(running, key=lambda query: query.sql)
-    (lock,) = (one for one in state.locks if one.table == "shop.held" and not one.waits)
+    (lock,) = (lock for lock in state.locks if lock.table == "shop.held" and not lock.waits)
     (transaction,) = (one for one in state.transactions.oldest if one.id == lock.transaction)
     assert f"kill {holder.id}" in str(waits.owner_of(state, transaction))
     assert holder.id in str(waits.behind_a_lock(state, waiter))
@@ -150,7 +150,10 @@ def test_a_compaction_that_only_the_cleaner_refuses_has_not_failed(
         eventually(lambda: ("shop.unswept", "refused") in states(), 120)
 
     def states() -> list[tuple[str, str]]:
-        return [(one.table, one.state) for one in read_state(deployment, timeout_s=30).compactions or ()]
+        return [
+            (compaction.table, compaction.state)
+            for compaction in read_state(deployment, timeout_s=30).compactions or ()
+        ]
 
     deployment, said = owner.lab.deployment("hive"), list[str]()
     owner.run(f"CREATE TABLE {owner.own('unswept')} (id int) PARTITIONED BY (unswept int) {FULL}")

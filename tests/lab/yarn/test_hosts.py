@@ -59,7 +59,7 @@ def test_maintain_drains_the_nodemanager_before_the_datanode_stops_and_warns_of_
     assert proof.exists()
     plan = job_control.newest_plan(lab)
     acts = [(s.role, act) for s in plan.steps for act in s.acts if (s.instance or "").endswith(tuple(before))]
-    assert [one for one in acts if one[1] == "stop"] == [("nodemanager", "stop"), ("datanode", "stop")], acts
+    assert [act for act in acts if act[1] == "stop"] == [("nodemanager", "stop"), ("datanode", "stop")], acts
     assert acts[-1][0] == "nodemanager", acts
     (warning,) = (line for line in plan.consequences if "that the inventory does not know" in line)
     assert "HRegionServer" in warning

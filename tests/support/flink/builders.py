@@ -32,12 +32,14 @@ def job(**changes: Any) -> Job:
 def cluster(*jobs: Job, without: tuple[str, ...] = (), setup: Any = None, **changes: Any) -> FlinkState:
     """The healthy cluster with other jobs, without some servers, and with another configuration."""
     jobmanagers = tuple(
-        replace(one, answers=False, error="refused", setup=None)
-        if one.name in without
-        else replace(one, setup=one.setup and replace(one.setup, **(setup or {})))
-        for one in HEALTHY.jobmanagers or ()
+        replace(jobmanager, answers=False, error="refused", setup=None)
+        if jobmanager.name in without
+        else replace(jobmanager, setup=jobmanager.setup and replace(jobmanager.setup, **(setup or {})))
+        for jobmanager in HEALTHY.jobmanagers or ()
     )
-    taskmanagers = tuple(one for one in HEALTHY.taskmanagers or () if one.instance not in without)
+    taskmanagers = tuple(
+        taskmanager for taskmanager in HEALTHY.taskmanagers or () if taskmanager.instance not in without
+    )
     told = {"jobs": jobs or HEALTHY.jobs, "jobmanagers": jobmanagers, "taskmanagers": taskmanagers}
     return replace(HEALTHY, **{**told, **changes})
 

@@ -216,7 +216,7 @@ def _left_over(state: DorisState, backends: list[Backend]) -> Iterator[tuple[Fin
 def _left_empty(state: DorisState) -> Iterator[tuple[Finding, str]]:
     takers = [be for be in status.takers(state) if be.fullest_percent is not None and not be.shares_storage]
     for be in takers:
-        others = [one.tablets for one in takers if one.group == be.group and one is not be]
+        others = [taker.tablets for taker in takers if taker.group == be.group and taker is not be]
         usual = sum(others) // max(1, len(others))
         if usual >= FEW_TABLETS and be.tablets < usual * EMPTY and status.age_s(state, be.started_at) >= FILLED_S:
             detail = f"it has {be.tablets:,} tablets, and the others of its group {usual:,} each"

@@ -94,7 +94,7 @@ def wait_for_each_other(state: DorisState, database: str) -> str | None:
 
     The state does not tell the load's table. See https://github.com/apache/doris/pull/26428.
     """
-    commit = next((one for one in state.commits or () if one.database == database), None)
+    commit = next((commit for commit in state.commits or () if commit.database == database), None)
     if not commit or status.age_s(state, commit.committed_at) < LONG_OPEN_S:
         return None
     for job in state.jobs or ():

@@ -198,7 +198,7 @@ def _for_disks_of(state: DorisState, be: Backend, limit: Threshold) -> Iterator[
         yield TRASH
     elif any(_holds_other_things(disk) for disk in full):
         yield NO_TABLETS
-    elif any(_is_much_emptier(d, full[0]) for one in status.takers(state) for d in status.disks_of(state, one)):
+    elif any(_is_much_emptier(d, full[0]) for taker in status.takers(state) for d in status.disks_of(state, taker)):
         if any(_holds_other_things(disk, MUCH_ELSE) for disk in full):
             yield from (NO_TABLETS, _to_even_out(state, be, full[0]))
         else:
@@ -208,7 +208,7 @@ def _for_disks_of(state: DorisState, be: Backend, limit: Threshold) -> Iterator[
 
 
 def _to_even_out(state: DorisState, be: Backend, full: Disk) -> str:
-    if not any(_has_room_for(full, status.disks_of(state, one)) for one in status.takers(state)):
+    if not any(_has_room_for(full, status.disks_of(state, taker)) for taker in status.takers(state)):
         return OTHER_MEDIUM.format(medium=_medium(full))
     if any(status.is_on(state, key) for key in BALANCE_SWITCHES):
         return BALANCE_OFF

@@ -124,7 +124,7 @@ def _why_listed(state: DorisState) -> str:
 
 def _advice(state: DorisState, stuck: dict[Backend, list[Cause]]) -> Iterator[str | None]:
     yield from (first.step for first, *_ in stuck.values())
-    yield from (f"Also: {one.seen}: {one.step}" for _, *others in stuck.values() for one in others if one.step)
+    yield from (f"Also: {other.seen}: {other.step}" for _, *others in stuck.values() for other in others if other.step)
     if doubtful := [be.name for be, (first, *_) in stuck.items() if first.step and not first.is_sure]:
         yield THE_LOOK.format(be=format_list(doubtful, 3))
         yield if_no_cause(state, WAY_ROUND)
@@ -132,7 +132,7 @@ def _advice(state: DorisState, stuck: dict[Backend, list[Cause]]) -> Iterator[st
 
 def _causes(state: DorisState, be: Backend) -> list[Cause]:
     """None while it gets on. The scheduler does not say for which BE it works: any move that gets on counts for all."""
-    takers = [one for one in status.takers(state) if one.group == be.group]
+    takers = [taker for taker in status.takers(state) if taker.group == be.group]
     if sure := list(_cannot_end(state, be, takers)):
         return sure
     if state.repairs == () and _none_must_move(state):
@@ -145,7 +145,7 @@ def _by_the_scheduler(state: DorisState, be: Backend, takers: list[Backend]) -> 
         return [Cause(f"whether they move is not known: {state.unread.get('repairs', 'not read')}", None)]
     if circle := circling(state):
         return [Cause(*circle), *_in_the_way(state, be, takers)]
-    if any(one.state in ("RUNNING", "FINISHED") and one.need not in NO_MOVES for one in state.repairs):
+    if any(repair.state in ("RUNNING", "FINISHED") and repair.need not in NO_MOVES for repair in state.repairs):
         return []
     if repair := chief_error(state):
         seen = f"the scheduler says `{repair.error}`; {plural(len(takers), 'BE')} can take replicas"
@@ -164,20 +164,20 @@ def _cannot_end(state: DorisState, be: Backend, takers: list[Backend]) -> Iterat
         yield Cause(f"{SCHEDULER_OFF} is on", SWITCH_ON, is_sure=True)
     if not takers:
         yield Cause(f"no other BE of the group {be.group} is alive and stays", MORE_HOSTS, is_sure=True)
-    elif not any(status.takes_repairs(state, one) for one in takers):
+    elif not any(status.takes_repairs(state, taker) for taker in takers):
         yield from _little_room(state, takers, MAKE_ROOM)
 
 
 def _little_room(state: DorisState, takers: list[Backend], step: str) -> Iterator[Cause]:
-    if not any(status.has_room(state, one) for one in takers):
+    if not any(status.has_room(state, taker) for taker in takers):
         names = format_list(
-            (f"{one.name}:{d.path}" for one in takers for d in status.disks_of(state, one) if d.online), 3
+            (f"{taker.name}:{d.path}" for taker in takers for d in status.disks_of(state, taker) if d.online), 3
         )
         seen = f"all disks that could take them are over {status.watermark(state):.0f} % full ({names})"
         if any(
             (d.used_percent or 0) <= status.watermark(state) and d.online
-            for one in takers
-            for d in status.disks_of(state, one)
+            for taker in takers
+            for d in status.disks_of(state, taker)
         ):
             seen = f"{seen}, or have less than {format_size(status.LEAST_FREE)} free"
         yield Cause(seen, step, is_sure=True)
@@ -185,8 +185,14 @@ def _little_room(state: DorisState, takers: list[Backend], step: str) -> Iterato
 
 def _too_few_hosts(state: DorisState, be: Backend) -> Iterator[Cause]:
     """A table's replicas may be in several groups, so all hosts count."""
-    hosts = status.hosts_of([one for one in state.backends or () if not one.draining and not one.only_computes])
-    needs = {one.table: one.most_replicas or one.replicas or 0 for one in state.spreads or () if one.may_be_on(be.id)}
+    hosts = status.hosts_of(
+        [backend for backend in state.backends or () if not backend.draining and not backend.only_computes]
+    )
+    needs = {
+        spread.table: spread.most_replicas or spread.replicas or 0
+        for spread in state.spreads or ()
+        if spread.may_be_on(be.id)
+    }
     if tables := [table for table, replicas in needs.items() if replicas > hosts]:
         seen = (
             f"{plural(hosts, 'host')} will stay, too few for the {max(needs.values())} replicas of "
@@ -220,8 +226,8 @@ def _in_the_way(state: DorisState, be: Backend, takers: list[Backend]) -> Iterat
     if load := load_in_the_way(state):
         yield Cause("a replica is dropped only once earlier loads have ended", load)
     yield from _held_by_jobs(state)
-    full = [one for one in takers if not status.takes_repairs(state, one)]
-    if full and status.hosts_of([one for one in takers if one not in full]) < status.SAFE_REPLICAS:
+    full = [taker for taker in takers if not status.takes_repairs(state, taker)]
+    if full and status.hosts_of([taker for taker in takers if taker not in full]) < status.SAFE_REPLICAS:
         yield Cause(
             f"no room on {format_list((one.name for one in full), 3)}, and the others may have a replica", MAKE_ROOM
         )
@@ -246,7 +252,7 @@ def _held_by_jobs(state: DorisState) -> Iterator[Cause]:
 def _held_by_groups(state: DorisState) -> Iterator[Cause]:
     if status.is_on(state, COLOCATE_OFF) and state.colocations != ():
         yield Cause(f"{COLOCATE_OFF} is on, so those of colocated tables stay", COLOCATE_ON)
-    elif group := next((one for one in state.colocations or () if not one.is_stable), None):
+    elif group := next((colocation for colocation in state.colocations or () if not colocation.is_stable), None):
         seen = f"the colocation group {group.name} is not stable" + (f": {group.error}" if group.error else "")
         yield Cause(seen, f"`SHOW PROC '/colocation_group/{group.id}'` shows whether a bucket still has this BE")
 
@@ -255,10 +261,12 @@ def _passed_over(state: DorisState, be: Backend) -> Iterator[Cause]:
     """Doris counts no tablet as one to move. It does not count those that a job is making, nor dropped ones."""
     yield from _held_by_groups(state)
     yield from _held_by_jobs(state)
-    if tables := [one.table for one in state.spreads or () if be.id in (one.leaving or one.backends or ())]:
+    if tables := [spread.table for spread in state.spreads or () if be.id in (spread.leaving or spread.backends or ())]:
         step = NOT_COLOCATED if state.colocations == () else STILL_IN_USE
         yield Cause(f"it has replicas of {format_list(tables, 3)}, and Doris does not try to move them", step)
-        if views := [one.table for one in state.spreads or () if one.table in tables and one.unhealthy is not None]:
+        if views := [
+            spread.table for spread in state.spreads or () if spread.table in tables and spread.unhealthy is not None
+        ]:
             yield Cause(f"materialized views are among them ({format_list(views, 3)})", OF_VIEWS)
     else:
         seen = "Doris counts none as one to move; those of dropped tables may stay until the recycle bin lets go"

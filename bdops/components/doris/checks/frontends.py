@@ -168,7 +168,7 @@ def _for_images(state: DorisState, master: Figures) -> str | None:
 
 
 def _connections(state: DorisState, limits: Limits) -> Verdict:
-    limit, figures = limits["used"], {one.name: one for one in state.figures or ()}
+    limit, figures = limits["used"], {figure.name: figure for figure in state.figures or ()}
     frontends = {one.name for one in state.expected or () if one.role == "fe"}
     findings, shares = [], []
     for server in (s for s in state.servers or () if s.name in frontends and s.answers is not False):
@@ -187,7 +187,7 @@ def _connections(state: DorisState, limits: Limits) -> Verdict:
             findings.append(Finding(short(server.name), severity, detail, (server.name,)))
     full = {name for found in findings if found.severity is not Severity.UNKNOWN for name in found.blames}
     used = {name: figures[name].connections or 0 for name in full & figures.keys()}
-    at_work = any(2 * one.running > used[one.name] > 0 for one in state.queries or () if one.name in used)
+    at_work = any(2 * query.running > used[query.name] > 0 for query in state.queries or () if query.name in used)
     if not shares:
         summary = "no FE tells its connections"
         return Verdict(summary, tuple(findings), severity=None if findings else Severity.UNKNOWN)

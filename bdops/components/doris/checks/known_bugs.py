@@ -94,7 +94,9 @@ def with_faults(checks: Iterable[Check[DorisState]]) -> tuple[Check[DorisState],
 
 def _judge(check: Check[DorisState], state: DorisState, limits: Limits) -> Verdict | None:
     verdict = check.evaluate(state, limits)
-    if verdict is None or not any(one.severity in (Severity.WARNING, Severity.CRITICAL) for one in verdict.findings):
+    if verdict is None or not any(
+        finding.severity in (Severity.WARNING, Severity.CRITICAL) for finding in verdict.findings
+    ):
         return verdict
     hint = verdict.hint or first_advice(check.text().remedy)
     if check.code == "DORIS_BE_DOWN" and not verdict.hint and (young := _just_restarted(state)):
@@ -120,7 +122,7 @@ def _just_restarted(state: DorisState) -> str:
 
 def _has_plain_cause(state: DorisState, verdict: Verdict) -> bool:
     """What is to be mended before anybody blames Doris."""
-    if all(for_error(one.detail) for one in verdict.findings):
+    if all(for_error(finding.detail) for finding in verdict.findings):
         return True
     is_full = any(not status.has_room(state, be) for be in status.takers(state))
     return is_full or bool(status.dead_holders(state)) or status.is_on(state, "disable_tablet_scheduler")

@@ -141,7 +141,7 @@ AT_THE_LIMIT = {"data": "loads are", "replica": "new tables and partitions are",
 
 def _commits(state: DorisState, limits: Limits) -> Verdict:
     dead = tuple(name for be in state.backends or () if not be.alive and be.tablets for name in be.blames)
-    ages = {one: max(0.0, (state.taken_at - one.committed_at).total_seconds()) for one in state.commits or ()}
+    ages = {commit: max(0.0, (state.taken_at - commit.committed_at).total_seconds()) for commit in state.commits or ()}
     findings = []
     for one, age_s in sorted(ages.items(), key=lambda pair: -pair[1]):
         if (severity := limits["age"].severity(age_s)) is not Severity.OK:
@@ -179,7 +179,7 @@ def _holds_up_commits(state: DorisState, findings: list[Finding]) -> Iterator[st
 
 
 def _failing(state: DorisState, limits: Limits) -> Verdict:
-    read = [one for one in state.loads or () if one.done is not None]
+    read = [load for load in state.loads or () if load.done is not None]
     if state.loads and not read:
         return Verdict("not known: there was no time to ask; give it a longer --timeout", severity=Severity.UNKNOWN)
     shares = {one: 100 * one.failed / (one.failed + (one.done or 0)) for one in read if one.failed >= FEW_FAILED}
@@ -309,10 +309,10 @@ def _failures(loads: Loads) -> str:
 
 
 def _routine_loads(state: DorisState, limits: Limits) -> Verdict | None:
-    jobs = [one for one in state.routine_loads or () if status.age_s(state, one.cancelled_at) < CANCELLED_S]
+    jobs = [load for load in state.routine_loads or () if status.age_s(state, load.cancelled_at) < CANCELLED_S]
     if not jobs:
         return None
-    paused = [one for one in jobs if one.paused]
+    paused = [job for job in jobs if job.paused]
     summary = f"{len(paused)} of {plural(len(jobs), 'routine load')} paused"
     by_hand = [one.name for one in paused if BY_HAND in (one.reason or "")]
     looks = [f"paused by a person: {format_list(by_hand, 3)}"] if by_hand else []
@@ -355,7 +355,7 @@ def _of_routine_load(state: DorisState, load: RoutineLoad, lag: Threshold) -> tu
 def _quotas(state: DorisState, limits: Limits) -> Verdict | None:
     if not state.quotas:
         return None
-    shares = {one: 100 * one.used / one.limit for one in state.quotas or () if one.limit > 0}
+    shares = {quota: 100 * quota.used / quota.limit for quota in state.quotas or () if quota.limit > 0}
     findings = []
     for one, share in shares.items():
         if (severity := limits["used"].severity(share)) is not Severity.OK:

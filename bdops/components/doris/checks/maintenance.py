@@ -56,15 +56,17 @@ def _backup_age(state: DorisState, limits: Limits) -> Verdict | None:
     if not state.repositories:
         return None
     findings, ages = [], []
-    for one in state.repositories:
-        if one.newest_at is None:
-            findings.append(Finding(one.name, Severity.CRITICAL, one.error or "it has no whole backup"))
+    for repository in state.repositories:
+        if repository.newest_at is None:
+            findings.append(Finding(repository.name, Severity.CRITICAL, repository.error or "it has no whole backup"))
             continue
-        ages.append(max(0.0, (state.taken_at - one.newest_at).total_seconds()))
+        ages.append(max(0.0, (state.taken_at - repository.newest_at).total_seconds()))
         if (severity := limits["age"].severity(ages[-1])) is not Severity.OK:
-            detail = f"its newest backup, {one.newest}, is {format_duration(ages[-1])} old"
-            findings.append(Finding(one.name, severity, detail))
-    hint = in_lines(for_failure(one.error, otherwise=NOT_LISTED) for one in state.repositories if one.error)
+            detail = f"its newest backup, {repository.newest}, is {format_duration(ages[-1])} old"
+            findings.append(Finding(repository.name, severity, detail))
+    hint = in_lines(
+        for_failure(repository.error, otherwise=NOT_LISTED) for repository in state.repositories if repository.error
+    )
     if not ages:
         return Verdict("no backup was found", tuple(findings), hint=hint)
     summary = f"the newest backup is {format_duration(max(ages))} old"

@@ -152,7 +152,7 @@ def _down(role: str, state: DorisState, limits: Limits) -> Verdict:
     if unheard and len(findings) == len(unheard) + len(strangers):
         hints = in_lines((_for_reports(state), hint if strangers else None))
         return replace(verdict, summary=f"{summary}, {len(unheard)} without reports", hint=hints)
-    stopping = [one for one in members if isinstance(one, Backend) and one.alive and one.stopping]
+    stopping = [member for member in members if isinstance(member, Backend) and member.alive and member.stopping]
     if stopping and len(findings) == len(stopping):
         return replace(verdict, summary=f"{summary}, {len(stopping)} stopping", hint=STOPPING)
     if only_strangers:
@@ -167,14 +167,14 @@ def _down(role: str, state: DorisState, limits: Limits) -> Verdict:
 def _may_be_listed(state: DorisState, members: Sequence[Member], strangers: Sequence[str]) -> bool:
     """Whether a server that runs, and is not listed, can be a live member that the inventory lacks."""
     runs = any((server := status.own_word(state, name)) and server.answers for name in strangers)
-    return runs and any(one.alive and not one.instance for one in members)
+    return runs and any(member.alive and not member.instance for member in members)
 
 
 def _have_moved(state: DorisState, members: Sequence[Member], strangers: Sequence[str]) -> bool:
     """Whether each dead member can be a server that runs under another address. All others must be known."""
-    gone = [one for one in members if not one.alive]
+    gone = [member for member in members if not member.alive]
     running = [name for name in strangers if (server := status.own_word(state, name)) and server.answers]
-    return 0 < len(gone) <= len(running) and gone == [one for one in members if not one.instance]
+    return 0 < len(gone) <= len(running) and gone == [member for member in members if not member.instance]
 
 
 def _with_loads(state: DorisState, member: Member, found: Finding) -> Finding:
@@ -251,7 +251,7 @@ def _if_silent(state: DorisState, name: str | None) -> str | None:
     server = status.own_word(state, name)
     if status.master_of(state) or not server or not _is_late(server):
         return None
-    if any(one.name == name for one in state.figures or ()):
+    if any(figure.name == name for figure in state.figures or ()):
         return f"its HTTP port answers, so its process runs and needs no start.\n{known_bugs.IF_IT_HANGS}"
     return f"see whether its host is up, and start it if its process is gone.\n{known_bugs.IF_IT_HANGS}"
 
@@ -311,7 +311,7 @@ def _by_own_word(state: DorisState, role: str, title: str, why: str) -> Verdict:
     hints = {_if_silent(state, one.name) for one in silent if role == "fe"}
     hint = hints.pop() if len(hints) == 1 else None
     refusing = [one.name for one in silent if role == "fe" and "connection refused" in (one.error or "")]
-    if running := [short(one.name) for one in state.figures or () if one.name in refusing]:
+    if running := [short(figure.name) for figure in state.figures or () if figure.name in refusing]:
         others = [short(name) for name in refusing if short(name) not in running]
         hint = f"{format_list(running, 3)}: {NO_QUERY_PORT}"
         hint += f".\nRead the fe.log of {format_list(others, 3)}, and start what does not run" * bool(others)
@@ -370,7 +370,7 @@ def _versions(state: DorisState, limits: Limits) -> Verdict | None:
 def _away(members: Sequence[Member], told: Sequence[Member]) -> Iterator[str]:
     """The master keeps the version of a dead server's last heartbeat."""
     releases = {(), *map(status.release, told)}
-    for one in [one for one in members if not one.alive and status.release(one) not in releases][:3]:
+    for one in [member for member in members if not member.alive and status.release(member) not in releases][:3]:
         yield f"{one.name} is down, and last ran {one.version}, which no other server runs"
 
 

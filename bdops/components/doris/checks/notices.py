@@ -53,7 +53,7 @@ def started_alone(state: DorisState, members: Sequence[Member]) -> Iterator[str]
 def on_bridge(state: DorisState) -> str | None:
     """A hint for servers that have taken the address of Docker's bridge for their own."""
     members: tuple[Member, ...] = (*(state.frontends or ()), *(state.backends or ()))
-    if not any(one.address.startswith(f"{BRIDGE}:") for one in members):
+    if not any(member.address.startswith(f"{BRIDGE}:") for member in members):
         return None
     return (
         f"the cluster lists {BRIDGE}, which is Docker's bridge on each host. Are the servers on several hosts? Then "
@@ -141,7 +141,7 @@ def of_memory(state: DorisState, limits: Mapping[str, int]) -> Iterator[str]:
 
 
 def of_connections(state: DorisState) -> Iterator[str]:
-    counts = {one.name: one.connections for one in state.figures or () if one.connections is not None}
+    counts = {figure.name: figure.connections for figure in state.figures or () if figure.connections is not None}
     if found := far_ahead(counts, at_least=MANY_CONNECTIONS):
         yield (
             f"{short(found[0])} has {found[1]} connections, the other FEs about {found[2]}: it plans all "

@@ -26,9 +26,9 @@ MISLED = (
 def _quorum_by_metrics(state: DorisState) -> Verdict:
     """Without the list of FEs: one that passes the question on to no master may never answer it."""
     names = {one.name for one in state.expected or () if one.role == "fe"}
-    denying = {one.name for one in state.figures or () if not one.is_master}
+    denying = {figure.name for figure in state.figures or () if not figure.is_master}
     # An FE that has not let bdops in was not asked: it may follow a master that the inventory lacks.
-    may_follow = any(one.follows or one.error for one in state.servers or () if one.name in names)
+    may_follow = any(server.follows or server.error for server in state.servers or () if server.name in names)
     if not names or names - denying or may_follow:
         return Verdict(f"not known: frontends: {state.unread.get('frontends', ABSENT)}", severity=Severity.UNKNOWN)
     finding = Finding("the quorum", Severity.CRITICAL, "no FE of the inventory is the master, by their own metrics")
@@ -83,11 +83,11 @@ def verdict(state: DorisState, limits: Limits) -> Verdict:
 
 def _why_no_master(state: DorisState) -> str:
     """With enough followers."""
-    named = next((one.follows for one in state.servers or () if one.follows), None)
+    named = next((server.follows for server in state.servers or () if server.follows), None)
     if named is None:
         return NO_ELECTION
     own = {fe.instance for fe in state.frontends or () if fe.address == named}
-    if any(one.name in own and one.answers is False for one in state.servers or ()):
+    if any(server.name in own and server.answers is False for server in state.servers or ()):
         look = (
             "Does its process run? Then it may hang: save a `jstack`, and see its fe.gc.log. "
             "If it stays so, restart that FE alone, with its metadata."

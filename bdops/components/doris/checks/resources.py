@@ -35,14 +35,14 @@ def _queries(state: DorisState, limits: Limits) -> Verdict | None:
     if not state.queries:
         return None
     findings, looks = [], []
-    for name, query in ((one.name, one.longest) for one in state.queries if one.longest):
+    for name, query in ((query.name, query.longest) for query in state.queries if query.longest):
         if (severity := limits["runs"].severity(query.running_s)) is not Severity.OK:
             findings.append(Finding(short(name), severity, runs(query), (name,)))
         elif query.running_s >= LONG_S:
             looks.append(f"{short(name)}: {runs(query)}; `SHOW FULL PROCESSLIST` there has its text")
-    crowded = (one for one in state.queries if one.running >= MANY_RUNNING)
+    crowded = (query for query in state.queries if query.running >= MANY_RUNNING)
     looks += [f"{short(one.name)} runs {one.running} statements at once. {IF_SLOW}" for one in crowded]
-    running = sum(one.running for one in state.queries)
+    running = sum(query.running for query in state.queries)
     summary = f"{plural(running, 'statement')} running{_not_told(state, 'queries')}"
     return Verdict(with_looks(summary, first_looks(looks)), tuple(findings))
 

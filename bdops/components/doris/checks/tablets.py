@@ -280,10 +280,10 @@ def _for_the_repair(state: DorisState, kinds: set[str]) -> str:
         return f"{said}\nThe scheduler says `{repair.error}`"
     if "ReplicaMissing" in kinds and (hosts := status.hosts_of(takers)) < status.SAFE_REPLICAS:
         return f"no BE is down, but they are on {plural(hosts, 'host')}. {MORE_HOSTS}"
-    running = [f"tablet {one.tablet}" for one in state.repairs or () if one.state == "RUNNING"]
+    running = [f"tablet {repair.tablet}" for repair in state.repairs or () if repair.state == "RUNNING"]
     said = STILL_RUNS.format(tablets=format_list(running, 3)) if running else NONE_DOWN
     # Old releases count all as Unhealthy, and name the kind only in the scheduler's queue.
-    if "VersionIncomplete" in kinds or any(one.need == "VERSION_INCOMPLETE" for one in state.repairs or ()):
+    if "VersionIncomplete" in kinds or any(repair.need == "VERSION_INCOMPLETE" for repair in state.repairs or ()):
         return f"{said}.\n{MISSES_VERSIONS}.\n{LEFT_IN_A_MOVE}"
     return said
 

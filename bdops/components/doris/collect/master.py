@@ -121,8 +121,8 @@ def read_colocations(sql: Sql) -> tuple[Colocation, ...]:
     """With the BEs of each group, while there is time. A database in the recycle bin keeps its groups: not those."""
     groups = [parse.colocation(row) for row in sql.rows("SHOW PROC '/colocation_group'")]
     there = {"0", *(db["DbId"] for db in sql.rows("SHOW PROC '/dbs'"))} if groups else set()  # 0: of all databases
-    groups = [one for one in groups if one.id.partition(".")[0] in there]
-    return tuple(one if sql.is_late else _with_backends(sql, one) for one in groups)
+    groups = [group for group in groups if group.id.partition(".")[0] in there]
+    return tuple(group if sql.is_late else _with_backends(sql, group) for group in groups)
 
 
 def _with_backends(sql: Sql, group: Colocation) -> Colocation:
@@ -167,7 +167,7 @@ def _spread(sql: Sql, path: str, names: tuple[str, str], leaving: Collection[int
         if temporary:  # They are left out unless they are named.
             named = ", ".join(quoted(row["PartitionName"]) for row in temporary)
             statements.append(f"{statements[0]} TEMPORARY PARTITION ({named})")
-        rows = (row for one in statements for row in sql.rows(f"ADMIN {one}", one))
+        rows = (row for statement in statements for row in sql.rows(f"ADMIN {statement}", statement))
         holders = tuple(dict.fromkeys(int(row["BackendId"]) for row in rows if int(row["ReplicaNum"])))
         on_leaving = tuple(n for n in holders if n in leaving) if leaving else None
         return replace(spread, backends=holders if has_few else None, leaving=on_leaving)
@@ -218,7 +218,7 @@ def _transactions(sql: Sql, db: Row, which: str) -> list[Row]:
     try:
         return sql.rows(f"SHOW PROC '/transactions/{db['DbId']}/{which}'")
     except Rejected:
-        if all(one["DbId"] != db["DbId"] for one in _databases(sql)):
+        if all(database["DbId"] != db["DbId"] for database in _databases(sql)):
             return []
         raise
 

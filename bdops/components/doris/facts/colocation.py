@@ -42,7 +42,7 @@ def may_be_lost(state: DorisState) -> bool:
 
 def without_a_source(state: DorisState) -> list[int]:
     """The tablets that `may_be_lost`, and for which the scheduler found no replica to copy at its last try."""
-    tried = (one for one in state.repairs or () if one.state != "PENDING" or one.error)
+    tried = (repair for repair in state.repairs or () if repair.state != "PENDING" or repair.error)
     last = {one.tablet: one for one in sorted(tried, key=lambda one: one.state in ("PENDING", "RUNNING"))}
     failed = (one for one in last.values() if re.search("unable to find (?:copy )?source replica", one.error or ""))
     return sorted(one.tablet for one in failed if (one.need or "").startswith("COLOCATE")) if may_be_lost(state) else []

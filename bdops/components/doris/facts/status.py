@@ -96,7 +96,7 @@ def master_of(state: DorisState) -> Frontend | None:
 def master_figures(state: DorisState) -> Figures | None:
     """The metrics of the master. They tell who that is without any right."""
     master = master_of(state)
-    masters = [one for one in state.figures or () if one.is_master]
+    masters = [figure for figure in state.figures or () if figure.is_master]
     return next((one for one in masters if master is None or one.name == master.instance), None)
 
 
@@ -199,9 +199,9 @@ def has_unread_views(state: DorisState) -> bool:
 
 def of_views(state: DorisState) -> str:
     """What a summary of tablets must add about materialized views, with its `; `. Empty where all are well."""
-    untold = [one for one in state.views or () if one.error]
+    untold = [view for view in state.views or () if view.error]
     said = ""
-    if wrong := [one.name for one in state.views or () if one.unhealthy]:
+    if wrong := [view.name for view in state.views or () if view.unhealthy]:
         said = f"; materialized views with a bad replica: {format_list(wrong, 3)}"
     if untold:
         said += f"; materialized views not read: {format_list((one.name for one in untold), 3)} ({untold[0].error})"

@@ -137,7 +137,7 @@ def _untold_losses(state: DorisState, master: frozenset[str], holders: frozenset
     if state.jobs is None or errors:
         why = errors[0] if errors else state.unread.get("jobs", "not read")
         untold.append(("the jobs", f"a restore commits ({why}). `SHOW RESTORE` tells it", master | holders))
-    silent = {one.name for one in state.servers or () if one.settings is None}
+    silent = {server.name for server in state.servers or () if server.settings is None}
     reason = next((f" ({why})" for name, why in state.unread.items() if name.startswith("settings/")), "")
     if not master or master & silent:
         untold.append(("the master", f"`{status.EMPTY_TABLETS}` is off{reason}", holders))
@@ -216,7 +216,7 @@ def _tablets(state: DorisState) -> Iterator[Obstacle]:
             statement = f"SHOW REPLICA STATUS FROM {identifier(view.table)}"
             harm = f"{plural(view.unhealthy, 'tablet')} not healthy: see `{statement}`"
             yield Obstacle("DORIS_TABLETS_SHORT", view.table, harm, Permission.WAIT, alive, acceptable=True)
-    if untold := [one for one in state.spreads or () if one.replicas is None]:
+    if untold := [spread for spread in state.spreads or () if spread.replicas is None]:
         tables, harm = format_list(one.table for one in untold), untold[0].error or "not told"
         yield Obstacle("DORIS_REPLICAS_UNKNOWN", tables, harm, Permission.UNKNOWN, alive, acceptable=True)
 
@@ -240,7 +240,9 @@ def _unreported(state: DorisState) -> Iterator[Obstacle]:
     due = [(be, "it has not reported its tablets since its start", Permission.WAIT) for be in status.just_back(state)]
     for be, what, permission in (*late, *due):
         if be.tablets:
-            others = frozenset(one.instance for one in _holders(state) if one.alive and one.instance and one != be)
+            others = frozenset(
+                holder.instance for holder in _holders(state) if holder.alive and holder.instance and holder != be
+            )
             harm = f"{what}: the master cannot know whether its replicas are good"
             yield Obstacle("DORIS_BE_UNREPORTED", be.name, harm, permission, others, acceptable=True)
 

@@ -37,14 +37,14 @@ def stop_notes(state: DorisState) -> dict[str, str]:
         _no_way_back, _weak_others, _compute_groups, _work, _clients, _open_loads,
     )  # fmt: skip
     notes = {
-        one.name: [f"it runs {plural(one.running, 'statement')}, which will fail"]
-        for one in state.queries or ()
-        if one.running
+        query.name: [f"it runs {plural(query.running, 'statement')}, which will fail"]
+        for query in state.queries or ()
+        if query.running
     }
     for servers, said in (note for rule in rules for note in rule(state)):
-        for one in servers:
-            if one.instance and one.alive:
-                notes.setdefault(one.instance, []).append(said)
+        for server in servers:
+            if server.instance and server.alive:
+                notes.setdefault(server.instance, []).append(said)
     return {name: "; ".join(said) for name, said in notes.items()}
 
 
@@ -97,7 +97,7 @@ def _doubtful_starts(state: DorisState) -> Iterator[Note]:
             )
             yield [be], said
             said = f"a disk of {be.name} is offline. If that is new, its replicas may still count as good: ask again"
-            yield [one for one in _holders(state) if one != be], f"{said} in two minutes"
+            yield [holder for holder in _holders(state) if holder != be], f"{said} in two minutes"
 
 
 def _upgrade(state: DorisState) -> Iterator[Note]:
@@ -144,7 +144,7 @@ def _thin_majority(state: DorisState) -> Iterator[Note]:
         yield voters, "the observers stop serving after 5 minutes without it (`meta_delay_toleration_second`)"
     full = {f.name for f in state.figures or () if f.old_heap_max and (f.old_heap or 0) >= FULL_HEAP * f.old_heap_max}
     for fe in voters if status.quorum_of(state).spare == 1 else ():
-        if others := [one.name for one in voters if one != fe and one.instance in full]:
+        if others := [voter.name for voter in voters if voter != fe and voter.instance in full]:
             yield (
                 [fe],
                 f"the heap of {format_list(others, 3)} is nearly full, and the majority then needs it: DORIS_FE_HEAP",
@@ -208,7 +208,7 @@ def _compute_groups(state: DorisState) -> Iterator[Note]:
 
 def _work(state: DorisState) -> Iterator[Note]:
     master = [fe for fe in state.frontends or () if fe.is_master]
-    committed = {one.database for one in state.commits or ()}
+    committed = {commit.database for commit in state.commits or ()}
     for job in state.jobs or ():
         if job.state == "WAITING_TXN" and job.database in committed:
             said = (
@@ -226,10 +226,10 @@ def _work(state: DorisState) -> Iterator[Note]:
         yield master, said
     if any(map(_resumes_by_itself, master)):
         return
-    loads = [one for one in state.routine_loads or () if not one.cancelled_at]
-    if paused := [one.name for one in loads if one.paused and one.reason]:
+    loads = [load for load in state.routine_loads or () if not load.cancelled_at]
+    if paused := [load.name for load in loads if load.paused and load.reason]:
         yield master, f"note why {format_list(paused, 3)} is paused: a new master may lose that, and not resume it"
-    if any(not one.paused for one in loads):
+    if any(not load.paused for load in loads):
         yield _holders(state), "in this release a routine load may stay paused afterwards: then `RESUME ROUTINE LOAD`"
 
 
@@ -242,7 +242,7 @@ def _resumes_by_itself(master: Member) -> bool:
 
 
 def _clients(state: DorisState) -> Iterator[Note]:
-    used = {one.name: one.connections or 0 for one in state.figures or ()}
+    used = {figure.name: figure.connections or 0 for figure in state.figures or ()}
     limits = {s.name: (s.settings or {}).get("qe_max_connection", "") for s in state.servers or () if s.name in used}
     if len(limits) < sum(fe.alive for fe in state.frontends or ()) or not all(map(str.isdigit, limits.values())):
         return
@@ -268,7 +268,9 @@ def _loads_at_risk(state: DorisState) -> Iterator[str]:
         database, one = min(opened, key=lambda pair: pair[1].began_at)
         age = format_duration(status.age_s(state, one.began_at))
         yield f"the load {one.label} of {database} is {one.status} for {age}: it fails if it cannot do without this BE"
-    if late := [one.database for one in state.commits or () if status.age_s(state, one.committed_at) >= LATE_COMMIT_S]:
+    if late := [
+        commit.database for commit in state.commits or () if status.age_s(state, commit.committed_at) >= LATE_COMMIT_S
+    ]:
         yield f"loads of {format_list(late, 3)} are committed and not visible: they may wait until this BE is back"
     if "loads" in (*state.unread, *state.kept_back):
         yield "not told: the loads that are open"

@@ -92,7 +92,7 @@ def _frontend(state: DorisState, fe: Frontend) -> Values:
         **_member(state, fe),
         "role": "master" if fe.is_master else "follower" if fe.votes else "observer",
         "behind": standing.behind(state, fe) if fe.alive else None,
-        "connections": next((one.connections for one in state.figures or () if one.name == fe.instance), None),
+        "connections": next((figure.connections for figure in state.figures or () if figure.name == fe.instance), None),
     }
 
 
@@ -179,10 +179,10 @@ def tablets(state: DorisState, *, only_problems: bool = False) -> Report:
             empty="none" if state.repairs is not None else f"not known: {state.unread.get('repairs', 'not read')}",
         )
     )
-    views = [one for one in state.views or () if one.unhealthy]
+    views = [view for view in state.views or () if view.unhealthy]
     if views:
         of_views = [
-            {"view": one.name, "unhealthy": one.unhealthy - one.lost, "unrecoverable": one.lost} for one in views
+            {"view": view.name, "unhealthy": view.unhealthy - view.lost, "unrecoverable": view.lost} for view in views
         ]
         title = "Materialized views: `SHOW REPLICA STATUS FROM name` has their replicas"
         tables.append(Table(name="views", title=title, columns=tuple(map(Column, of_views[0])), rows=of_views))
@@ -192,7 +192,7 @@ def tablets(state: DorisState, *, only_problems: bool = False) -> Report:
     elif colocation.may_be_lost(state):
         untold.append("this release counts no colocated tablet as unrecoverable")
     wrong = total["unhealthy"] or total["inconsistent"] or views or any(colocation.gaps(state))
-    lost = total["unrecoverable"] or any(one.lost for one in views) or sourceless
+    lost = total["unrecoverable"] or any(view.lost for view in views) or sourceless
     unread = standing.has_unread_views(state) or colocation.untold(state)
     return Report(
         status="critical" if lost else "warning" if wrong else "unknown" if unread else "ok",
@@ -215,7 +215,7 @@ def _shared_tablets(state: DorisState, *, only_problems: bool) -> Report:
 
 def _single_replicas(state: DorisState) -> Iterator[Values]:
     """Doris calls such tablets healthy. The sums of a database show the least number of them, and may hide all."""
-    replicas = {one.database: one.used for one in state.quotas or () if one.kind == "replica"}
+    replicas = {quota.database: quota.used for quota in state.quotas or () if quota.kind == "replica"}
     for db in state.databases or ():
         if db.tablets <= replicas.get(db.name, 0) < 2 * db.tablets and not db.counts:
             yield {"database": db.name, "at_least": 2 * db.tablets - replicas[db.name]}

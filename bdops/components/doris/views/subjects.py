@@ -52,7 +52,7 @@ def _loads(state: DorisState, word: str) -> Iterator[Work]:
 
 
 def _queries(state: DorisState, word: str) -> Iterator[Work]:
-    for one in state.queries or ():
-        if one.longest and one.longest.id == word:
-            said = f"{runs(one.longest)} on {short(one.name)}"
+    for query in state.queries or ():
+        if query.longest and query.longest.id == word:
+            said = f"{runs(query.longest)} on {short(query.name)}"
             yield _troubled((word,), with_step(said, f"{IF_SLOW}. {IF_ONE_IS_SLOW}"))

@@ -32,7 +32,11 @@ def _traits(state: DorisState) -> Iterator[Attributes]:
 
 def _dated(state: DorisState) -> Iterator[StartTime]:
     members: tuple[Member, ...] = (*(state.frontends or ()), *(state.backends or ()))
-    return (StartTime(PROCESS, one.instance, one.started_at) for one in members if one.instance and one.started_at)
+    return (
+        StartTime(PROCESS, member.instance, member.started_at)
+        for member in members
+        if member.instance and member.started_at
+    )
 
 
 TRACES: ChangeTracking[DorisState] = ChangeTracking(

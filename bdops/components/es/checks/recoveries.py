@@ -51,9 +51,9 @@ def _hanging(state: EsState) -> Verdict | None:
         return None
     if not state.recoveries:
         return None
-    still = [one for one in state.recoveries if one.still_s is not None]
+    still = [recovery for recovery in state.recoveries if recovery.still_s is not None]
     if not still:
-        longest = format_duration(max(one.running_s for one in state.recoveries))
+        longest = format_duration(max(recovery.running_s for recovery in state.recoveries))
         return Verdict(f"{plural(len(state.recoveries), 'copy', 'copies')} on the way, for {longest} at most")
     findings = tuple(
         Finding(

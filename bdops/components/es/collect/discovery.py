@@ -29,14 +29,14 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
     finally:
         node.close()
     nodes = list(answer.get("nodes", {}).values())
-    if nodes and not any("ip" in one or "http" in one for one in nodes):
+    if nodes and not any("ip" in node or "http" in node for node in nodes):
         raise StateUnknown(
             f"the cluster does not say where its {len(nodes)} nodes are: a service such as AWS hides them behind one "
             "address",
             where=node.where,
             hint=ONE_ADDRESS,
         )
-    return Discovery(servers=[found(one, instance.host.address) for one in nodes])
+    return Discovery(servers=[found(node, instance.host.address) for node in nodes])
 
 
 def found(node: Mapping[str, Any], asked: str) -> DiscoveredServer:

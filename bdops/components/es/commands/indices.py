@@ -180,7 +180,7 @@ def open_indices(ctx: typer.Context, patterns: Named, exclude: Exclude = None) -
 
     session, wish = get_session(ctx), _wish(patterns, exclude)
     state, indices = _read(session, wish, snapshots=False)
-    targets = [steps.target(steps.OPEN, one, wish, state.taken_at) for one in indices if not one.facts.open]
+    targets = [steps.target(steps.OPEN, index, wish, state.taken_at) for index in indices if not index.facts.open]
     plan_and_run(session, "es", None, lambda *_: targets, command=session.command, options={"mode": "serial"})
 
 
@@ -278,7 +278,7 @@ def _read(session: Session, wish: Wish, *, snapshots: bool) -> tuple[EsState, li
         facts = list(filter(wish.has_alias, facts))
         if wish.aliases and not facts:
             raise UsageError(f"none of these indices has an alias like {format_list(wish.aliases)}", hint=NOT_AN_INDEX)
-        asked = [one.name for one in facts if wish.age_by == "newest" and one.open and not one.system]
+        asked = [fact.name for fact in facts if wish.age_by == "newest" and fact.open and not fact.system]
         newest = {name: newest_document(node, name, wish.date_field) for name in asked}
     return state, aged(state, facts, wish, newest)
 
@@ -310,14 +310,14 @@ def _retire(session: Session, verb: str, wish: Wish, risks: list[str] | None, de
     wish = replace(wish, foreign_files=capacity.FOREIGN_FILES in accepted)
     act = steps.DELETE if verb == "delete" else steps.CLOSE
     state, indices = _read(session, wish, snapshots=act == steps.DELETE)
-    for one in indices:
-        if one.facts.name in wish.patterns and (why := selection.protection(one.facts, named=True)):
+    for index in indices:
+        if index.facts.name in wish.patterns and (why := selection.protection(index.facts, named=True)):
             raise Refused(
-                f"refused, nothing was changed: {one.facts.name} is {why}",
-                hint="roll it over, or move the alias, first" if one.facts.written_by else None,
+                f"refused, nothing was changed: {index.facts.name} is {why}",
+                hint="roll it over, or move the alias, first" if index.facts.written_by else None,
                 code="ES_INDEX_PROTECTED",
             )
-    indices = [one for one in indices if one.facts.open or act == steps.DELETE]
+    indices = [index for index in indices if index.facts.open or act == steps.DELETE]
     if wish.over_percent:
         found = capacity.room_of(state, indices, wish)
         session.say(found.told)

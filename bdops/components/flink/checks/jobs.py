@@ -118,7 +118,11 @@ def _lost_ones(state: FlinkState, failures: Iterable[Failure]) -> tuple[str, ...
 
 def _hanging(state: FlinkState) -> tuple[str, ...]:
     """The TaskManagers that are silent, still registered, and have tasks: checkpoints and records wait for them."""
-    silent = (one for one in state.taskmanagers or () if facts.is_silent(state, one) and one.free_slots != one.slots)
+    silent = (
+        taskmanager
+        for taskmanager in state.taskmanagers or ()
+        if facts.is_silent(state, taskmanager) and taskmanager.free_slots != taskmanager.slots
+    )
     return tuple(one.instance for one in silent if one.instance)
 
 
@@ -258,7 +262,7 @@ def _earlier_restart(state: FlinkState) -> str:
         return ""
     (last, times, name), *others = sorted(lately, key=lambda one: one[0].age_s)
     what = f"{name} restarted {format_duration(last.age_s)} ago" + f" ({times} times in a day)" * (times > 1)
-    also = f"{WORTH_A_LOOK}{format_list((one[2] for one in others), notices.NAMED_JOBS)} restarted within a day too"
+    also = f"{WORTH_A_LOOK}{format_list((other[2] for other in others), notices.NAMED_JOBS)} restarted within a day too"
     return _to_look_at(what, reason(last), last) + also * bool(others)
 
 

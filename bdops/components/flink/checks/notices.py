@@ -306,7 +306,7 @@ def _records(vertex: Vertex) -> Look | None:
 
 def at_versions(state: FlinkState) -> str:
     """JobManagers of one cluster in several minor versions. On YARN each application brings its own."""
-    versions = sorted({one.version for one in state.jobmanagers or () if one.version})
+    versions = sorted({jobmanager.version for jobmanager in state.jobmanagers or () if jobmanager.version})
     if state.on_yarn or len({tuple(version.split(".")[:2]) for version in versions}) < 2:
         return ""
     return _worded(f"the JobManagers run {format_list(versions)}", VERSIONS)
@@ -315,7 +315,7 @@ def at_versions(state: FlinkState) -> str:
 def at_taskmanagers(state: FlinkState) -> str:
     """Those that are silent though none of the inventory is lost, slots of no job, and memory that runs out."""
     said = ""
-    if silent := [one.id for one in state.taskmanagers or () if facts.is_silent(state, one)]:
+    if silent := [taskmanager.id for taskmanager in state.taskmanagers or () if facts.is_silent(state, taskmanager)]:
         said += _worded(f"no heartbeat comes from {format_list(silent, 4)}", SILENT)
     used = [one.host or one.id for one in facts.working(state) if (one.free_slots or 0) < (one.slots or 0)]
     told = all(one.free_slots is not None for one in facts.working(state))

@@ -88,7 +88,7 @@ def judge_jobmanagers(state: FlinkState, limits: Limits) -> Verdict:
 
 def judge_ha(state: FlinkState, limits: Limits) -> Verdict | None:
     assert state.jobmanagers is not None
-    told = [(one, one.setup) for one in state.jobmanagers if one.setup]
+    told = [(jobmanager, jobmanager.setup) for jobmanager in state.jobmanagers if jobmanager.setup]
     if not told:
         why = state.unread.get("jobs", "no JobManager tells its configuration")
         return Verdict(f"not known: {why}", severity=Severity.UNKNOWN) if state.jobmanagers else None
@@ -163,7 +163,7 @@ def judge_taskmanagers(state: FlinkState, limits: Limits) -> Verdict | None:
     hint = hint_from_logs(state.logs, LOG_RULES, lost) or advice_from_logs(why_left_out(state))
     if lost and strangers and not hint:
         hint = "Is one of those that the inventory does not have the same host by another name? Then set `server_name`"
-    if lost and not hint and lost.keys() <= {one.instance for one in state.taskmanagers}:
+    if lost and not hint and lost.keys() <= {taskmanager.instance for taskmanager in state.taskmanagers}:
         hint = SILENT
     metrics = (count, limits[LOST.name].metric(round(share, 1), "taskmanagers_lost"))
     return Verdict(summary, tuple(findings) if severity is not Severity.OK else (), metrics, hint=hint)

@@ -66,7 +66,7 @@ class FlinkCluster:
     def _way_in(self) -> Instance:
         """The first that passes on an answer of the leader. The leader may only be slow: then the first that is up."""
         error: BdopsError = ConfigError("the inventory has no JobManager", where=self.deployment.name)
-        named, up = {one.name: one for one in self.jobmanagers}, []
+        named, up = {jobmanager.name: jobmanager for jobmanager in self.jobmanagers}, []
         for instance in (named[name] for name in self._failover.order(named)):
             try:
                 with (

@@ -72,9 +72,9 @@ def _read_cluster(
     instances = {i.name: i for i in playing(deployment, JOBMANAGER)}
     jobmanagers = read_jobmanagers(list(instances.values()), timeout_s=(until - time.monotonic()) / 3)
     state = replace(state, jobmanagers=jobmanagers)
-    ways_in = [(instances[one.name], one.setup) for one in jobmanagers if one.setup]
+    ways_in = [(instances[jobmanager.name], jobmanager.setup) for jobmanager in jobmanagers if jobmanager.setup]
     if not ways_in:
-        errors = [one.error for one in jobmanagers if one.answers is not False]
+        errors = [jobmanager.error for jobmanager in jobmanagers if jobmanager.answers is not False]
         why = NO_LEADER if NO_LEADER in errors else next(filter(None, errors), NOBODY)
         return replace(state, unread=dict.fromkeys((*OF_THE_LEADER, "leader"), why))
     # A standby that is cut off from the leader still tells its own configuration.
@@ -90,7 +90,9 @@ def _read_cluster(
 
 
 def _marked(jobmanagers: Sequence[JobManager], cut_off: Mapping[str, str | None]) -> tuple[JobManager, ...]:
-    return tuple(replace(one, cut_off=cut_off.get(one.name, one.cut_off)) for one in jobmanagers)
+    return tuple(
+        replace(jobmanager, cut_off=cut_off.get(jobmanager.name, jobmanager.cut_off)) for jobmanager in jobmanagers
+    )
 
 
 def _cut_off(way_in: Instance, jobmanagers: Sequence[Instance], timeout_s: float) -> dict[str, str | None]:
@@ -100,7 +102,7 @@ def _cut_off(way_in: Instance, jobmanagers: Sequence[Instance], timeout_s: float
         with Rest.of(instance, timeout_s=timeout_s) as rest:
             rest.get("/overview")
 
-    asked = {one.name: partial(ask, one) for one in jobmanagers}
+    asked = {jobmanager.name: partial(ask, jobmanager) for jobmanager in jobmanagers}
     first = read_all(asked, timeout_s=timeout_s)
     if way_in.name in first.unread:
         return {}
@@ -161,9 +163,9 @@ def _with_jobs(rest: Rest, taskmanagers: Sequence[TaskManager], until: float) ->
         slots = rest.get(f"/taskmanagers/{quote(one.id, safe=':')}")["allocatedSlots"]
         return tuple(slot["jobId"] for slot in slots)
 
-    asked = {one.id: partial(jobs_on, one) for one in taskmanagers}
+    asked = {taskmanager.id: partial(jobs_on, taskmanager) for taskmanager in taskmanagers}
     found = read_all(asked, timeout_s=(until - time.monotonic()) / 3, at_once=AT_ONCE)
-    return tuple(replace(one, jobs=found.values.get(one.id)) for one in taskmanagers)
+    return tuple(replace(taskmanager, jobs=found.values.get(taskmanager.id)) for taskmanager in taskmanagers)
 
 
 def _matched(told: Sequence[TaskManager], instances: Sequence[Instance], until: float) -> tuple[TaskManager, ...]:

@@ -15,7 +15,7 @@ ZNODES = ("leader/dispatcher/connection_info", "leader/dispatcher_lock")
 
 def leader_of(jobmanagers: Sequence[JobManager], *, timeout_s: float) -> str:
     """The name of the one that leads. Raises StateUnknown with why that cannot be told."""
-    told = {one.setup.rpc_address: one for one in jobmanagers if one.setup}
+    told = {jobmanager.setup.rpc_address: jobmanager for jobmanager in jobmanagers if jobmanager.setup}
     setup = next((one.setup for one in told.values()), None)
     if setup is None:
         raise StateUnknown("no JobManager tells its configuration")

@@ -70,7 +70,7 @@ class FlinkActor(BaseDriver):
 
     def read(self, *, timeout_s: float) -> FlinkState:
         state = read_state(self.deployment, timeout_s=timeout_s, readings=gates.READINGS)
-        seen = (state.leader, state.jobs is None, [one.answers for one in state.jobmanagers or ()])
+        seen = (state.leader, state.jobs is None, [jobmanager.answers for jobmanager in state.jobmanagers or ()])
         if self._seen not in (None, seen):
             self._changed_at = time.monotonic()
         self._seen, self._state = seen, state
@@ -83,13 +83,17 @@ class FlinkActor(BaseDriver):
         return gates.gate_facts(state, baseline.get("wounded", ()))
 
     def presumed_down(self, state: FlinkState) -> Collection[str]:
-        return [one.name for one in state.jobmanagers or () if one.answers is False]
+        return [jobmanager.name for jobmanager in state.jobmanagers or () if jobmanager.answers is False]
 
     def down(self, state: FlinkState) -> Mapping[str, str]:
         """A new leader knows no TaskManager at first: that is no news."""
         if state.on_yarn:
             return {}
-        silent = {one.name: one.error or "no answer" for one in state.jobmanagers or () if not one.answers}
+        silent = {
+            jobmanager.name: jobmanager.error or "no answer"
+            for jobmanager in state.jobmanagers or ()
+            if not jobmanager.answers
+        }
         if time.monotonic() - self._changed_at < REGISTER_S:
             return silent
         if state.taskmanagers is None and self._changed_at == -math.inf:

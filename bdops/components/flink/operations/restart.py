@@ -93,7 +93,7 @@ def baseline(state: FlinkState) -> dict[str, Any]:
 def verify_started(state: FlinkState, instance: str, act: str, before: Mapping[str, Any]) -> Progress:
     """Whether a server serves; after a restart also whether each job runs, from a state no older than it had."""
     manages = instance in facts.expected(state, JOBMANAGER)
-    own = next((one for one in state.jobmanagers or () if one.name == instance), None)
+    own = next((jobmanager for jobmanager in state.jobmanagers or () if jobmanager.name == instance), None)
     if manages and not (own and own.setup):
         return pending(f"its answer: {own and own.error}")
     if state.jobs is None or state.taskmanagers is None:

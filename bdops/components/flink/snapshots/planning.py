@@ -61,10 +61,10 @@ def require_acts(state: FlinkState) -> None:
 def _require_reach(state: FlinkState, application: str | None) -> None:
     """Of one application on YARN, or of all JobManagers."""
     sessions.require_own_port(state, application)
-    for one in state.jobmanagers or ():
-        if application in (None, one.name) and () < version_of(one.version) < OLDEST:
-            why = f"bdops stops and starts jobs from Flink 1.15 on, and this is {one.version}"
-            raise Refused(why, where=one.name, hint="use Flink's own `flink` command", code="FLINK_TOO_OLD")
+    for jobmanager in state.jobmanagers or ():
+        if application in (None, jobmanager.name) and () < version_of(jobmanager.version) < OLDEST:
+            why = f"bdops stops and starts jobs from Flink 1.15 on, and this is {jobmanager.version}"
+            raise Refused(why, where=jobmanager.name, hint="use Flink's own `flink` command", code="FLINK_TOO_OLD")
 
 
 def find_job(state: FlinkState, word: str) -> Job:

@@ -31,7 +31,7 @@ def require_present(url: str, flink: Deployment, neighbours: Sequence[Deployment
     """Raise OperationFailed (BACKUP_GONE) if a file is missing, and another BdopsError if that is unknown."""
     place = urlsplit(url, allow_fragments=False)
     folder = place.path.rstrip("/")
-    hdfs = next((one for one in neighbours if one.component == "hdfs"), None)
+    hdfs = next((neighbour for neighbour in neighbours if neighbour.component == "hdfs"), None)
     if place.scheme in ("", "file"):
         problem = _problem_on_hosts(folder, flink)
     elif place.scheme == "hdfs" and hdfs:

@@ -171,9 +171,10 @@ def over_max_parallelism(nodes: Iterable[Json], vertices: Iterable[Json]) -> lis
     """The running `vertices` that a plan's `nodes` of the same ids spread wider than their state allows. Pure."""
     wanted = {node["id"]: node["parallelism"] for node in nodes}
     return [
-        f"{one['name']} would have {wanted[one['id']]} subtasks, and its max parallelism is {one['maxParallelism']}"
-        for one in vertices
-        if 0 < one.get("maxParallelism", 0) < wanted.get(one["id"], 0)
+        f"{vertex['name']} would have {wanted[vertex['id']]} subtasks, and its max parallelism is "
+        f"{vertex['maxParallelism']}"
+        for vertex in vertices
+        if 0 < vertex.get("maxParallelism", 0) < wanted.get(vertex["id"], 0)
     ]
 
 

@@ -25,9 +25,9 @@ def untold(state: FlinkState) -> dict[str, str]:
         return {}
     with_jobs = {job.jobmanager for job in state.jobs or ()}
     return {
-        one.name: one.error or "it has not submitted its job yet"
-        for one in state.jobmanagers or ()
-        if one.error or not one.setup or (one.setup.dedicated and one.name not in with_jobs)
+        jobmanager.name: jobmanager.error or "it has not submitted its job yet"
+        for jobmanager in state.jobmanagers or ()
+        if jobmanager.error or not jobmanager.setup or (jobmanager.setup.dedicated and jobmanager.name not in with_jobs)
     }
 
 
@@ -43,7 +43,7 @@ def require_told(state: FlinkState) -> None:
 
 
 def named(state: FlinkState, application: str | None) -> JobManager | None:
-    return next((one for one in state.jobmanagers or () if one.name == application), None)
+    return next((jobmanager for jobmanager in state.jobmanagers or () if jobmanager.name == application), None)
 
 
 def require_own_port(state: FlinkState, application: str | None) -> None:
@@ -72,7 +72,7 @@ def session_for(
     """
     if not state.on_yarn:
         return None
-    every = [one.name for one in state.jobmanagers or () if is_session(one)]
+    every = [jobmanager.name for jobmanager in state.jobmanagers or () if is_session(jobmanager)]
     found = [job.jobmanager for job in facts.live(state, launch.job) if job.jobmanager in every][:1]
     found = found or [name for name in every if any(fnmatchcase(w, pattern or "*") for w in name_and_id(name))]
     if not found:

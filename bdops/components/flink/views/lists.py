@@ -45,7 +45,9 @@ def status(state: FlinkState) -> Report:
     well = sum(row["state"] in ("leader", "standby", "up", "working") for row in rows)
     found: Status = "ok" if well == len(rows) else "warning"
     if state.jobs is None:
-        found = "critical" if any(one.answers is not None for one in state.jobmanagers or ()) else "unknown"
+        found = (
+            "critical" if any(jobmanager.answers is not None for jobmanager in state.jobmanagers or ()) else "unknown"
+        )
     why = f"; the jobs are not known: {state.unread.get('jobs', 'not read')}" if state.jobs is None else ""
     return Report(
         status=found,
@@ -56,12 +58,17 @@ def status(state: FlinkState) -> Report:
 
 
 def _servers(state: FlinkState) -> Iterator[dict[str, Any]]:
-    for one in state.jobmanagers or ():
-        role = "up" if not state.leader else "leader" if one.name == state.leader else "standby"
-        how = role if one.answers else "unknown" if one.answers is None else "down"
-        proxy = one.port_shut and f"read through YARN's proxy: {one.port_shut}"
-        own = (job.name for job in standing.live(state) if job.jobmanager == one.name)
-        row = {"server": short(one.name), "state": how, "version": one.version, "problem": one.error or proxy}
+    for jobmanager in state.jobmanagers or ():
+        role = "up" if not state.leader else "leader" if jobmanager.name == state.leader else "standby"
+        how = role if jobmanager.answers else "unknown" if jobmanager.answers is None else "down"
+        proxy = jobmanager.port_shut and f"read through YARN's proxy: {jobmanager.port_shut}"
+        own = (job.name for job in standing.live(state) if job.jobmanager == jobmanager.name)
+        row = {
+            "server": short(jobmanager.name),
+            "state": how,
+            "version": jobmanager.version,
+            "problem": jobmanager.error or proxy,
+        }
         yield row | ({"jobs": format_list(own, 3) or None} if state.on_yarn else {})
     names = {job.id: job.name for job in state.jobs or ()}
     for task in sorted(state.taskmanagers or (), key=lambda task: task.instance or task.id):

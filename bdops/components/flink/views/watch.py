@@ -54,9 +54,11 @@ def work(state: FlinkState, word: str) -> list[Work]:
 
 def _hidden_looks(state: FlinkState, job: Job) -> str:
     """All that is worth a look at a job, where the alarm of another job keeps some of it out of a check's summary."""
-    alarms = {one.code for one in run_checks(OF_JOBS, state, component="flink") if one.severity is not Severity.OK}
+    alarms = {
+        check.code for check in run_checks(OF_JOBS, state, component="flink") if check.severity is not Severity.OK
+    }
     own = replace(state, jobs=tuple(one for one in state.jobs or () if one.name == job.name), declared=())
-    seen = {one.code: one.summary.split(WORTH_A_LOOK)[1:] for one in run_checks(OF_JOBS, own, component="flink")}
+    seen = {check.code: check.summary.split(WORTH_A_LOOK)[1:] for check in run_checks(OF_JOBS, own, component="flink")}
     hidden = any(seen.get(code) for code in alarms)
     return "".join(f"; {look}" for looks in seen.values() for look in looks) if hidden else ""
 

@@ -220,9 +220,9 @@ def side(service: Nameservice, uri: str, *, looked_at: int = 0) -> Side:
             return Side(uri=uri, snapshots_allowed=False, acls=acls, empty=empty)
         snapshots = calls.snapshots_of(namenode, path)
         changed = {}
-        for one in sorted(snapshots, key=lambda s: (s.taken_at, s.id), reverse=True)[:looked_at]:
-            page = next(calls.diff_pages(namenode, path, one.name, ""))
-            changed[one.name] = bool(page.modifiedEntries or page.createdEntries or page.deletedEntries)
+        for snapshot in sorted(snapshots, key=lambda s: (s.taken_at, s.id), reverse=True)[:looked_at]:
+            page = next(calls.diff_pages(namenode, path, snapshot.name, ""))
+            changed[snapshot.name] = bool(page.modifiedEntries or page.createdEntries or page.deletedEntries)
         return Side(uri=uri, snapshots=snapshots, changed_since=changed, acls=acls, empty=empty)
 
     return service.on_active(read)

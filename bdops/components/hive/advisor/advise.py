@@ -94,7 +94,7 @@ def advice(
     scanned = (*(table for seen in each for table in seen.scanned), *shared.wider)
     read = {(table.full_name, part.name): part for table in scanned for part in table.parts}
     measured, skew_found = prove_within_bytes is not None, any(tip.problem.rule == "SKEWED_KEY" for tip in tips)
-    losses = (f"its rows may be wrong: {one}" for one in shared.losses)
+    losses = (f"its rows may be wrong: {loss}" for loss in shared.losses)
     notes = [*losses, *shared.notes, *(note for one in tried for note in one.notes)]
     on_rows = [_on_rows(hive, seen, prove_within_bytes) for seen in each]
     has_way_round = any(one.was_tried for one in on_rows)
@@ -159,7 +159,7 @@ def _tried(hive: Hive, seen: Explained, prove_within_bytes: int | None) -> Advic
     tips = [Tip(one.problem, proofs.get(n)) for n, one in enumerate(found) if n in proved or one not in guesses]
     tips += [Tip(one) for one in counted if isinstance(one, Problem)]
     notes = tuple(one for one in counted if isinstance(one, str))
-    if any(one.gain is None for one in proofs.values()) and any(t.before_3 for t in seen.tables.values()):
+    if any(proof.gain is None for proof in proofs.values()) and any(t.before_3 for t in seen.tables.values()):
         notes += ("Hive told no counters. Hive 2 needs `hive.async.log.enabled=false` on HiveServer2 for that",)
     return Advice(statement=seen.query.statement, tips=tuple(tips), notes=notes, not_proved=not_proved)
 
@@ -208,7 +208,7 @@ def _on_rows(hive: Hive, seen: Explained, prove_within_bytes: int | None) -> _Ro
         *pitfalls.misread_clauses(query, tables),
         *writing.union_subfolders(seen),
     )
-    is_shown = any(one.is_shown for one in outcomes.values())
+    is_shown = any(outcome.is_shown for outcome in outcomes.values())
     return _Rows(notes=notes, is_doubted=bool(wrong), was_tried=bool(outcomes), is_shown=is_shown)
 
 

@@ -99,8 +99,8 @@ def advised(deployment: Deployment, asked: Asked, doing: Callable[[str], None], 
 def with_withheld(advices: Sequence[Advice]) -> Iterator[Advice]:
     """Each setting that Hive does not get is named once, at the first statement that has it. Pure."""
     told: set[str] = set()
-    for one in advices:
-        new = sorted(one.statement.withheld - told)
+    for result in advices:
+        new = sorted(result.statement.withheld - told)
         told.update(new)
         note = f"Hive did not get the script's SET of {format_list(new, len(new))}, so the real run may differ"
-        yield replace(one, notes=(*one.notes, note)) if new else one
+        yield replace(result, notes=(*result.notes, note)) if new else result

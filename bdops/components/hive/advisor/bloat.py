@@ -88,9 +88,9 @@ def _sides(union: exp.Expr) -> Iterator[exp.Expr]:
 
 def _together(sizes: list[_Size]) -> _Size:
     terms = Counter[str]()
-    for one in sizes:
-        terms |= one.terms
-    return _Size(scans=sum(one.scans for one in sizes), terms=terms, tested=max((s.tested for s in sizes), default=0))
+    for size in sizes:
+        terms |= size.terms
+    return _Size(scans=sum(size.scans for size in sizes), terms=terms, tested=max((s.tested for s in sizes), default=0))
 
 
 def _own(node: exp.Expr) -> Iterator[exp.Expr]:
@@ -101,7 +101,7 @@ def _own(node: exp.Expr) -> Iterator[exp.Expr]:
 def _of_select(select: exp.Select, withs: Mapping[str, _Size], named: _Named) -> _Size:
     joins = select.args.get("joins") or ()
     sources = [one.this for one in (select.args.get("from_"), *joins) if one]
-    below = [(one.alias_or_name, _size(one, withs, named)) for one in sources]
+    below = [(source.alias_or_name, _size(source, withs, named)) for source in sources]
     conditions = [one for one in (select.args.get("where"), *(join.args.get("on") for join in joins)) if one]
     parts = (part for one in (*select.selects, *conditions) for part in _own(one))
     subqueries = (_size(part, withs, named) for part in parts if isinstance(part, exp.Query))
@@ -117,5 +117,5 @@ def _of_select(select: exp.Select, withs: Mapping[str, _Size], named: _Named) ->
             terms |= _together([size for _, size in below]).terms
         elif not any(isinstance(part, exp.AggFunc | exp.Window) for part in _own(one)):  # These are steps apart.
             terms[one.alias_or_name] = sum(terms_in(one))
-    gained = (sum(n - 1 for n in terms_in(one)) for one in conditions)
+    gained = (sum(n - 1 for n in terms_in(condition)) for condition in conditions)
     return _Size(scans=inner.scans, terms=terms, tested=max((inner.tested, *gained)))

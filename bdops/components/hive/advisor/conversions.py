@@ -85,7 +85,7 @@ def calls(seen: Explained) -> list[Call]:
     query, found = seen.query, dict[tuple[str, str], Call]()
     in_views = {one.name for tree in lineage.trees(query, seen.tables)[1:] for one in tree.find_all(exp.Table)}
     tests = (one for one in query.tree.find_all(exp.RegexpLike, exp.Like, exp.Length) if one.find_ancestor(*_CHOOSE))
-    looked_at = {column.name for one in tests for column in one.find_all(exp.Column)}
+    looked_at = {column.name for test in tests for column in test.find_all(exp.Column)}
     looked_at |= {column.name for one in query.tree.find_all(exp.Is) for column in _in_functions(one)}
     expected = {column.name for one in query.tree.find_all(*_EXPECT_NULL) for column in one.find_all(exp.Column)}
     for _, select in lineage.selects(query, seen.tables):
@@ -152,15 +152,17 @@ def may_leave_out(query: Query, call: Call) -> bool:
 
     def picks(condition: exp.Expr) -> bool:
         columns = list(condition.find_all(exp.Column))
-        others = [one for one in columns if one.name not in keys]
+        others = [column for column in columns if column.name not in keys]
         if not columns:
             return not (isinstance(condition, exp.EQ) and condition.left == condition.right)
         if _HAS_A_VALUE.fullmatch(condition.sql("hive")):
-            return any(one.name != call.column for one in others)
-        return any(one.name != call.column or not _around(query, one) for one in others)
+            return any(other.name != call.column for other in others)
+        return any(other.name != call.column or not _around(query, other) for other in others)
 
     clauses = query.tree.find_all(exp.Where, exp.Having)
-    return bool(query.tree.find(exp.Join)) or any(picks(one) for each in clauses for one in sql.conditions(each.this))
+    return bool(query.tree.find(exp.Join)) or any(
+        picks(condition) for each in clauses for condition in sql.conditions(each.this)
+    )
 
 
 def note(call: Call, rows: Sequence[Sequence[Any]]) -> str | None:

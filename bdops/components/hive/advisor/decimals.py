@@ -68,7 +68,7 @@ def _narrowed(scope: Scope, select: Select) -> Iterator[str]:
 def _is_a_count(node: exp.Expr) -> bool:
     """Of rows or of days."""
     if isinstance(node := node.unnest(), exp.Sum):
-        return all(one.sql() in ("0", "1", "NULL") for one in sql.choices(node.this))
+        return all(choice.sql() in ("0", "1", "NULL") for choice in sql.choices(node.this))
     return isinstance(node, exp.Null | exp.Count | exp.DateDiff)
 
 
@@ -139,7 +139,7 @@ def _multiplied_texts(select: Select) -> Iterator[str]:
 
 def _widened_floats(select: Select) -> Iterator[str]:
     """Only where the result is selected as it is. Hive divides, sums and averages in doubles."""
-    for value in (one.unalias().unnest() for one in select.tree.expressions):
+    for value in (expression.unalias().unnest() for expression in select.tree.expressions):
         parts = value.iter_expressions() if isinstance(value, exp.Div | exp.Sum | exp.Avg) else ()
         for own in (own for own in map(select.origin, parts) if own and own.type == "float"):
             yield (
@@ -226,9 +226,12 @@ def _computed(select: Select, node: exp.Expr, depth: int) -> Size | None:
     is_choice = isinstance(node, exp.Coalesce)
     # Hive 4.0.1 takes the 0 of coalesce(x, 0) for a whole INT only where that is a factor.
     as_int = is_choice and isinstance(node.parent, exp.Mul)
-    each = [_declared("int") if as_int and one.is_int else size(select, one, depth) for one in node.iter_expressions()]
+    each = [
+        _declared("int") if as_int and expression.is_int else size(select, expression, depth)
+        for expression in node.iter_expressions()
+    ]
     sizes = [one for one in each if one]
-    if None in each or not (places := max(one[1] for one in sizes)):  # Integers stay integers.
+    if None in each or not (places := max(size[1] for size in sizes)):  # Integers stay integers.
         return None
     before = max(digits - scale for digits, scale in sizes)
     if isinstance(node, exp.Sum):

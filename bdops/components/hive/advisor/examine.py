@@ -234,7 +234,7 @@ def setting(hive: Hive, conf: Mapping[str, str], key: str) -> str:
 def _sorted_apart(query: Query, told: Plan) -> Plan:
     """EXPLAIN shows a lone SORT BY as it shows an ORDER BY, though Hive spreads its rows over the reducers."""
     clauses = query.tree.find_all(exp.Order, exp.Limit, exp.Distribute, exp.Cluster)
-    if {type(one) for one in clauses if not isinstance(one.parent, exp.Window)} != {exp.Sort}:
+    if {type(clause) for clause in clauses if not isinstance(clause.parent, exp.Window)} != {exp.Sort}:
         return told
     flows = (replace(f, kind="shuffle") if (f.kind, f.work) == ("one task", "sort") else f for f in told.flows)
     return replace(told, flows=tuple(flows))
@@ -280,12 +280,13 @@ def findings(hive: Hive, seen: Explained) -> list[Flaw]:
     changed = seen.query.statement.changed  # What is newest in these is not known yet.
     newest = (
         rules.newest_finding(
-            one, None if one.is_narrowed or one.asked.table.name in changed else _largest(hive, one.asked)
+            subquery,
+            None if subquery.is_narrowed or subquery.asked.table.name in changed else _largest(hive, subquery.asked),
         )
-        for one in rules.newest_subqueries(seen)
+        for subquery in rules.newest_subqueries(seen)
     )
     found = (
-        *(_with_implied_keys(hive, seen, one) for one in rules.findings(seen)),
+        *(_with_implied_keys(hive, seen, finding) for finding in rules.findings(seen)),
         *one_task.findings(seen),
         *newest,
         *_broadcast(hive, seen),

@@ -60,11 +60,11 @@ def counted_once(advices: Iterable[Advice]) -> list[Advice]:
     """Without the bytes of stand-ins for the script's tables: these are read where the table is made."""
     paid: dict[str, Counter[str]] = {}
     found = []
-    for one in advices:
-        own = one.scanned_bytes - sum((paid[text] for text in one.inlined if text in paid), Counter[str]())
-        if not is_view(one.statement):
-            paid[one.statement.text] = own
-        found.append(replace(one, scanned_bytes=own))
+    for advice in advices:
+        own = advice.scanned_bytes - sum((paid[text] for text in advice.inlined if text in paid), Counter[str]())
+        if not is_view(advice.statement):
+            paid[advice.statement.text] = own
+        found.append(replace(advice, scanned_bytes=own))
     return found
 
 
@@ -127,14 +127,14 @@ class _Marks:
 def unmeasured(old: Sequence[Statement], new: Sequence[Statement], advices: Sequence[Advice]) -> list[str]:
     """The names of new statements that may read more than is counted. An included file can change under one name."""
     changed = only_in(new, old)
-    inlined = {text for one in advices for text in one.inlined}
+    inlined = {text for advice in advices for text in advice.inlined}
     views = [one for one in changed if is_view(one) and one.text not in inlined]
     names, known = ({name for one in some for name in _targets(one)} for some in (views, old))
     found = [
-        *(one.statement for one in advices if not one.is_sized),
+        *(advice.statement for advice in advices if not advice.is_sized),
         *(one for one in new if INCLUDE.match(one.text)),
         *(one for one in changed if _UNMEASURED.match(_wording(one))),
-        *(one for one in views if _REPLACES_VIEW.match(_wording(one)) and not _targets(one) & known),
+        *(view for view in views if _REPLACES_VIEW.match(_wording(view)) and not _targets(view) & known),
         *(one for one in new if names.intersection(_READS.findall(_wording(one)))),
     ]
     return list(dict.fromkeys(one.name for one in found))
@@ -146,7 +146,7 @@ def _targets(statement: Statement) -> set[str]:
 
 def only_in(some: Sequence[Statement], others: Sequence[Statement]) -> list[Statement]:
     """Those that differ from all the others. A comment counts, as it may be a hint."""
-    known = [(one.text, one.database, one.settings) for one in others]
+    known = [(other.text, other.database, other.settings) for other in others]
     return [one for one in some if (one.text, one.database, one.settings) not in known]
 
 

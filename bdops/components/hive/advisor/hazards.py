@@ -97,25 +97,25 @@ def _may_cut_times(seen: Explained) -> bool:
 def _defined_later(seen: Explained) -> str | None:
     """Unlike the standard, Hive lets a part of a WITH read one that comes after it."""
     parts = {one.alias: one for one in seen.query.tree.find_all(exp.CTE)}
-    sources = (one for scope in sql.scopes(seen.query) for one in scope.sources.values())
-    tables = (one for one in sources if isinstance(one, exp.Table) and not one.db and one.name in parts)
-    return next((one.name for one in tables if one.find_ancestor(exp.CTE) is not parts[one.name]), None)
+    sources = (source for scope in sql.scopes(seen.query) for source in scope.sources.values())
+    tables = (source for source in sources if isinstance(source, exp.Table) and not source.db and source.name in parts)
+    return next((table.name for table in tables if table.find_ancestor(exp.CTE) is not parts[table.name]), None)
 
 
 def filled_totals(select: Select) -> Iterator[str]:
     """A note for a column that the WHERE holds to one value, and that some totals should have as NULL."""
     tree = select.tree
     group = tree.args.get("group")
-    if not group or any(one.find(exp.Grouping) for one in tree.expressions):
+    if not group or any(expression.find(exp.Grouping) for expression in tree.expressions):
         return
 
     def columns(*nodes: exp.Expr) -> set[tuple[str, str]]:
         plain = (one for node in nodes for one in node.find_all(exp.Column) if not one.find_ancestor(exp.AggFunc))
         return {(select.alias_of(one), one.name) for one in plain}
 
-    for one in sql.fixed_columns(tree.args.get("where")):
-        if any(sql.is_null_in_totals(group, key, columns) for key in columns(one) & columns(*tree.expressions)):
-            name = one.name
+    for column in sql.fixed_columns(tree.args.get("where")):
+        if any(sql.is_null_in_totals(group, key, columns) for key in columns(column) & columns(*tree.expressions)):
+            name = column.name
             yield (
                 f"the WHERE leaves one value of {name}. Hive can put it into the rows of totals too, in place of NULL. "
                 f"Select `if(grouping({name}) = 1, NULL, {name})`"
@@ -139,12 +139,12 @@ def _one_sided(outer: Select, inner: Select, right: set[str], clause: exp.Expr |
     def is_left(column: exp.Expr) -> bool:
         return inner.alias_of(column) not in right and bool(outer.alias_of(column))
 
-    fixed = {one.name for one in sql.fixed_columns(clause) if not is_left(one)}
-    for one in sql.conditions(clause):
-        columns = list(one.find_all(exp.Column))
+    fixed = {column.name for column in sql.fixed_columns(clause) if not is_left(column)}
+    for condition in sql.conditions(clause):
+        columns = list(condition.find_all(exp.Column))
         if columns and all(map(is_left, columns)) and not all(map(outer.is_fixed, columns)):
-            yield f"its condition `{shorten(one.sql('hive'), 80)}` does not use the other table"
-        for key, left in permutations((one.left, one.right)) if isinstance(one, exp.EQ) else ():
+            yield f"its condition `{shorten(condition.sql('hive'), 80)}` does not use the other table"
+        for key, left in permutations((condition.left, condition.right)) if isinstance(condition, exp.EQ) else ():
             has_one_value = inner.alias_of(key) in right and (key.name in fixed or inner.is_fixed(key))
             if has_one_value and is_left(left) and not outer.is_fixed(left):
                 yield f"the key {key.sql()} has only one value"
@@ -153,10 +153,10 @@ def _one_sided(outer: Select, inner: Select, right: set[str], clause: exp.Expr |
 def lost_nulls(seen: Explained) -> Iterator[Hazard]:
     """Hive takes IS NULL after a LEFT JOIN for "no match", also on a column that may have NULLs of its own."""
     selects = lineage.by_tree(seen.query, seen.tables) if seen.plan.anti_joins else {}
-    asked = (one for select in selects.values() for one in _nulls(select.tree))
+    asked = (null for select in selects.values() for null in _nulls(select.tree))
     columns = [one for one in lineage.followed(asked, selects) if isinstance(one, exp.Column)]
     for select in selects.values():
-        own = [one for one in columns if one.parent_select is select.tree]
+        own = [column for column in columns if column.parent_select is select.tree]
         for join in (one for one in select.tree.args.get("joins") or () if sql.kept_side(one) == "LEFT"):
             alias, on = join.alias_or_name, join.args.get("on")
             tested = {one.name for one in own if select.alias_of(one) == alias}
@@ -171,24 +171,30 @@ def lost_nulls(seen: Explained) -> Iterator[Hazard]:
 def _compared(on: exp.Expr | None) -> Iterator[exp.Column]:
     """The columns that are not NULL in a match."""
     takes_null = (exp.Or, exp.Coalesce, exp.If, exp.Case, exp.NullSafeEQ, exp.Is, exp.ConcatWs)
-    for one in sql.conditions(on):
-        test = one.this.unnest() if isinstance(one, exp.Not) else None
-        nodes = (test.this if isinstance(test, exp.Is) else one).walk(prune=lambda node: isinstance(node, takes_null))
+    for condition in sql.conditions(on):
+        test = condition.this.unnest() if isinstance(condition, exp.Not) else None
+        nodes = (test.this if isinstance(test, exp.Is) else condition).walk(
+            prune=lambda node: isinstance(node, takes_null)
+        )
         yield from (node for node in nodes if isinstance(node, exp.Column))
 
 
 def unmatched(select: exp.Expr) -> Iterator[tuple[exp.Expr, exp.Expr | None]]:
     """What Hive may make an anti join of: the SELECT of a NOT EXISTS with its WHERE, or a LEFT JOIN with its ON."""
-    for one in (one.this.unnest() for one in sql.conditions(select.args.get("where")) if isinstance(one, exp.Not)):
+    for one in (
+        condition.this.unnest()
+        for condition in sql.conditions(select.args.get("where"))
+        if isinstance(condition, exp.Not)
+    ):
         if isinstance(one, exp.Exists):
             yield one.this, one.this.args.get("where")
-    tested = {one.table for one in _nulls(select)}
+    tested = {null.table for null in _nulls(select)}
     for join in select.args.get("joins") or ():
         if join.kind == "ANTI" or (sql.kept_side(join) == "LEFT" and tested & {"", join.alias_or_name}):
             yield join, join.args.get("on")
 
 
 def _nulls(select: exp.Expr) -> Iterator[exp.Column]:
-    for one in sql.conditions(select.args.get("where")):
-        if isinstance(one, exp.Is) and isinstance(one.expression, exp.Null):
-            yield from one.find_all(exp.Column)
+    for condition in sql.conditions(select.args.get("where")):
+        if isinstance(condition, exp.Is) and isinstance(condition.expression, exp.Null):
+            yield from condition.find_all(exp.Column)

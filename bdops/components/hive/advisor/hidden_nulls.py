@@ -99,9 +99,11 @@ def _guarded(divisor: exp.Expr, query: exp.Expr) -> list[set[str]]:
     """The columns of each condition that a row passes first. Who asks there about a divisor alone has thought of 0."""
     trees = (query, divisor.root())
     clauses = [one.this for tree in trees for one in tree.find_all(exp.Where, exp.Having)]
-    tests = [one for clause in clauses for one in sql.conditions(clause)]
+    tests = [condition for clause in clauses for condition in sql.conditions(clause)]
     for join in (one for tree in trees for one in tree.find_all(exp.Join)):
-        tests += (one for one in sql.conditions(join.args.get("on")) if not _is_on_kept_side(one, join))
+        tests += (
+            condition for condition in sql.conditions(join.args.get("on")) if not _is_on_kept_side(condition, join)
+        )
     choice = divisor.find_ancestor(exp.Case, exp.If)
     while choice:
         for asked in filter(None, (choice.this, *(one.this for one in choice.args.get("ifs") or ()))):
@@ -109,7 +111,7 @@ def _guarded(divisor: exp.Expr, query: exp.Expr) -> list[set[str]]:
             is_true = then and any(one is divisor for one in then.walk())  # One side of an OR is then no guard.
             tests += sql.conditions(asked) if is_true else (asked, *asked.find_all(exp.Predicate))
         choice = choice.find_ancestor(exp.Case, exp.If)
-    return [_names(one) for one in tests if not one.find(exp.Is)]
+    return [_names(test) for test in tests if not test.find(exp.Is)]
 
 
 def _is_on_kept_side(condition: exp.Expr, join: exp.Join) -> bool:

@@ -102,7 +102,7 @@ def skipped_nulls(conditions: Iterable[str], tables: Iterable[Table]) -> Iterato
     for condition in conditions:
         bare = sql.STRING.sub("''", condition.lower())
         for found in _NOT_THE_SAME.finditer(bare):
-            names = [one for one in found.groups() if any(one in {**t.columns, **t.keys} for t in own)]
+            names = [group for group in found.groups() if any(group in {**t.columns, **t.keys} for t in own)]
             if len(names) != 1 or "null" in found.groups() or not any(names[0] in t.columns for t in own):
                 continue
             if not _names(_NOT_THE_SAME.sub("", bare), names[0]):
@@ -120,7 +120,7 @@ def mistyped(query: Query, tables: Mapping[str, Table]) -> Iterator[Origin]:
             above = test.find_ancestor(exp.Select, exp.If, exp.Case, exp.Where, exp.Having, exp.Join)
             if not isinstance(above, exp.Where | exp.Having | exp.Join):
                 continue
-            sides = [one.unnest() for one in test.iter_expressions()]
+            sides = [expression.unnest() for expression in test.iter_expressions()]
             numbers = list(filter(_is_a_number, sides))
             for origin in filter(None, map(select.origin, sides if numbers else ())):
                 if not origin.is_key and origin.table.formats & {"orc", "parquet"} and _skips(test, origin, numbers):
@@ -141,9 +141,9 @@ def _skips(test: exp.Expr, origin: Origin, numbers: Sequence[exp.Expr]) -> bool:
     if not origin.is_integer:
         return origin.is_text and (is_negated or not isinstance(test, exp.NEQ))
     literals = (one.name for number in numbers for one in number.find_all(exp.Literal))
-    has_fraction = any(map(_FRACTION.search, literals)) or any(one.find(exp.Div) for one in numbers)
+    has_fraction = any(map(_FRACTION.search, literals)) or any(number.find(exp.Div) for number in numbers)
     is_below = isinstance(test, exp.GT if test.this.unnest() in numbers else exp.LT)
-    is_negative = any(one.find(exp.Neg, exp.Sub) for one in numbers)
+    is_negative = any(number.find(exp.Neg, exp.Sub) for number in numbers)
     return has_fraction and (is_below or is_negated or is_negative or isinstance(test, exp.NEQ))
 
 

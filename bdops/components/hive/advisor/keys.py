@@ -63,7 +63,7 @@ class Key:
 
     @property
     def names(self) -> str:
-        return " and ".join(one.column for one in self.columns)
+        return " and ".join(column.column for column in self.columns)
 
 
 def shuffled(seen: Explained) -> list[Key]:
@@ -72,7 +72,7 @@ def shuffled(seen: Explained) -> list[Key]:
     for scope in sql.scopes(seen.query):
         for key in (*_of_joins(seen, scope), *_of_one_source(seen, scope), *_of_groups(seen, scope)):
             # The count may read fewer partitions than the query.
-            by_partition = len(key.table.parts) > 1 and any(one.is_key for one in key.columns)
+            by_partition = len(key.table.parts) > 1 and any(column.is_key for column in key.columns)
             if rules.is_large(key.table) and not by_partition and key not in found and not _is_narrowed(seen, key):
                 found.append(key)
     return found[:MOST_COUNTS]
@@ -126,18 +126,18 @@ def _joins(seen: Explained, scope: Scope) -> Iterator[tuple[exp.Join, list[tuple
     select = scope.expression
     for join in select.args.get("joins") or ():
         pairs, rest = [], list(sql.conditions(select.args.get("where")))
-        for one in sql.conditions(join.args.get("on")):
-            sides = {_alias(seen, scope, side): side for side in one.iter_expressions()}
+        for condition in sql.conditions(join.args.get("on")):
+            sides = {_alias(seen, scope, side): side for side in condition.iter_expressions()}
             joined = sides.pop(join.alias_or_name, None)
             if (
-                isinstance(one, exp.EQ)
+                isinstance(condition, exp.EQ)
                 and joined
                 and (other := next(iter(sides.values()), None))
                 and other.find(exp.Column)
             ):
                 pairs.append((other, joined))
             else:
-                rest.append(one)
+                rest.append(condition)
         if pairs and join.kind in ("", "INNER", "OUTER"):
             yield join, pairs, rest
 
@@ -153,7 +153,7 @@ def _of_joins(seen: Explained, scope: Scope) -> Iterator[Key]:
         ours, theirs = zip(*pairs, strict=True)
         for side, other in ((ours, theirs), (theirs, ours)):
             alias = _alias(seen, scope, side[0])
-            before = [one for one in conditions if not _comes_later(seen, scope, alias, one, other)]
+            before = [condition for condition in conditions if not _comes_later(seen, scope, alias, condition, other)]
             key = _key(seen, scope, side, before) if alias in aliases else None
             if key and (seen.plan.shuffle_joins == seen.plan.joins or (keeps_first and _is_shuffled(seen, key))):
                 met = _key(seen, scope, other, ()) if len(pairs) == 1 else None
@@ -170,7 +170,7 @@ def _comes_later(seen: Explained, scope: Scope, alias: str, condition: exp.Expr,
     An equation of both is one more key. Hive copies a condition on the other's key, `met`, to this table.
     """
     columns = list(condition.find_all(exp.Column))
-    aliases = {_alias(seen, scope, one) for one in columns}
+    aliases = {_alias(seen, scope, column) for column in columns}
     is_plain = len(scope.expression.args["joins"]) == 1 and not any(
         isinstance(s, Scope) for s in scope.sources.values()
     )
@@ -185,7 +185,7 @@ def _comes_later(seen: Explained, scope: Scope, alias: str, condition: exp.Expr,
 
 def _is_shuffled(seen: Explained, key: Key) -> bool:
     flows = (flow for flow in seen.plan.flows if flow.kind == "shuffle" and flow.work == "join")
-    names = {one.column for one in key.columns}
+    names = {column.column for column in key.columns}
     return any(flow.tables == (key.table.full_name,) and names <= set(re.findall(r"\w+", flow.keys)) for flow in flows)
 
 
@@ -199,7 +199,9 @@ def _of_one_source(seen: Explained, scope: Scope) -> Iterator[Key]:
         if by and (key := _key(seen, scope, by, where)):
             yield replace(key, work="sorts")
     if scope.is_root and (spread := select.args.get("distribute") or select.args.get("cluster")):
-        by = [one.this if isinstance(one, exp.Ordered) else one for one in spread.expressions]
+        by = [
+            expression.this if isinstance(expression, exp.Ordered) else expression for expression in spread.expressions
+        ]
         if key := _key(seen, scope, [_selected(select, one) or one for one in by], where):
             yield replace(key, work="gets")
 
@@ -210,11 +212,11 @@ def _of_groups(seen: Explained, scope: Scope) -> Iterator[Key]:
     group = select.args.get("group")
     if not group or not group.expressions or select.args.get("joins") or select.args.get("laterals"):
         return
-    lists = any(one.find(exp.ArrayAgg) for one in select.expressions)
+    lists = any(expression.find(exp.ArrayAgg) for expression in select.expressions)
     whole = lists or seen.plan.whole_groups or (seen.plan.whole_distincts and rules.distincts_of(select))
     key = _key(seen, scope, group.expressions, list(sql.conditions(select.args.get("where")))) if whole else None
     by = (set(re.findall(r"\w+", flow.keys)) for flow in seen.plan.flows if flow.kind == "shuffle")
-    if key and {one.column for one in key.columns} in by:
+    if key and {column.column for column in key.columns} in by:
         yield replace(key, work="groups")
 
 
@@ -236,23 +238,25 @@ def _selected(select: exp.Expr, column: exp.Expr) -> exp.Expr | None:
     """What a SELECT gives under the name of this column."""
     if not isinstance(column, exp.Column):
         return None
-    named = next((one.unalias() for one in select.expressions if one.alias_or_name == column.name), None)
+    named = next(
+        (expression.unalias() for expression in select.expressions if expression.alias_or_name == column.name), None
+    )
     return named or (exp.column(column.name) if select.is_star else None)
 
 
 def _key(seen: Explained, scope: Scope, nodes: Sequence[exp.Expr], conditions: Sequence[exp.Expr]) -> Key | None:
-    alias, *others = {_alias(seen, scope, one) for one in nodes}
+    alias, *others = {_alias(seen, scope, node) for node in nodes}
     if others or not alias:
         return None
-    conditions = [one for one in conditions if not _picks_partitions(seen, scope, one)]
+    conditions = [condition for condition in conditions if not _picks_partitions(seen, scope, condition)]
     if isinstance(inner := scope.sources.get(alias), Scope):
         select = inner.expression
         if conditions or inner.outer_columns or not _keeps_rows(select):
             return None
-        below = [_selected(select, one) or exp.Null() for one in nodes]
+        below = [_selected(select, node) or exp.Null() for node in nodes]
         return _key(seen, inner, below, list(sql.conditions(select.args.get("where"))))
-    columns = [origin for one in nodes if (origin := sql.origin(seen.query, scope, one, seen.tables))]
-    texts = [text for one in conditions if (text := _plain(seen, scope, alias, one))]
+    columns = [origin for node in nodes if (origin := sql.origin(seen.query, scope, node, seen.tables))]
+    texts = [text for condition in conditions if (text := _plain(seen, scope, alias, condition))]
     is_whole = len(columns) == len(nodes) and len(texts) == len(conditions) and columns[0].table.has_files
     return Key(tuple(columns), tuple(texts)) if is_whole else None
 
@@ -262,9 +266,12 @@ def _picks_partitions(seen: Explained, scope: Scope, condition: exp.Expr) -> boo
     origins = [sql.origin(seen.query, scope, one, seen.tables) for one in condition.find_all(exp.Column)]
     names = [one.name for one in seen.query.tree.find_all(exp.Table)]
     alone = all(
-        one and one.is_key and (len(one.table.parts) == 1 or names.count(one.table.name) == 1) for one in origins
+        origin and origin.is_key and (len(origin.table.parts) == 1 or names.count(origin.table.name) == 1)
+        for origin in origins
     )
-    return alone and len({one.alias for one in origins if one}) <= 1 and not condition.find(exp.Select, exp.Rand)
+    return (
+        alone and len({origin.alias for origin in origins if origin}) <= 1 and not condition.find(exp.Select, exp.Rand)
+    )
 
 
 def _plain(seen: Explained, scope: Scope, alias: str, condition: exp.Expr) -> str | None:
@@ -324,7 +331,7 @@ def repeated(key: Key, most: int, rows: int, values: int) -> Iterator[str]:
     """A note and no finding: a join may be meant to find several rows."""
     if most > 1:
         parts = len(key.table.parts)
-        copies = parts > 1 and not any(one.is_key for one in key.columns)
+        copies = parts > 1 and not any(column.is_key for column in key.columns)
         remedy = f"pick one of the {parts:,} partitions that it reads, or keep" if copies else "keep"
         yield (
             f"{key.table.full_name} is not unique by {key.names}: {rows - values:,} of {rows:,} rows counted "

@@ -64,7 +64,9 @@ class Select:
     def optional(self) -> dict[str, str]:
         """The sources that an outer join can leave NULL, each with the side of that join."""
         found: dict[str, str] = {}
-        before = [one.alias_or_name for one in self.tree.iter_expressions() if isinstance(one, exp.From)]
+        before = [
+            expression.alias_or_name for expression in self.tree.iter_expressions() if isinstance(expression, exp.From)
+        ]
         before += (view.alias for view in self.tree.args.get("laterals") or ())
         for join in self.tree.args.get("joins") or ():
             own, side = [join.alias_or_name], sql.kept_side(join)
@@ -74,7 +76,7 @@ class Select:
 
     def is_fixed(self, node: exp.Expr) -> bool:
         """As of a Column, by its own WHERE too."""
-        own = (one for one in sql.fixed_columns(self.tree.args.get("where")) if one.name == node.name)
+        own = (column for column in sql.fixed_columns(self.tree.args.get("where")) if column.name == node.name)
         return self._column(node).is_fixed or any(self.alias_of(one) == self.alias_of(node) != "" for one in own)
 
     def not_null(self, node: exp.Expr) -> bool:
@@ -93,8 +95,12 @@ class Select:
 
     @cached_property
     def _tested_for_null(self) -> set[exp.Expr]:
-        tests = (one.this for one in sql.conditions(self.tree.args.get("where")) if isinstance(one, exp.Not))
-        return {one.this for one in tests if isinstance(one, exp.Is) and isinstance(one.expression, exp.Null)}
+        tests = (
+            condition.this
+            for condition in sql.conditions(self.tree.args.get("where"))
+            if isinstance(condition, exp.Not)
+        )
+        return {test.this for test in tests if isinstance(test, exp.Is) and isinstance(test.expression, exp.Null)}
 
     @cached_property
     def _has_totals(self) -> bool:
@@ -108,20 +114,20 @@ class Select:
             return frozenset()
         columns = [self._whole(one) for one in node.find_all(exp.Column)]
         joined = set(map(self.alias_of, columns)) - {one.alias for one in self.tree.args.get("laterals") or ()}
-        each = [self._column(one).sides for one in columns]
+        each = [self._column(column).sides for column in columns]
         return frozenset().union(*each) if all(each) and len(joined) <= 1 else frozenset()
 
     def result(self) -> list[tuple[str, Column]]:
         """Its columns with each `*` written out; none if one cannot be."""
         found: list[tuple[str, Column]] = []
         merges = any(join.args.get("using") for join in self.tree.args.get("joins") or ())
-        for one in self.tree.expressions:
-            if not one.is_star:
-                value = one.unalias()
-                column = Column(self.origin(value), self.sides(one), self.is_fixed(value), self.not_null(value))
-                found.append((name_of(one), replace(column, values=(value,))))
+        for expression in self.tree.expressions:
+            if not expression.is_star:
+                value = expression.unalias()
+                column = Column(self.origin(value), self.sides(expression), self.is_fixed(value), self.not_null(value))
+                found.append((name_of(expression), replace(column, values=(value,))))
                 continue
-            for alias in [one.table] if isinstance(one, exp.Column) else self.sources:
+            for alias in [expression.table] if isinstance(expression, exp.Column) else self.sources:
                 if merges or not self.sources.get(alias):
                     return []
                 fixed = {c.name for c in sql.fixed_columns(self.tree.args.get("where")) if self.alias_of(c) == alias}
@@ -188,7 +194,7 @@ def selects(query: Query, tables: Mapping[str, Table], *, in_views: bool = False
 
     def result(tree: exp.Expr) -> dict[str, Column]:
         if id(tree) not in results:
-            each = [select(scopes[id(one)]).result() if id(one) in scopes else [] for one in _branches(tree)]
+            each = [select(scopes[id(branch)]).result() if id(branch) in scopes else [] for branch in _branches(tree)]
             results[id(tree)] = {name or f"_c{n}": one for n, (name, one) in enumerate(_united(each))}
         return results[id(tree)]
 
@@ -233,7 +239,7 @@ def followed(
 def nullable(query: Query, tables: Mapping[str, Table], nodes: Sequence[exp.Expr]) -> list[exp.Expr]:
     """Those of these expressions of the query that may be NULL."""
     found = {id(select.tree): select for _, select in selects(query, tables)} if nodes else {}
-    return [one for one in nodes if not ((select := found.get(id(one.parent_select))) and select.not_null(one))]
+    return [node for node in nodes if not ((select := found.get(id(node.parent_select))) and select.not_null(node))]
 
 
 def _branches(tree: exp.Expr) -> Iterator[exp.Expr]:
@@ -251,7 +257,7 @@ def _united(branches: list[list[tuple[str, Column]]]) -> list[tuple[str, Column]
     first, *others = branches
     if not others:
         return first
-    known = [one for one in branches if len(one) == len(first)]
+    known = [branch for branch in branches if len(branch) == len(first)]
     split = max(known, key=lambda one: len({side for _, column in one for side in column.sides}))
     return [
         (name, Column(sides=split[n][1].sides, values=tuple(value for one in known for value in one[n][1].values)))

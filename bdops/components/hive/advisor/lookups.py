@@ -26,15 +26,17 @@ def _of_large_table(seen: Explained, scope: Scope, node: exp.Expr) -> Origin | N
 def conditions(seen: Explained) -> Iterator[tuple[Origin, str, bool]]:
     """The conditions `column = value` (True), IN (True) and BETWEEN (False) on files with indexes, with their text."""
     for scope in () if seen.unsafe_for_indexes else sql.scopes(seen.query):
-        for one in sql.conditions(scope.expression.args.get("where")):
-            if not isinstance(one, exp.EQ | exp.In | exp.Between):
+        for condition in sql.conditions(scope.expression.args.get("where")):
+            if not isinstance(condition, exp.EQ | exp.In | exp.Between):
                 continue
-            origin = _of_large_table(seen, scope, one.this)
-            plain = all(isinstance(value, exp.Literal) for value in one.iter_expressions() if value is not one.this)
+            origin = _of_large_table(seen, scope, condition.this)
+            plain = all(
+                isinstance(value, exp.Literal) for value in condition.iter_expressions() if value is not condition.this
+            )
             if not origin or not origin.column.isidentifier():  # Hive 4.0.1 uses no index of `my col`.
                 continue
-            if plain and origin.table.format == "orc" and (place := sql.span(seen.query, one)):
-                yield origin, seen.query.text[slice(*place)], not isinstance(one, exp.Between)
+            if plain and origin.table.format == "orc" and (place := sql.span(seen.query, condition)):
+                yield origin, seen.query.text[slice(*place)], not isinstance(condition, exp.Between)
 
 
 def unused_indexes(seen: Explained) -> Iterator[Flaw]:

@@ -83,7 +83,7 @@ def _plain_table(source: Query, tables: Mapping[str, Table]) -> Table | None:
     named = getattr(tree.args.get("from_"), "this", None)
     if tree.args.get("joins") or tree.args.get("laterals") or not isinstance(named, exp.Table):
         return None
-    is_a_with = not named.db and named.name in {one.alias for one in tree.ctes}
+    is_a_with = not named.db and named.name in {cte.alias for cte in tree.ctes}
     table = None if is_a_with else sql.table_named(source, named, tables)
     return table if table and table.format != "view" else None
 
@@ -97,8 +97,15 @@ def _grouping(seen: Explained) -> frozenset[str] | None:
     """INSERTs with the same one share a step, and Hive tests their conditions after that. None: it has no groups."""
     tree = seen.query.tree
     if group := tree.args.get("group"):
-        return frozenset(one.name if isinstance(one, exp.Column) else one.sql() for one in group.expressions)
-    return frozenset() if any(one.find(exp.AggFunc) and not one.find(exp.Window) for one in tree.selects) else None
+        return frozenset(
+            expression.name if isinstance(expression, exp.Column) else expression.sql()
+            for expression in group.expressions
+        )
+    return (
+        frozenset()
+        if any(select.find(exp.AggFunc) and not select.find(exp.Window) for select in tree.selects)
+        else None
+    )
 
 
 def _losses(hive: Hive, each: Sequence[Explained], table: Table) -> Iterator[str]:

@@ -45,9 +45,9 @@ def completed(stages: Mapping[str, Any], query: Query, tables: Mapping[str, Tabl
         if isinstance(below := scan.get("children"), dict):
             scan.setdefault("filterExpr:", below.get("Filter Operator", {}).get("predicate:", ""))
     for kind, field in (("Select Operator", "expressions:"), ("Group By Operator", "keys:")):
-        for one in list(operators(stages, kind)):
-            values = re.split(f"{TYPE.pattern}(?:, )?", one.get(field, ""))[:-1]
-            one["columnExprMap:"] = dict(zip(one.get("outputColumnNames:", ()), values, strict=False))
+        for operator in list(operators(stages, kind)):
+            values = re.split(f"{TYPE.pattern}(?:, )?", operator.get(field, ""))[:-1]
+            operator["columnExprMap:"] = dict(zip(operator.get("outputColumnNames:", ()), values, strict=False))
     for join in list(operators(stages, "Map Join Operator")):
         join["columnExprMap:"] = {}  # It numbers its columns anew.
     plan = plan_of(stages)
@@ -62,7 +62,9 @@ def _columns(scan: Mapping[str, Any], table: Table | None) -> Collection[str]:
     """Those that it reads. After the first SELECT they have inner names, so all operators can be asked."""
     if not table:
         return list(next(operators(scan, "Select Operator"), {}).get("outputColumnNames:", ()))
-    values = (str(one.get(field)) for kind, field in _USES for one in operators(scan, kind) if field in one)
+    values = (
+        str(operator.get(field)) for kind, field in _USES for operator in operators(scan, kind) if field in operator
+    )
     return table.columns.keys() & re.findall(r"\w+", re.sub(f"{TYPE.pattern}|'[^']*'", "", " ".join(values)))
 
 

@@ -52,9 +52,10 @@ def _is_guessed(seen: Explained) -> bool:
     ons = (on for join in tree.find_all(exp.Join) if join.side and (on := join.args.get("on")))
     keys = [column for on in ons for column in on.find_all(exp.Column)]
     lacks = any(
-        (isinstance(one, exp.Is) and one.this in keys) or (isinstance(one, exp.Not) and one.find(exp.Select))
+        (isinstance(condition, exp.Is) and condition.this in keys)
+        or (isinstance(condition, exp.Not) and condition.find(exp.Select))
         for where in tree.find_all(exp.Where)
-        for one in sql.conditions(where)
+        for condition in sql.conditions(where)
     )
     return seen.plan.guessed or lacks or bool(tree.find(exp.Having))
 
@@ -126,7 +127,9 @@ def _windows(seen: Explained) -> Iterator[Problem]:
             continue
         windows = (one for one in select.find_all(exp.Window) if one.parent_select is select)
         # One with a name may have its PARTITION BY in the WINDOW clause.
-        if whole := [one for one in windows if not one.args.get("partition_by") and not one.args.get("alias")]:
+        if whole := [
+            window for window in windows if not window.args.get("partition_by") and not window.args.get("alias")
+        ]:
             remedies = dict.fromkeys(map(_instead, whole))
             yield Problem(
                 rule="WINDOW_OF_ALL",

@@ -45,7 +45,7 @@ def risk_of_subqueries(seen: Explained) -> str | None:
     if any(one.find(exp.Select) for tree in trees for one in tree.find_all(exp.All, exp.Any)):
         return "its ALL or ANY can give wrong rows"
     tests = (one.this.unnest() for tree in trees for one in tree.find_all(exp.Not))
-    if any(isinstance(one, exp.In) and one.args.get("query") for one in tests):
+    if any(isinstance(test, exp.In) and test.args.get("query") for test in tests):
         return "its NOT IN can lose rows if either side has a NULL"
     return None
 

@@ -41,7 +41,7 @@ def _uses(query: Query, tables: Mapping[str, Table], table: Table) -> Iterator[_
         for alias in (a for a, source in scope.sources.items() if sql.table_named(query, source, tables) is table):
             on_keys: list[exp.Expr] = []
             on_columns: list[exp.Expr] = []
-            for one in (one for clause in clauses for one in sql.conditions(clause)):
+            for one in (condition for clause in clauses for condition in sql.conditions(clause)):
                 columns = (column for column in one.find_all(exp.Column) if column.parent_select is select)
                 own = [o for c in columns if (o := sql.origin(query, scope, c, tables)) and o.alias == alias]
                 if any(origin.is_key for origin in own):
@@ -132,7 +132,7 @@ def why_all(query: Query, tables: Mapping[str, Table], table: Table) -> Cause | 
 def _behind_chance(query: Query, tables: Mapping[str, Table], table: Table, uses: list[_Use]) -> Cause | None:
     """A WHERE with rand() is not split: it stays above a join, a LATERAL VIEW or a subquery (HIVE-1986)."""
     selects = list(query.tree.find_all(exp.Select))
-    if any(one.find(exp.Window) or (one.args.get("limit") and one.parent_select) for one in selects):
+    if any(select.find(exp.Window) or (select.args.get("limit") and select.parent_select) for select in selects):
         return None  # These hold a condition back by themselves.
     drawn = {one.alias for select in selects for one in select.selects if one.alias and one.find(exp.Rand)}
     for column, its in _named_keys(query, tables, table):
@@ -169,7 +169,7 @@ def _first_by_key(use: _Use, table: Table) -> Cause | None:
 def _asks_for_values(tree: exp.Query) -> bool:
     """Whether it is all the same how many rows have a value."""
     aggregates = list(tree.find_all(exp.AggFunc))
-    plain = all(isinstance(one, exp.Max | exp.Min) or one.find(exp.Distinct) for one in aggregates)
+    plain = all(isinstance(aggregate, exp.Max | exp.Min) or aggregate.find(exp.Distinct) for aggregate in aggregates)
     return plain and not tree.find(exp.Star) and bool(aggregates or tree.args.get("distinct") or tree.args.get("group"))
 
 
@@ -206,7 +206,7 @@ def _in_vain(use: _Use, condition: exp.Expr, table: Table) -> Cause | None:
     if isinstance(join, exp.Join) and sql.kept_side(join) in ("FULL", own_side):
         # A WHERE would also drop the rows that another outer join has filled with NULLs for it.
         others = (one for one in use.scope.expression.args["joins"] if one is not join and one.side)
-        is_optional = any(one.side != "LEFT" or one.alias_or_name == use.alias for one in others)
+        is_optional = any(other.side != "LEFT" or other.alias_or_name == use.alias for other in others)
         where = "a subquery" if join.side == "FULL" or is_optional else "WHERE"
         stands = f"the condition on {use.alias}.{key} stands in ON, where it skips no partition"
         kept = Cause(
@@ -257,7 +257,11 @@ def _in_vain(use: _Use, condition: exp.Expr, table: Table) -> Cause | None:
 
 def _keeps_all(condition: exp.Expr, table: Table) -> Cause:
     key = _key_in(condition, table)
-    numbers = [one for one in condition.iter_expressions() if isinstance(one, exp.Literal) and not one.is_string]
+    numbers = [
+        expression
+        for expression in condition.iter_expressions()
+        if isinstance(expression, exp.Literal) and not expression.is_string
+    ]
     if numbers and isinstance(condition.this, exp.Column) and table.keys[key].startswith(("string", "varchar")):
         return Cause(f"the text {key} is compared with the number {numbers[0].name}", f"{_as_written(table)}.")
     # Hive has no to_char, so one that it takes is somebody's own.

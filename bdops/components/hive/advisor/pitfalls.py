@@ -110,17 +110,25 @@ def dropped_nulls(query: sql.Query, tables: Mapping[str, Table]) -> Iterator[str
     for name in [one.sql("hive") for one in chosen if id(one) in nullable][:1]:
         yield f"a NULL in {name} passes no `<>` or NOT of a CASE or if. To let it pass, add `OR {name} IS NULL`"
     for where in tree.find_all(exp.Where):
-        conditions = [one for one in sql.conditions(where) if isinstance(one.this, exp.Column)]
-        equals = (one for one in conditions if isinstance(one, exp.EQ) and isinstance(one.right, exp.Column))
+        conditions = [condition for condition in sql.conditions(where) if isinstance(condition.this, exp.Column)]
+        equals = (
+            condition
+            for condition in conditions
+            if isinstance(condition, exp.EQ) and isinstance(condition.right, exp.Column)
+        )
         # Bare names may be of several tables, as in a star join.
-        alike = (one for one in equals if one.this.table and (one.expression.table or one.left.name == one.right.name))
+        alike = (
+            equal
+            for equal in equals
+            if equal.this.table and (equal.expression.table or equal.left.name == equal.right.name)
+        )
         pairs = Counter((one.this.table, one.expression.table) for one in alike)
         if max(pairs.values(), default=0) >= _SEVERAL_COLUMNS:
             yield "`=` does not match two NULLs. To compare whole rows, write `<=>` for the columns outside the key"
     for key in islice(_joined_totals(query), 1):
         yield f"{key} is NULL in rows of totals, so an inner join on it drops them. An outer join keeps them"
     counts = [one for one in tree.find_all(exp.Distinct) if isinstance(one.parent, exp.Count)]
-    if several := [one for one in counts if len(one.expressions) > 1]:
+    if several := [count for count in counts if len(count.expressions) > 1]:
         has_second = any(a != b and a.parent_select is b.parent_select for a in several for b in counts)
         yield (
             "count(DISTINCT a, b) skips a row in which either is NULL. A count over SELECT DISTINCT has it"
@@ -141,7 +149,7 @@ def lost_by_like(query: sql.Query, tables: Mapping[str, Table]) -> Iterator[Haza
 
 def binary_shapes(query: sql.Query) -> Iterator[str]:
     """The functions for geometry give bytes."""
-    values = () if query.written else (one.unalias() for one in query.tree.selects)
+    values = () if query.written else (select.unalias() for select in query.tree.selects)
     if call := next((one for one in values if isinstance(one, exp.Anonymous) and _SHAPE.fullmatch(one.name)), None):
         yield f"{call.name} gives a shape as bytes, which a client prints as odd signs. Put ST_AsText around it"
 
@@ -150,7 +158,11 @@ def doubled_by_merge(query: sql.Query, tables: Mapping[str, Table]) -> Iterator[
     """Of a MERGE that inserts. A key of one column is seldom NULL, and a part of a longer one often."""
     keys = {key for table in tables.values() for key in table.keys}
     for join in query.tree.args.get("joins") or () if query.head == "merge" else ():
-        pairs = ((one.left, one.right) for one in sql.conditions(join.args.get("on")) if isinstance(one, exp.EQ))
+        pairs = (
+            (condition.left, condition.right)
+            for condition in sql.conditions(join.args.get("on"))
+            if isinstance(condition, exp.EQ)
+        )
         plain = [pair for pair in pairs if all(isinstance(one, exp.Column) and one.name not in keys for one in pair)]
         if join.side == "RIGHT" and len(plain) > 1:
             yield (
@@ -178,7 +190,11 @@ def _passed_over(tree: exp.Expr) -> Iterator[exp.Column]:
 
 def _excluding(where: exp.Expr) -> Iterator[tuple[type[exp.Expr], exp.Column]]:
     """The kind and the column of each test that leaves values out, unless another test deals with its NULL."""
-    asked = (one for one in sql.conditions(where) if isinstance(one, _ASKS_FOR) and not one.args.get("negate"))
+    asked = (
+        condition
+        for condition in sql.conditions(where)
+        if isinstance(condition, _ASKS_FOR) and not condition.args.get("negate")
+    )
     meant = {_as_stored(one.this).name for one in (*where.find_all(exp.Is), *asked)}
     for test, is_negated in _tests(where, is_negated=False):
         if not isinstance(test, (exp.EQ, exp.In, exp.Like) if is_negated else exp.NEQ):
@@ -194,7 +210,7 @@ def _tests(condition: exp.Expr, *, is_negated: bool) -> Iterator[tuple[exp.Expr,
     if isinstance(condition, exp.Where | exp.Paren | exp.Not):
         yield from _tests(condition.this, is_negated=is_negated != isinstance(condition, exp.Not))
     elif isinstance(condition, exp.Or if is_negated else exp.And):
-        yield from (one for side in condition.flatten(unnest=False) for one in _tests(side, is_negated=is_negated))
+        yield from (test for side in condition.flatten(unnest=False) for test in _tests(side, is_negated=is_negated))
     else:
         yield condition, is_negated != bool(condition.args.get("negate"))
 
@@ -220,8 +236,8 @@ def lost_blanks(query: sql.Query, tables: Mapping[str, Table]) -> Iterator[str]:
     """Where the padding of a CHAR would show in another database."""
     for _, select in lineage.selects(query, tables):
         calls = find_all_in_scope(select.tree, exp.Length, exp.Concat, exp.DPipe)
-        origins = filter(None, (select.origin(one) for call in calls for one in call.iter_expressions()))
-        if one := next((one for one in origins if re.fullmatch(r"char\((?!1\))\d+\)", one.type)), None):
+        origins = filter(None, (select.origin(expression) for call in calls for expression in call.iter_expressions()))
+        if one := next((origin for origin in origins if re.fullmatch(r"char\((?!1\))\d+\)", origin.type)), None):
             yield (
                 f"{one.column} is a {one.type}. Hive prints it with blanks at its end, but length, concat and casts "
                 f"drop those. For the padded value, write rpad({one.column}, {one.type[5:-1]}, ' ')"
@@ -261,12 +277,21 @@ def _joined_totals(query: sql.Query) -> Iterator[str]:
     """Keys of inner joins that a subquery's ROLLUP, CUBE or GROUPING SETS leave out of some rows."""
     for scope in sql.scopes(query):
         joins = (one for one in scope.expression.args.get("joins") or () if not one.side and one.kind != "ANTI")
-        equals = (one for join in joins for one in sql.conditions(join.args.get("on")) if isinstance(one, exp.EQ))
-        for key in (side for one in equals for side in (one.left, one.right) if isinstance(side, exp.Column)):
+        equals = (
+            condition
+            for join in joins
+            for condition in sql.conditions(join.args.get("on"))
+            if isinstance(condition, exp.EQ)
+        )
+        for key in (side for equal in equals for side in (equal.left, equal.right) if isinstance(side, exp.Column)):
             source = scope.sources.get(key.table)
             if not isinstance(source, Scope) or not (group := source.expression.args.get("group")):
                 continue
-            for value in (one.unalias() for one in source.expression.expressions if one.alias_or_name == key.name):
+            for value in (
+                expression.unalias()
+                for expression in source.expression.expressions
+                if expression.alias_or_name == key.name
+            ):
                 if sql.is_null_in_totals(group, value, lambda node: node.walk()):
                     yield key.sql()
 
@@ -285,10 +310,10 @@ def _always_true(tree: exp.Query) -> Iterator[str]:
 def _empty_ranges(tree: exp.Query) -> Iterator[str]:
     """Of numbers only: the order of texts depends on the column's type."""
     for clause in (*tree.find_all(exp.Where), *(join.args.get("on") for join in tree.find_all(exp.Join))):
-        tests = [one for one in sql.conditions(clause) if isinstance(one.this, exp.Column)]
-        ranges = [(one.this, one.args["low"], one.args["high"]) for one in tests if isinstance(one, exp.Between)]
-        for low in (one for one in tests if isinstance(one, exp.GT | exp.GTE)):
-            highs = (one for one in tests if isinstance(one, exp.LT | exp.LTE) and one.this == low.this)
+        tests = [condition for condition in sql.conditions(clause) if isinstance(condition.this, exp.Column)]
+        ranges = [(test.this, test.args["low"], test.args["high"]) for test in tests if isinstance(test, exp.Between)]
+        for low in (test for test in tests if isinstance(test, exp.GT | exp.GTE)):
+            highs = (test for test in tests if isinstance(test, exp.LT | exp.LTE) and test.this == low.this)
             ranges += ((low.this, low.expression, high.expression) for high in highs)
         for column, start, end in ranges:
             if start.is_number and end.is_number and start.to_py() > end.to_py():
@@ -312,9 +337,11 @@ def _week_years(tree: exp.Query) -> Iterator[str]:
     Only where both are selected. Beside more of that day, the year is the calendar's, or is corrected by hand.
     """
     for select in tree.find_all(exp.Select):
-        nodes = [node for one in select.expressions for node in one.walk() if node.parent_select is select]
-        for day in (_day(one.this) for one in nodes if isinstance(one, exp.WeekOfYear)):
-            uses = {type(_user(one)) for one in nodes if one == day}
+        nodes = [
+            node for expression in select.expressions for node in expression.walk() if node.parent_select is select
+        ]
+        for day in (_day(node.this) for node in nodes if isinstance(node, exp.WeekOfYear)):
+            uses = {type(_user(node)) for node in nodes if node == day}
             if uses != {exp.WeekOfYear, exp.Year}:
                 continue
             yield (

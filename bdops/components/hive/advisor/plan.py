@@ -148,7 +148,9 @@ def plan_of(stages: Mapping[str, Any]) -> Plan:
     keyed = [join for join in (*shuffled, *broadcast) if join not in keyless]
     groups = list(operators(stages, "Group By Operator"))
     flows = tuple(flow for tez in operators(stages, "Tez") for flow in _flows(tez))
-    conditions = tuple(TYPE.sub("", one.get("predicate:", "")) for one in operators(stages, "Filter Operator"))
+    conditions = tuple(
+        TYPE.sub("", operator.get("predicate:", "")) for operator in operators(stages, "Filter Operator")
+    )
     return Plan(
         scans=tuple(
             Scan(
@@ -178,7 +180,7 @@ def plan_of(stages: Mapping[str, Any]) -> Plan:
         whole_groups={group.get("mode:") for group in groups} == {"complete"},
         guessed=any(map(_GUESSED.search, conditions)) or any(f.work == "group" and "(" in f.keys for f in flows),
         first_rows=any(operators(stages, "Top N Key Operator"))
-        or any("TopN Hash Memory Usage:" in one for one in operators(stages, "Reduce Output Operator")),
+        or any("TopN Hash Memory Usage:" in operator for operator in operators(stages, "Reduce Output Operator")),
         map_reduce="Map Reduce" in kinds,
         anti_joins=any("Anti Join" in str(one.get("condition map:")) for one in (*shuffled, *broadcast)),
         without_tasks=kinds == {"Fetch Operator"},
@@ -240,7 +242,8 @@ def _flows(tez: Mapping[str, Any]) -> Iterator[Flow]:
             keys = _named(sink.get("Map-reduce partition columns:", ""), names)
             reducer = vertices.get(target, {})
             limits = (
-                int(one["Number of rows:"]) + int(one.get("Offset of rows:", 0)) for one in operators(reducer, "Limit")
+                int(operator["Number of rows:"]) + int(operator.get("Offset of rows:", 0))
+                for operator in operators(reducer, "Limit")
             )
             grouped = any(operators(vertex, "Group By Operator")) or not any(operators(vertex, "TableScan"))
             yield Flow(

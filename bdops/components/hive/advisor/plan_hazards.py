@@ -118,5 +118,5 @@ def _has_or_after_outer_join(seen: Explained) -> bool:
     trees = lineage.trees(seen.query, seen.tables)
     ors = (one for tree in trees for one in tree.find_all(exp.Or))
     places = (one.find_ancestor(exp.If, exp.Select, exp.Where, exp.Join) for one in ors)
-    is_a_value = any(isinstance(one, exp.If | exp.Select) for one in places)
+    is_a_value = any(isinstance(place, exp.If | exp.Select) for place in places)
     return is_a_value and any(sql.kept_side(join) for tree in trees for join in tree.find_all(exp.Join))

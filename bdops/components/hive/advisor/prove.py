@@ -142,7 +142,9 @@ def narrowing(query: Query, tables: Mapping[str, Table]) -> list[Edit]:
 
 
 def needs_a_run(seen: Explained, findings: Iterable[Flaw]) -> bool:
-    return any(one.has_new_form for one in findings) or any(lookups.conditions(seen)) or any(keys.shuffled(seen))
+    return (
+        any(finding.has_new_form for finding in findings) or any(lookups.conditions(seen)) or any(keys.shuffled(seen))
+    )
 
 
 def refuse_local_mode(hive: Hive) -> None:
@@ -339,11 +341,11 @@ class Prover:
         return most or 0, pairs or 0
 
     def _counts(self, key: keys.Key, *, with_values: bool) -> str:
-        names = [statements.quoted(one.column) for one in key.columns]
+        names = [statements.quoted(column.column) for column in key.columns]
         names = [f"cast({name} AS double)" for name in names] if key.as_double else names
         known = () if key.with_nulls else (f"{name} IS NOT NULL" for name in names)
         source = _source(self._tables[key.table.full_name], key.columns[0])
-        source = " AND ".join((source, *known, *(f"({one})" for one in key.conditions)))
+        source = " AND ".join((source, *known, *(f"({condition})" for condition in key.conditions)))
         values = "".join(f", {name} k{n}" for n, name in enumerate(names) if with_values)
         return f"SELECT count(*) n{values} {source} GROUP BY {', '.join(names)}"
 

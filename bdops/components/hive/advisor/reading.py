@@ -223,7 +223,7 @@ def stand_ins(query: Query, error: str) -> Iterator[Query]:
         in_select = re.search(rf"(?is)\bselect\s+{re.escape(name)}\s*\(.*?\)\s*as\s*\(([\w\s,`]+)\)", query.text)
         aliases = in_select.groups() if in_select else function.groups()[1:]
         # json_tuple makes as many columns as it gets names.
-        of_rows = ["json_tuple(hex(hash({}))" + ", 'a'" * len(one.split(",")) + ")" for one in aliases]
+        of_rows = ["json_tuple(hex(hash({}))" + ", 'a'" * len(alias.split(",")) + ")" for alias in aliases]
         how = (
             f"Hive does not know {name}(), so the statement fails unless its session makes that. bdops loads no jar "
             f"and makes no function, so a hash stands in the place of {name}(). What that function costs is not known "

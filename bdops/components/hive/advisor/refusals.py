@@ -201,12 +201,12 @@ def _is_plain(word: str) -> bool:
 def _column_at(text: str, start: int) -> exp.Column | None:
     tree = sql.tree_of(text)
     columns = tree.find_all(exp.Column) if tree else ()
-    return next((one for one in columns if any(part.meta.get("start") == start for part in one.parts)), None)
+    return next((column for column in columns if any(part.meta.get("start") == start for part in column.parts)), None)
 
 
 def _of_groups(column: exp.Column, select: exp.Select) -> str | None:
     group = select.args.get("group")
-    if group and any(one.is_int for one in group.expressions):
+    if group and any(expression.is_int for expression in group.expressions):
         return (
             "Hive takes a number in GROUP BY for a constant, not for a position. Name the columns, or "
             "`SET hive.groupby.position.alias=true`"
@@ -229,8 +229,12 @@ def _of_column(column: exp.Column, select: exp.Select, name: str, possible: str)
     if name != column.name:
         yield from _of_qualifier(name, sources, clause)
         return
-    others = [one for one in select.expressions if isinstance(one, exp.Alias) and not _holds(one, column)]
-    if not column.table and clause not in ("order", "having") and name in {one.alias for one in others}:
+    others = [
+        expression
+        for expression in select.expressions
+        if isinstance(expression, exp.Alias) and not _holds(expression, column)
+    ]
+    if not column.table and clause not in ("order", "having") and name in {other.alias for other in others}:
         yield f"{name} is an alias of this SELECT, and not known there yet. Repeat its expression, or use a subquery"
     if name in _TODAY:
         yield f"Hive has no {name}. Take current_date or current_timestamp"
@@ -252,14 +256,14 @@ def _holds(part: object, node: exp.Expr) -> bool:
 
 
 def _of_qualifier(name: str, sources: Sequence[exp.Expr], clause: str) -> Iterator[str]:
-    tables = [one for one in sources if isinstance(one, exp.Table)]
-    names = [one.alias_or_name for one in sources]
+    tables = [source for source in sources if isinstance(source, exp.Table)]
+    names = [source.alias_or_name for source in sources]
     if name in names:
         if clause == "order":
             yield f"Here ORDER BY sees only the names that the SELECT gives. Select the column, and drop `{name}.`"
-    elif any(one.db == name for one in tables):
+    elif any(table.db == name for table in tables):
         yield f"Hive takes `table.column`, and not `database.table.column`. Drop `{name}.`"
-    elif alias := next((one.alias for one in tables if one.name == name), None):
+    elif alias := next((table.alias for table in tables if table.name == name), None):
         yield f"{name} has the alias {alias}, and is known only by that"
     elif names:
         yield f"That SELECT has no table and no struct called {name}. Its FROM has {format_list(names, 5)}"

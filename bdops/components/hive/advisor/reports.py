@@ -30,11 +30,15 @@ NOT_PROVED = "Advice in words is not proved. After a change, compare the rows: -
 def report(found: Advised) -> Report:
     """A warning for a new finding, other rows, a refusal, or much more to read. Its last table has what `failed`."""
     advices, failed = found.advices, found.failed
-    count = sum(tip.stands for one in advices for tip in one.tips)
-    on_what = " on speed" if any(one.is_doubted or one.has_other_rows or one.is_refused for one in advices) else ""
+    count = sum(tip.stands for advice in advices for tip in advice.tips)
+    on_what = (
+        " on speed"
+        if any(advice.is_doubted or advice.has_other_rows or advice.is_refused for advice in advices)
+        else ""
+    )
     said = [f"{plural(count, 'finding')}{on_what} in {plural(len(advices), 'query', 'queries')}"]
-    wrong = [one.statement.name for one in advices if one.has_other_rows]
-    doubted = [one.statement.name for one in advices if one.is_doubted and not one.has_other_rows]
+    wrong = [advice.statement.name for advice in advices if advice.has_other_rows]
+    doubted = [advice.statement.name for advice in advices if advice.is_doubted and not advice.has_other_rows]
     facts: dict[str, Any] = {}
     grown = False
     if found.old is not None:
@@ -45,24 +49,26 @@ def report(found: Advised) -> Report:
             said[0] += f" ({known} as before)"
         said += _compared(found, whole) if whole else ["the two versions were not compared"]
         facts["_times_as_much"] = whole and whole.times
-        facts["_pairs"] = [_pair(one) for one in found.pairs]
+        facts["_pairs"] = [_pair(pair) for pair in found.pairs]
         facts["_unmeasured"] = list(found.unmeasured)
-        facts["_changes"] = [{**asdict(one), "proof": _as_data(one.proof)} for one in found.changes]
-    if differ := [one.new for one in found.changes if one.proof and one.proof.equal is False]:
+        facts["_changes"] = [{**asdict(change), "proof": _as_data(change.proof)} for change in found.changes]
+    if differ := [change.new for change in found.changes if change.proof and change.proof.equal is False]:
         said.append(f"other rows than before come from {format_list(differ)}")
-    if moved := [one.new for one in found.changes if one.writes_otherwise]:
+    if moved := [change.new for change in found.changes if change.writes_otherwise]:
         said.append(f"the rows of {format_list(moved)} are written to another place, or in another way")
     if doubted:
         said.insert(0, f"the rows of {format_list(doubted, 3)} may be wrong: read the notes")
     if wrong:
         said.insert(0, f"a setting of Hive changes the rows of {format_list(wrong, 3)}: read the notes")
-    if refused := [one.statement.name for one in advices if one.is_refused]:
+    if refused := [advice.statement.name for advice in advices if advice.is_refused]:
         said.insert(0, f"Hive will refuse {format_list(refused, 3)}")
     if failed:
         said.append(f"{len(failed)} could not be looked at")
     rows = [{"query": name, "why": why} for name, why in failed.items()]
     last = Table(name="failed", columns=(Column("query"), Column("why")), rows=rows)
-    unknown = failed or any(one.not_proved for one in advices) or any(one.not_proved for one in found.changes)
+    unknown = (
+        failed or any(advice.not_proved for advice in advices) or any(change.not_proved for change in found.changes)
+    )
     status: Status = "unknown" if unknown else "warning" if any((count, grown, differ, moved, wrong, refused)) else "ok"
     return Report(status=status, summary="; ".join(said), facts=facts, tables=(*tables(advices), last))
 
@@ -115,18 +121,18 @@ def tables(advices: Sequence[Advice]) -> tuple[Table, ...]:
         }
 
     columns = tuple(map(Column, ("rule", "query", "table", "what")))
-    rows = [(tip.stands, row(one, tip)) for one in advices for tip in one.tips]
+    rows = [(tip.stands, row(advice, tip)) for advice in advices for tip in advice.tips]
     queries = [
         {
-            "query": one.statement.name,
-            "partitions": one.partitions,
-            "files": one.files,
-            "bytes": one.size_bytes,
-            "notes": list(one.notes),
-            "rows_may_be_wrong": one.is_doubted or one.has_other_rows,
-            "not_proved": one.not_proved,
+            "query": advice.statement.name,
+            "partitions": advice.partitions,
+            "files": advice.files,
+            "bytes": advice.size_bytes,
+            "notes": list(advice.notes),
+            "rows_may_be_wrong": advice.is_doubted or advice.has_other_rows,
+            "not_proved": advice.not_proved,
         }
-        for one in advices
+        for advice in advices
     ]
     return (
         Table(name="findings", columns=columns, rows=[one for stands, one in rows if stands]),
@@ -138,24 +144,24 @@ def tables(advices: Sequence[Advice]) -> tuple[Table, ...]:
 def lines(*advices: Advice) -> Iterator[tuple[str, bool]]:
     """Each with whether it is SQL, which must not be wrapped. A note that comes again is not written out again."""
     first: dict[str, str] = {}
-    for one in advices:
-        yield from _findings(one)
-        yield from ((f"  note: {note}", False) for note in one.notes if note not in first)
-        if again := [note for note in one.notes if note in first]:
+    for advice in advices:
+        yield from _findings(advice)
+        yield from ((f"  note: {note}", False) for note in advice.notes if note not in first)
+        if again := [note for note in advice.notes if note in first]:
             names = format_list(dict.fromkeys(first[note] for note in again))
             starts = "; ".join(shorten(note, 50, placeholder=" ...") for note in again)
             yield f"  as noted for {names}: {starts}", False
-        first = dict.fromkeys(one.notes, one.statement.name) | first
+        first = dict.fromkeys(advice.notes, advice.statement.name) | first
 
 
 def change_lines(changes: Sequence[Change]) -> Iterator[tuple[str, bool]]:
     """As `lines`."""
-    for one in changes:
-        yield f"{one.new} against {one.old or 'the old version'}:", False
-        told = [*(_proof(one.proof) if one.proof else ()), *one.notes]
-        told += [f"not proved: {one.not_proved}"] if one.not_proved else []
+    for change in changes:
+        yield f"{change.new} against {change.old or 'the old version'}:", False
+        told = [*(_proof(change.proof) if change.proof else ()), *change.notes]
+        told += [f"not proved: {change.not_proved}"] if change.not_proved else []
         yield from ((f"  {line}", False) for line in told)
-        if one.writes_otherwise:
+        if change.writes_otherwise:
             yield "  Only their SELECTs were compared. They differ in where or how the rows are written", False
 
 
@@ -177,7 +183,7 @@ def _findings(one: Advice) -> Iterator[tuple[str, bool]]:
         for statement in _statements(tip):
             # A comment at its end would swallow the semicolon.
             yield f"      {statement}" + ("\n      ;" if "--" in statement.rpartition("\n")[2] else ";"), True
-        if sum(one.startswith("SET ") for one in _statements(tip)) > 1:
+        if sum(statement.startswith("SET ") for statement in _statements(tip)) > 1:
             yield "    Run these in a session of their own: what they SET stays until it ends.", False
         yield from ((f"      {command}", True) for command in problem.commands)
         told = _proof(tip.proof) if tip.proof else [f"gain: {problem.gain}"]

@@ -81,10 +81,10 @@ def notes(seen: Explained) -> Iterator[Hazard | str]:
 def _join_types(select: Select) -> Iterator[str]:
     args = select.tree.args
     ons = (args.get("where"), *(join.args.get("on") for join in args.get("joins") or ()))
-    for equal in (one for on in ons for one in sql.conditions(on) if isinstance(one, exp.EQ)):
+    for equal in (condition for on in ons for condition in sql.conditions(on) if isinstance(condition, exp.EQ)):
         sides = [one for one in map(select.origin, (equal.this, equal.expression)) if one]
-        text = next((one for one in sides if one.is_text), None)
-        number = next((one for one in sides if one.is_integer or one.type.startswith("decimal")), None)
+        text = next((side for side in sides if side.is_text), None)
+        number = next((side for side in sides if side.is_integer or side.type.startswith("decimal")), None)
         if text and number and select.alias_of(equal.this) != select.alias_of(equal.expression):
             way = (
                 "number to a text, after which '007' no longer meets 7"
@@ -112,8 +112,8 @@ def _unmatched_as_equal(select: Select) -> Iterator[str]:
     """A flag for changed rows. A SELECT that asks for a NULL anywhere has thought of those without a match."""
     optional = {} if select.tree.find(exp.Is) else select.optional
     tests = [one.this.unnest() for value in select.tree.expressions for one in find_all_in_scope(value, exp.If)]
-    also_equal = [{one.left, one.right} for one in tests if isinstance(one, exp.EQ)]
-    for test in (one for one in tests if isinstance(one, exp.NEQ) and {one.left, one.right} not in also_equal):
+    also_equal = [{test.left, test.right} for test in tests if isinstance(test, exp.EQ)]
+    for test in (test for test in tests if isinstance(test, exp.NEQ) and {test.left, test.right} not in also_equal):
         aliases = set(map(select.alias_of, _needed(test)))
         if len(aliases) > 1 and (alias := min(aliases & optional.keys(), default=None)):
             yield (
@@ -125,9 +125,9 @@ def _unmatched_as_equal(select: Select) -> Iterator[str]:
 def _lost_outer_rows(select: Select) -> Iterator[str]:
     optional = select.optional
     compared = (
-        one
-        for one in sql.conditions(select.tree.args.get("where"))
-        if isinstance(one, (exp.EQ, exp.NEQ, exp.In, exp.Like, *_RANGES))
+        condition
+        for condition in sql.conditions(select.tree.args.get("where"))
+        if isinstance(condition, (exp.EQ, exp.NEQ, exp.In, exp.Like, *_RANGES))
     )
     needed = ((select.alias_of(c), c.name) for one in compared for c in _needed(one))
     if lost := next((one for one in needed if one[0] in optional), None):
@@ -149,11 +149,11 @@ def _unmatched_in_full_joins(select: Select) -> Iterator[str]:
     joins = () if select.tree.args.get("where") else select.tree.args.get("joins") or ()
     for join in takewhile(lambda one: one.side == "FULL", joins):
         lacking: dict[str, str] = {}
-        for equal in (one for one in sql.conditions(join.args.get("on")) if isinstance(one, exp.EQ)):
+        for equal in (condition for condition in sql.conditions(join.args.get("on")) if isinstance(condition, exp.EQ)):
             if not all(isinstance(one, exp.EQ | exp.Coalesce | exp.Column | exp.Identifier) for one in equal.walk()):
                 continue
             keys = [f"{select.alias_of(one)}.{one.name}" for one in equal.find_all(exp.Column, bfs=False)]
-            group = next((one for one in groups if set(one) & set(keys)), None)
+            group = next((group for group in groups if set(group) & set(keys)), None)
             if group is None:
                 groups += [keys] if not any(key.startswith(".") for key in keys) else []
                 continue
@@ -174,7 +174,7 @@ def _needed(node: exp.Expr) -> Iterator[exp.Column]:
     elif isinstance(node, exp.In | exp.Between):
         yield from _needed(node.this)
     elif isinstance(node, _KEEP_NULL):
-        yield from (column for one in node.iter_expressions() for column in _needed(one))
+        yield from (column for expression in node.iter_expressions() for column in _needed(expression))
 
 
 def _dropped_conditions(seen: Explained, selects: Sequence[Select]) -> Iterator[Hazard | str]:
@@ -187,7 +187,9 @@ def _dropped_conditions(seen: Explained, selects: Sequence[Select]) -> Iterator[
         args = select.tree.args
         ons = (join.args.get("on") for join in args.get("joins") or () if not sql.kept_side(join))
         clauses = (*(one.this for key in ("where", "having") if (one := args.get(key))), *ons)
-        for condition in (one for clause in clauses for one in sql.conditions(clause) if len(select.sides(one)) > 1):
+        for condition in (
+            condition for clause in clauses for condition in sql.conditions(clause) if len(select.sides(condition)) > 1
+        ):
             names = dict.fromkeys(one.name for one in condition.find_all(exp.Column))
             yield optimizer.avoided(
                 seen,
@@ -204,9 +206,9 @@ def _kept_outer_rows(seen: Explained, scope: Scope) -> Iterator[str]:
         return
     if seen.plan.anti_joins and any(side is joins[0] for side, _ in hazards.unmatched(scope.expression)):
         return  # Hive does drop them there, and `lost_unmatched` says so.
-    for one in sql.conditions(joins[0].args.get("on")):
-        by_value = isinstance(one, exp.EQ) and isinstance(one.expression, exp.Literal)
-        own = sql.origin(seen.query, scope, one.this, seen.tables) if by_value else None
+    for condition in sql.conditions(joins[0].args.get("on")):
+        by_value = isinstance(condition, exp.EQ) and isinstance(condition.expression, exp.Literal)
+        own = sql.origin(seen.query, scope, condition.this, seen.tables) if by_value else None
         if own and not own.is_key and kind in ("FULL", "RIGHT" if own.alias == joins[0].alias_or_name else "LEFT"):
             yield (
                 f"the condition on {own.alias}.{own.column} in the ON drops no row of {own.alias}: a {kind} JOIN keeps "
@@ -215,12 +217,12 @@ def _kept_outer_rows(seen: Explained, scope: Scope) -> Iterator[str]:
 
 
 def _ranges(select: Select) -> Iterator[str]:
-    for one in sql.conditions(select.tree.args.get("where")):
-        key = select.origin(one.this) if isinstance(one, _RANGES) else None
+    for condition in sql.conditions(select.tree.args.get("where")):
+        key = select.origin(condition.this) if isinstance(condition, _RANGES) else None
         if not key or not key.is_key or not key.is_text:
             continue
         values = _values(key)
-        for bound in (value.name for value in one.iter_expressions() if value.is_string):
+        for bound in (value.name for value in condition.iter_expressions() if value.is_string):
             asked, stored = _DAY.match(bound), _DAY.match(max(values, default=""))
             if asked and stored and asked[1] != stored[1]:
                 yield (
@@ -236,9 +238,9 @@ def _ranges(select: Select) -> Iterator[str]:
 
 def _null_partitions(seen: Explained, scope: Scope) -> Iterator[str]:
     """Seen on Hive 4.0.1, with a key that is a text."""
-    for one in sql.conditions(scope.expression.args.get("where")):
-        asks_for_null = isinstance(one, exp.Is) and isinstance(one.expression, exp.Null)
-        key = sql.origin(seen.query, scope, one.this, seen.tables) if asks_for_null else None
+    for condition in sql.conditions(scope.expression.args.get("where")):
+        asks_for_null = isinstance(condition, exp.Is) and isinstance(condition.expression, exp.Null)
+        key = sql.origin(seen.query, scope, condition.this, seen.tables) if asks_for_null else None
         if not key or not key.is_key or not key.is_text:
             continue
         if key.column in null_keys(key.table):
@@ -254,9 +256,13 @@ def _nulls_as_texts(seen: Explained, scope: Scope, select: Select) -> Iterator[s
     Of a table that is read twice, it is not known which reading has that partition.
     """
     conditions = list(sql.conditions(select.tree.args.get("where")))
-    not_in = (one.this.unnest() for one in conditions if isinstance(one, exp.Not))
+    not_in = (condition.this.unnest() for condition in conditions if isinstance(condition, exp.Not))
     uses = (
-        *(one for one in conditions if isinstance(one, exp.GT | exp.GTE | exp.NEQ) and one.expression.is_string),
+        *(
+            condition
+            for condition in conditions
+            if isinstance(condition, exp.GT | exp.GTE | exp.NEQ) and condition.expression.is_string
+        ),
         *(one for one in not_in if isinstance(one, exp.In | exp.EQ)),
         *scope.find_all(exp.Max),
     )
@@ -293,7 +299,7 @@ def _added_columns(seen: Explained, select: Select) -> Iterator[str]:
 
 def _null_texts(scope: Scope, select: Select) -> Iterator[str]:
     for array in (one for one in scope.find_all(exp.Array) if isinstance(one.parent, exp.ConcatWs)):
-        needed = (column for one in array.expressions for column in _needed(one))
+        needed = (column for expression in array.expressions for column in _needed(expression))
         if column := next((one for one in needed if not select.not_null(one)), None):
             yield (
                 f"can {column.name} be NULL? In an array, concat_ws writes that as the text 'null'. Without array() it "
@@ -302,15 +308,15 @@ def _null_texts(scope: Scope, select: Select) -> Iterator[str]:
 
 
 def _casts(select: Select) -> Iterator[str]:
-    for one in sql.conditions(select.tree.args.get("where")):
-        is_fit = isinstance(one, exp.NEQ | exp.LTE | exp.Between)
-        if not is_fit or not (own := select.origin(one.this)) or own.is_key:
+    for condition in sql.conditions(select.tree.args.get("where")):
+        is_fit = isinstance(condition, exp.NEQ | exp.LTE | exp.Between)
+        if not is_fit or not (own := select.origin(condition.this)) or own.is_key:
             continue
-        value = one.args.get("high") or one.expression
-        if isinstance(one, exp.NEQ):
+        value = condition.args.get("high") or condition.expression
+        if isinstance(condition, exp.NEQ):
             if own.is_text and value.is_number:
                 yield (
-                    f"{own.column} is a text, so `{one.sql()}` also drops non-numeric values. Quote the number, "
+                    f"{own.column} is a text, so `{condition.sql()}` also drops non-numeric values. Quote the number, "
                     "unless it has several spellings, as 7 and 7.0"
                 )
         elif own.type == "timestamp" and value.is_string and _DAY.fullmatch(value.name):
@@ -344,7 +350,7 @@ def _misplaced(values: set[str], bound: str) -> str | None:
 
 def _unions(tree: exp.Query) -> Iterator[str]:
     for union in tree.find_all(exp.Union):
-        first, then = ([lineage.name_of(one) for one in side.selects] for side in (union.left, union.right))
+        first, then = ([lineage.name_of(select) for select in side.selects] for side in (union.left, union.right))
         if moved := [
             (a, b) for a, b in zip(first, then, strict=False) if a and b and a != b and a in then and b in first
         ]:

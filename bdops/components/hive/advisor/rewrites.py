@@ -73,10 +73,10 @@ class Split:
 def _equations(query: Query) -> Iterator[tuple[Scope, exp.EQ, exp.Expr, exp.Expr]]:
     """Each `a = b` that a WHERE demands, both ways round."""
     for scope in sql.scopes(query):
-        for one in sql.conditions(scope.expression.args.get("where")):
-            if isinstance(one, exp.EQ):
-                yield scope, one, one.this, one.expression
-                yield scope, one, one.expression, one.this
+        for condition in sql.conditions(scope.expression.args.get("where")):
+            if isinstance(condition, exp.EQ):
+                yield scope, condition, condition.this, condition.expression
+                yield scope, condition, condition.expression, condition.this
 
 
 def hidden_filters(query: Query, tables: Mapping[str, Table]) -> Iterator[Hidden]:
@@ -124,10 +124,10 @@ def _integer(node: exp.Expr | None) -> int | None:
 def newest_by_subquery(query: Query, tables: Mapping[str, Table]) -> Iterator[Newest]:
     inner = {id(scope.expression): scope for scope in sql.scopes(query)}
     lists = (
-        (scope, one, one.this, one.args.get("query"))
+        (scope, condition, condition.this, condition.args.get("query"))
         for scope in inner.values()
-        for one in sql.conditions(scope.expression.args.get("where"))
-        if isinstance(one, exp.In)
+        for condition in sql.conditions(scope.expression.args.get("where"))
+        if isinstance(condition, exp.In)
     )
     for scope, test, column, subquery in (*_equations(query), *lists):
         select = subquery.this if isinstance(subquery, exp.Subquery) else None
@@ -155,8 +155,12 @@ def split_ors(query: Query, tables: Mapping[str, Table]) -> Iterator[Split]:
     The WHERE stays as it is. Only rows that it would drop are left out, and no side of the OR is true of NULLs.
     """
     for scope in sql.scopes(query):
-        for one in sql.conditions(scope.expression.args.get("where")):
-            sides = [side.unnest() for side in (one.this, one.expression)] if isinstance(one, exp.Or) else []
+        for condition in sql.conditions(scope.expression.args.get("where")):
+            sides = (
+                [side.unnest() for side in (condition.this, condition.expression)]
+                if isinstance(condition, exp.Or)
+                else []
+            )
             told = [(origin, side) for side in sides if (origin := _looked_up(query, scope, side, tables))]
             if len(told) != 2:
                 continue
@@ -192,13 +196,17 @@ def implied_keys(query: Query, tables: Mapping[str, Table]) -> Iterator[Split]:
     if query.tree.find(exp.Lateral):
         return  # Hive 4.0 may drop the OR there (HIVE-29084), and would keep what is added.
     for scope in sql.scopes(query):
-        for one in sql.conditions(scope.expression.args.get("where")):
-            if not isinstance(one, exp.Or) or one.find(exp.Select) or not (place := sql.span(query, one)):
+        for condition in sql.conditions(scope.expression.args.get("where")):
+            if (
+                not isinstance(condition, exp.Or)
+                or condition.find(exp.Select)
+                or not (place := sql.span(query, condition))
+            ):
                 continue
-            origins = (sql.origin(query, scope, column, tables) for column in one.find_all(exp.Column))
+            origins = (sql.origin(query, scope, column, tables) for column in condition.find_all(exp.Column))
             if len({origin and origin.alias for origin in origins}) < 2:
                 continue  # Of one table alone, Hive picks the partitions itself.
-            sides = [list(_pinned_keys(query, scope, side, tables)) for side in _sides(one)]
+            sides = [list(_pinned_keys(query, scope, side, tables)) for side in _sides(condition)]
             for key in {key.alias: key for key, _ in sides[0]}.values():
                 pins = [" AND ".join(text for its, text in side if its.alias == key.alias) for side in sides]
                 if all(pins):
@@ -216,11 +224,17 @@ def _pinned_keys(
     query: Query, scope: Scope, side: exp.Expr, tables: Mapping[str, Table]
 ) -> Iterator[tuple[Origin, str]]:
     """The keys that this side of an OR holds to some values, each with the text of that."""
-    for one in sql.conditions(side):
-        key = sql.origin(query, scope, one.this, tables) if isinstance(one, exp.EQ | exp.In | exp.Between) else None
-        if not key or not key.is_key or not (place := sql.span(query, one)):
+    for condition in sql.conditions(side):
+        key = (
+            sql.origin(query, scope, condition.this, tables)
+            if isinstance(condition, exp.EQ | exp.In | exp.Between)
+            else None
+        )
+        if not key or not key.is_key or not (place := sql.span(query, condition)):
             continue
-        if _has_dates(key, one) or (_looked_up(query, scope, one, tables) and _true_or_false(key, one)):
+        if _has_dates(key, condition) or (
+            _looked_up(query, scope, condition, tables) and _true_or_false(key, condition)
+        ):
             yield key, query.text[slice(*place)]
 
 
@@ -248,7 +262,7 @@ def _true_or_false(key: Origin, condition: exp.Expr) -> bool:
     # Hive may make NULL of a number that does not fit the type.
     place = list(key.table.keys).index(key.column)
     numbers = [value.name for value in values] + [values_of(name)[place] for name in key.table.partitions]
-    fit = (re.fullmatch(r"-?[0-9]+", one) and abs(int(one)) < 2 ** BITS.get(key.type, 0) for one in numbers)
+    fit = (re.fullmatch(r"-?[0-9]+", number) and abs(int(number)) < 2 ** BITS.get(key.type, 0) for number in numbers)
     return key.type in BITS and all(_integer(value) is not None for value in values) and all(fit)
 
 

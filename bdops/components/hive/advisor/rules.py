@@ -179,7 +179,7 @@ def _hidden_filters(seen: Explained) -> Iterator[Flaw]:
 def _statistics(seen: Explained) -> Iterator[Problem]:
     """Only a join has a choice that statistics could change. A table that stays where it is has the best already."""
     if seen.from_statistics:
-        yield from (one for table in seen.tables.values() for one in problems.stale_statistics(table))
+        yield from (statistic for table in seen.tables.values() for statistic in problems.stale_statistics(table))
     broadcast = {scan.table for scan in seen.plan.scans if scan.broadcast and seen.plan.joins}
     for table in (table for table in seen.scanned if seen.plan.shuffle_joins or table.full_name in broadcast):
         told = [*problems.stale_statistics(table), *problems.no_statistics(table)]
@@ -204,8 +204,8 @@ def counted_whole(seen: Explained) -> Table | None:
     ):
         return None
     counts = bool(tree.expressions) and all(
-        isinstance(c := one.unalias(), exp.Count) and isinstance(c.this, exp.Star | exp.Literal)
-        for one in tree.expressions
+        isinstance(c := expression.unalias(), exp.Count) and isinstance(c.this, exp.Star | exp.Literal)
+        for expression in tree.expressions
     )
     table = sql.table_named(seen.query, tree.args["from_"].this, seen.tables) if tree.args.get("from_") else None
     return table if counts and table and table in seen.scanned and table.has_files else None
@@ -276,7 +276,7 @@ def _cross_product(seen: Explained) -> Iterator[Problem]:
 def key_for_join(seen: Explained) -> str:
     """How a join without a key can get one."""
     clauses = (*(join.args.get("on") for join in seen.query.tree.find_all(exp.Join)), seen.query.tree.args.get("where"))
-    every = (one for clause in clauses for one in sql.conditions(clause))
+    every = (condition for clause in clauses for condition in sql.conditions(clause))
     across = [one for one in every if len({column.table for column in one.find_all(exp.Column)}) > 1]
     for one in across:
         if isinstance(one, exp.Or):
@@ -305,7 +305,9 @@ def key_for_join(seen: Explained) -> str:
 def _finds_in_text(condition: exp.Expr) -> bool:
     """Not so for NOT LIKE, or `instr(...) = 0`."""
     search = condition.find(exp.Like, exp.RegexpLike, exp.StrPosition, exp.ArrayContains)
-    is_zero = isinstance(condition, exp.EQ) and any(one.name == "0" for one in condition.iter_expressions())
+    is_zero = isinstance(condition, exp.EQ) and any(
+        expression.name == "0" for expression in condition.iter_expressions()
+    )
     return search is not None and not (search.args.get("negate") or condition.find(exp.Not) or is_zero)
 
 

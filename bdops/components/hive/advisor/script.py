@@ -125,7 +125,7 @@ def _filled(text: str, values: Mapping[str, str]) -> str:
 
     def value(variable: re.Match[str]) -> str:
         names = (f"hivevar:{variable[1]}", variable[1], variable[1].rpartition(":")[2])
-        return next((values[one] for one in names if one in values), variable[0])
+        return next((values[name] for name in names if name in values), variable[0])
 
     for _ in range(_MOST_NESTED):
         text, before = VARIABLE.sub(value, text), text

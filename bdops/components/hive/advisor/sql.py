@@ -259,14 +259,14 @@ def conditions(clause: exp.Expr | None) -> Iterator[exp.Expr]:
     if isinstance(clause, exp.Where | exp.Paren):
         yield from conditions(clause.this)
     elif isinstance(clause, exp.And):
-        yield from (one for side in clause.flatten(unnest=False) for one in conditions(side))
+        yield from (condition for side in clause.flatten(unnest=False) for condition in conditions(side))
     elif clause is not None:
         yield clause
 
 
 def fixed_columns(clause: exp.Expr | None) -> Iterator[exp.Column]:
     """Those that a WHERE or an ON holds to one value."""
-    for one in (one for one in conditions(clause) if isinstance(one, exp.EQ | exp.In)):
+    for one in (condition for condition in conditions(clause) if isinstance(condition, exp.EQ | exp.In)):
         sides = list(one.iter_expressions())
         for column, value in permutations(sides) if len(sides) == 2 else ():
             if isinstance(column, exp.Column) and not value.find(exp.Column, exp.Select, exp.Rand, exp.Uuid):
@@ -277,7 +277,11 @@ def choices(node: exp.Expr) -> Iterator[exp.Expr]:
     """The values that a coalesce, an IF or a CASE can give; else the node itself."""
     node = node.unnest()
     if isinstance(node, exp.Coalesce | exp.If | exp.Case):
-        values = (one for one in node.iter_expressions() if isinstance(node, exp.Coalesce) or one is not node.this)
+        values = (
+            expression
+            for expression in node.iter_expressions()
+            if isinstance(node, exp.Coalesce) or expression is not node.this
+        )
         yield from (choice for one in values for choice in choices(one))
     else:
         yield node
@@ -326,7 +330,7 @@ def calls(text: str) -> set[str]:
 
 def is_null_in_totals(group: exp.Expr, key: Hashable, keys_in: Callable[[exp.Expr], Iterable[Hashable]]) -> bool:
     """Whether ROLLUP, CUBE or GROUPING SETS leave a key out of some rows. `keys_in` gives those below a node."""
-    sets = [one for sets in group.find_all(exp.GroupingSets) for one in sets.expressions]
+    sets = [expression for sets in group.find_all(exp.GroupingSets) for expression in sets.expressions]
     return (
         bool(group.find(*TOTALS)) and key in keys_in(group) and not (sets and all(key in keys_in(one) for one in sets))
     )

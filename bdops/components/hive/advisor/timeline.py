@@ -224,11 +224,11 @@ def _runs(lines: Sequence[str]) -> Iterator[list[str]]:
 def _of_run(run: Sequence[str]) -> Iterator[tuple[Wait, str]]:
     moments = list(_moments(run))
     jobs: dict[str, list[Moment]] = defaultdict(list)
-    for one in moments:
-        jobs[one.job].append(one)
+    for moment in moments:
+        jobs[moment.job].append(moment)
     for job in jobs.values():
         yield from list(_setbacks(job)) or _waits(job)
-    times = [one.at_s for one in moments if one.at_s is not None]
+    times = [moment.at_s for moment in moments if moment.at_s is not None]
     is_whole = len(times) == len(moments) > 1 and moments[-1].is_done and _BEGINS.search(run[0])
     if is_whole and (end := _ENDS.search(run[-1])) and not any(_phases(run)):
         # The table of a terminal counts from 0, and a line by the clock.
@@ -260,7 +260,7 @@ def _waits(moments: Sequence[Moment]) -> Iterator[tuple[Wait, str]]:
             seconds[one.wait] += max(then.at_s - one.at_s, 0)
         elif one.line == then.line:
             seconds[one.wait] += PRINTED_EVERY_S
-    for wait, line in {one.wait: one.line for one in moments}.items():
+    for wait, line in {moment.wait: moment.line for moment in moments}.items():
         if wait and seconds[wait] >= max(wait.least_s, LARGE_SHARE * sum(seconds.values())):
             yield Wait(f"for {format_duration(seconds[wait])}, {wait.what}", wait.advice), line
 
@@ -303,19 +303,19 @@ def _time_of(line: str) -> float | None:
 
 def _all_done(vertices: Sequence[Vertex]) -> bool:
     """A line shows a vertex without input as `-/-` to the end."""
-    counted = [one for one in vertices if one.total >= 0]
+    counted = [vertex for vertex in vertices if vertex.total >= 0]
     ended = len(counted) == len(vertices) or any(not one.reads for one in counted)
     return ended and all(one.done == one.total for one in counted)
 
 
 def _of_tez(vertices: Sequence[Vertex]) -> Wait | None:
-    left = [] if _all_done(vertices) else [one for one in vertices if one.done != one.total]
+    left = [] if _all_done(vertices) else [vertex for vertex in vertices if vertex.done != vertex.total]
     # Reducers start early and wait for their input. Of vertices that work side by side, the busiest counts.
     at_work = sorted(
         (one for one in left if one.running), key=lambda v: (not v.reads, not (v.reads or v.done), -v.running)
     )
     if at_work:
-        if not any(one.done or (one.reads and one.running) for one in vertices) and any(
+        if not any(vertex.done or (vertex.reads and vertex.running) for vertex in vertices) and any(
             one.reads and one.total > 0 for one in left
         ):
             return Wait("mappers were due, and none ran", NO_ROOM)

@@ -27,8 +27,8 @@ def _ends_in_union(node: exp.Expr | None) -> bool:
     if node is None or any(node.args.get(key) for key in joining):
         return False
     if isinstance(node, exp.Select):
-        source = next((one for one in node.iter_expressions() if isinstance(one, exp.From)), None)
-        return not any(one.find(exp.AggFunc, exp.Window) for one in node.selects) and _ends_in_union(source)
+        source = next((expression for expression in node.iter_expressions() if isinstance(expression, exp.From)), None)
+        return not any(select.find(exp.AggFunc, exp.Window) for select in node.selects) and _ends_in_union(source)
     return _ends_in_union(node.this) if isinstance(node, exp.From | exp.Subquery) else isinstance(node, exp.Union)
 
 
@@ -55,7 +55,7 @@ def kept_by_overwrite(seen: Explained) -> Iterator[str]:
         return
     dynamic = len(seen.target.keys.keys() - reading.static_keys(seen.query))
     # A SELECT that cannot be parsed has no columns.
-    if 0 < dynamic == sum(isinstance(one.unalias(), exp.Literal) for one in tree.selects[-dynamic:]):
+    if 0 < dynamic == sum(isinstance(select.unalias(), exp.Literal) for select in tree.selects[-dynamic:]):
         yield (
             "if its SELECT finds no rows, the partition keeps its old ones. Should it be empty then? Move the "
             "constants from the SELECT into `PARTITION (key='value')`"
@@ -120,13 +120,17 @@ def _named_twice(tree: exp.Query) -> Iterator[str]:
     """Hive renames one column that is selected twice, and not those of two tables."""
     if not isinstance(tree, exp.Select):
         return
-    columns = [one for one in tree.selects if isinstance(one, exp.Column) and not one.is_star]
+    columns = [select for select in tree.selects if isinstance(select, exp.Column) and not select.is_star]
     pairs: list[Sequence[exp.Expr]] = [*combinations(columns, 2)]
-    if any(isinstance(one, exp.Star) for one in tree.selects):
+    if any(isinstance(select, exp.Star) for select in tree.selects):
         joins = (one for one in tree.args.get("joins") or () if one.kind not in ("SEMI", "ANTI"))
-        tests = (one for join in joins for one in sql.conditions(join.args.get("on")))
-        pairs += ((one.left, one.right) for one in tests if isinstance(one, exp.EQ))
-    sources = {one.this.alias_or_name for one in tree.iter_expressions() if isinstance(one, exp.From | exp.Join)}
+        tests = (condition for join in joins for condition in sql.conditions(join.args.get("on")))
+        pairs += ((test.left, test.right) for test in tests if isinstance(test, exp.EQ))
+    sources = {
+        expression.this.alias_or_name
+        for expression in tree.iter_expressions()
+        if isinstance(expression, exp.From | exp.Join)
+    }
     for a, b in pairs:
         if (
             isinstance(a, exp.Column)
@@ -144,7 +148,7 @@ def _of_columns(seen: Explained) -> Iterator[str]:
         return
     if target.name in query.statement.changed:
         return
-    values = [one.unalias() for one in query.tree.selects]
+    values = [select.unalias() for select in query.tree.selects]
     # These can stand for several columns. So can a lone function, and a pattern in backticks.
     is_open = any(one.is_star or (isinstance(one, exp.Column) and not re.fullmatch(r"\w+", one.name)) for one in values)
     if is_open or not values or (len(values) == 1 and not isinstance(values[0], exp.Column | exp.Literal | exp.Null)):

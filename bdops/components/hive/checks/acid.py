@@ -134,7 +134,7 @@ def judge_transactions(state: HiveState, limits: Limits) -> Verdict:
 
 def _backlog(state: HiveState, queued: int) -> Iterator[str]:
     if queued >= MANY_QUEUED:
-        working = sum(one.state == "working" for one in state.compactions or ())
+        working = sum(compaction.state == "working" for compaction in state.compactions or ())
         step = "Does the count fall? Else raise `hive.compactor.worker.threads`" if working else WORKERS_IDLE
         yield f"{queued:,} compactions wait, and {working} are at work. {step.splitlines()[0]}"
 
@@ -358,9 +358,9 @@ def judge_tables(state: HiveState, limits: Limits) -> Verdict | None:
         "tables (in COMPLETED_TXN_COMPONENTS the columns begin with `CTC_`). With Hive 4 on PostgreSQL, put each "
         "name in double quotes. Have they `no_auto_compaction`? `bdops hive compact TABLE` compacts one."
     )
-    if any(one.object.endswith("TXN_COMPONENTS") for one in found.findings):
+    if any(finding.object.endswith("TXN_COMPONENTS") for finding in found.findings):
         hint += f"\n{NO_PARTITION}"
-    if any(one.object == "COMPLETED_TXN_COMPONENTS" for one in found.findings):
+    if any(finding.object == "COMPLETED_TXN_COMPONENTS" for finding in found.findings):
         hint += f"\n{HOUSEKEEPER}"
     return replace(found, hint=hint)
 

@@ -37,7 +37,7 @@ def _plain(value: str) -> str:
 
 def _differing(state: HiveState) -> Iterator[Finding]:
     for key, effect in ALIKE.items():
-        told = [(one.short, one.conf[key]) for one in state.servers or () if key in one.conf]
+        told = [(server.short, server.conf[key]) for server in state.servers or () if key in server.conf]
         kinds = {_plain(value): f"{value} on {name}" for name, value in told}
         if len(kinds) > 1:
             yield Finding(key, Severity.WARNING, f"it is {format_list(kinds.values(), 3)}: {effect}")
@@ -48,13 +48,13 @@ def judge_agreement(state: HiveState, limits: Limits) -> Verdict | None:
     is_compared = state.apart is not None or any(sum(bool(one.conf) for one in role) > 1 for role in roles)
     if not is_compared and not any(sum(one.failure in (None, "ours") for one in role) > 1 for role in roles):
         return None
-    short = {one.name: one.short for one in state.servers or ()}
+    short = {server.name: server.short for server in state.servers or ()}
     apart = [
         Finding(one.name, Severity.WARNING, f"it lacks {one.lacks}, which {short.get(one.other)} has", (one.name,))
         for one in state.apart or ()
     ]
     good = "no difference is seen" if is_compared else "nothing is compared"
-    if silent := [one.short for one in state.servers or () if not one.conf]:
+    if silent := [server.short for server in state.servers or () if not server.conf]:
         good += f"; {format_list(silent, 3)} told no settings"
     if why := state.unread.get("apart"):
         good += f"; the metastores' contents are not compared ({why})"

@@ -36,7 +36,7 @@ MANY_WRITES = 10_000
 def _none_begun(state: HiveState) -> Iterator[str]:
     """The settings say that the initiator is on, not that it lives. Each write leaves a row until it is compacted."""
     writes = state.database.rows.get("COMPLETED_TXN_COMPONENTS", 0) if state.database else 0
-    moments = [one.started_at or one.queued_at for one in state.compactions or ()]
+    moments = [compaction.started_at or compaction.queued_at for compaction in state.compactions or ()]
     if state.compactions is None or writes < MANY_WRITES or not all(moments):
         return
     if all(waits.age_s(state, at) >= QUIET_S for at in moments):

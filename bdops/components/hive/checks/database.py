@@ -89,7 +89,7 @@ def judge_database(state: HiveState, limits: Limits) -> Verdict | None:
     found = _answers(state, limits)
     if not found or found.findings or not state.database:
         return found
-    serves = any(not one.failure for one in servers.servers(state, METASTORE))
+    serves = any(not server.failure for server in servers.servers(state, METASTORE))
     if serves and state.database_load and state.database_load.in_use is False:
         detail = "a metastore serves, and nobody is connected to the database that the inventory names"
         return replace(verdict([Finding(state.database.where or "", Severity.WARNING, detail)], ""), hint=NOT_IN_USE)
@@ -128,15 +128,16 @@ def _answers(state: HiveState, limits: Limits) -> Verdict | None:
     findings = [
         Finding(
             database.where,
-            limit.severity(one.waited_s),
-            f"its session {one.pid} ({', '.join(filter(None, (one.user, one.program, one.address)))}) holds a lock "
-            f"that blocks {plural(one.waiting, 'other')}, for {format_duration(one.waited_s)} now",
+            limit.severity(blocker.waited_s),
+            f"its session {blocker.pid} "
+            f"({', '.join(filter(None, (blocker.user, blocker.program, blocker.address)))}) holds a lock "
+            f"that blocks {plural(blocker.waiting, 'other')}, for {format_duration(blocker.waited_s)} now",
         )
-        for one in database.blockers
+        for blocker in database.blockers
     ]
-    longest = max((one.waited_s for one in database.blockers), default=0)
+    longest = max((blocker.waited_s for blocker in database.blockers), default=0)
     good = "it answers, and nobody waits long for a lock"
-    if any(not one.waited_s for one in database.blockers):
+    if any(not blocker.waited_s for blocker in database.blockers):
         good = "it answers. Sessions wait for a lock, and only a user with `pg_read_all_stats` sees for how long"
     found = verdict(findings, good, [limit.metric(round(longest))])
     hosts = {host for m in metastores for host in servers.hosts_of(m)}

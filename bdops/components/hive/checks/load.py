@@ -137,7 +137,7 @@ def _who_takes_threads(state: HiveState, server: Server, used: int) -> str | Non
         return ALL_AT_WORK
     if 2 * len(server.sessions) < used:
         return NO_SESSIONS
-    most = max(Counter(one.user for one in server.sessions).values(), default=0)
+    most = max(Counter(session.user for session in server.sessions).values(), default=0)
     if 10 * most < used and (uneven := next(_one_sided(state), None)):
         return f"No user has many of them. Spread the clients over all servers.\nThe {uneven}."
     return None

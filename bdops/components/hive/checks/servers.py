@@ -141,7 +141,11 @@ def _remarks(every: list[Server]) -> Iterator[str]:
 def _strange(state: HiveState, server: Server) -> list[str]:
     """The metastores that a HiveServer2 asks, and the inventory lacks."""
     known = servers.servers(state, METASTORE)
-    return [one for one in servers.metastore_addresses(server) if not any(servers.is_called(m, one) for m in known)]
+    return [
+        address
+        for address in servers.metastore_addresses(server)
+        if not any(servers.is_called(m, address) for m in known)
+    ]
 
 
 def _with_old_address(state: HiveState, found: Verdict | None) -> Verdict | None:
@@ -164,7 +168,7 @@ def _with_old_address(state: HiveState, found: Verdict | None) -> Verdict | None
 def _misfits(state: HiveState) -> Iterator[str]:
     """Between HiveServer2 and the metastores."""
     metastores = servers.servers(state, METASTORE)
-    oldest = min(filter(None, (one.major for one in metastores)), default=None)
+    oldest = min(filter(None, (metastore.major for metastore in metastores)), default=None)
     for server in servers.servers(state, SERVER):
         addresses = servers.metastore_addresses(server)
         strange = _strange(state, server)
@@ -212,8 +216,8 @@ def _compiles(server: Server) -> str | None:
 
 
 def _young_metastores(state: HiveState) -> list[str]:
-    young = {one.name for one in state.processes or () if one.heap and one.heap.uptime_s < YOUNG_S}
-    return [one.short for one in servers.servers(state, METASTORE) if one.name in young]
+    young = {process.name for process in state.processes or () if process.heap and process.heap.uptime_s < YOUNG_S}
+    return [server.short for server in servers.servers(state, METASTORE) if server.name in young]
 
 
 def judge_servers(state: HiveState, limits: Limits) -> Verdict | None:
@@ -294,7 +298,9 @@ def judge_registered(state: HiveState, limits: Limits) -> Verdict | None:
         detail = (
             f"no znode in {found.path} has its name. Is it one of {format_list(strangers, 3)}? Then set `server_name`"
         )
-        if {one.rpartition(":")[0] for one in strangers} & {host for s in absent for host in servers.hosts_of(s)}:
+        if {stranger.rpartition(":")[0] for stranger in strangers} & {
+            host for s in absent for host in servers.hosts_of(s)
+        }:
             detail += ". Where only the port differs, name the server's own in the inventory, and not a proxy's"
     if not found.exists:
         detail = (
@@ -308,16 +314,17 @@ def judge_registered(state: HiveState, limits: Limits) -> Verdict | None:
         if s.failure not in (None, "ours") and servers.is_registered(state, s)
     )
     local = [
-        f"clients on other hosts cannot reach {one}: set `hive.server2.thrift.bind.host` to its host's name"
-        for one in strangers
-        if one.startswith(NOT_A_HOST)
+        f"clients on other hosts cannot reach {stranger}: set `hive.server2.thrift.bind.host` to its host's name"
+        for stranger in strangers
+        if stranger.startswith(NOT_A_HOST)
     ]
     detail += "".join(f". But {one}" for one in local[:1])
     others = f"; not in the inventory: {format_list(strangers, 3)}" if strangers else ""
     foreign = [
-        f"clients are also sent to {one}, which the inventory lacks. Do connections fail now and then? Try that one"
-        for one in strangers
-        if not one.startswith(NOT_A_HOST)
+        f"clients are also sent to {stranger}, which the inventory lacks. Do connections fail now and "
+        f"then? Try that one"
+        for stranger in strangers
+        if not stranger.startswith(NOT_A_HOST)
     ]
     good = remarked(f"{len(known)} registered in {found.path}{others}", (*dead, *local, *foreign[:3]))
     return verdict((about(s, severity, detail) for s in absent), good)

@@ -53,13 +53,19 @@ def faults(state: HiveState, where: str) -> Iterator[tuple[Finding, str]]:
     if state.database and state.database.denied:
         detail = f"no JDBC session there has the right {format_list(state.database.denied, 3)}: writes will fail"
         yield Finding(where, Severity.WARNING, detail), DENIED
-    for one in state.counters or ():
-        if not one.rows and one.name.startswith("NEXT_WRITE_ID"):
-            detail = f"the counter {one.name} is missing, and {one.table} has its id {one.taken}: writes can fail"
+    for counter in state.counters or ():
+        if not counter.rows and counter.name.startswith("NEXT_WRITE_ID"):
+            detail = (
+                f"the counter {counter.name} is missing, and {counter.table} has its id {counter.taken}: "
+                f"writes can fail"
+            )
             yield Finding(where, Severity.WARNING, detail), LOST
-        elif one.rows != 1:
-            yield Finding(where, Severity.WARNING, f"{one.name} has {plural(one.rows, 'row')}, and needs one"), ONE_ROW
-        elif finding := _behind(one, where):
+        elif counter.rows != 1:
+            yield (
+                Finding(where, Severity.WARNING, f"{counter.name} has {plural(counter.rows, 'row')}, and needs one"),
+                ONE_ROW,
+            )
+        elif finding := _behind(counter, where):
             yield finding, BEHIND
 
 
@@ -81,7 +87,7 @@ def _refused_sessions(state: HiveState) -> int:
     load = state.database_load
     if not load or not load.read_only or not load.in_use:
         return 0
-    hosts = {host for one in servers.servers(state, METASTORE) for host in servers.hosts_of(one)}
+    hosts = {host for server in servers.servers(state, METASTORE) for host in servers.hosts_of(server)}
     near = (count for client, count in load.clients.items() if client.partition(" from ")[2] in hosts)
     return max((count for count in (load.own_sessions, *near) if count >= POOL), default=0)
 
@@ -95,5 +101,5 @@ def limits_of(state: HiveState) -> Iterator[str]:
     rows = state.database.rows if state.database and state.counters else {}
     if max(rows.get("COMPLETED_TXN_COMPONENTS", 0), rows.get("TXN_TO_WRITE_ID", 0)) > SAMPLE:
         yield f"only {SAMPLE:,} past writes are compared with its counters"
-    if untold := [one.name for one in state.counters or () if one.next_id is None]:
+    if untold := [counter.name for counter in state.counters or () if counter.next_id is None]:
         yield f"the counter {untold[0]} is unused, or bdops may not read it"

@@ -56,10 +56,12 @@ class FrontPage:
     def with_stages(self, entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
         """Those of Hive 4's `/api/v1/queries`, with the stage of some that have no task, if it is told."""
         unclear = [
-            one
-            for one in entries
-            for shown in [one.get("queryDisplay") or {}]
-            if one["state"] == "RUNNING" and not one.get("endTime") and (one.get("elapsedTime") or 0) >= AT_LEAST_MS
+            entry
+            for entry in entries
+            for shown in [entry.get("queryDisplay") or {}]
+            if entry["state"] == "RUNNING"
+            and not entry.get("endTime")
+            and (entry.get("elapsedTime") or 0) >= AT_LEAST_MS
             if shown.get("queryString", "UNKNOWN") != "UNKNOWN" and not shown.get("taskDisplays")
         ]
         # Those behind the compiler have no text yet, so the one that has it is among the youngest.
@@ -69,7 +71,7 @@ class FrontPage:
             for one in asked:
                 page = self._web.ask(f"/query_page.html?operationId={one['operationId']}").body
                 stages[one["operationId"]] = profile(page).get(parse.STAGE)
-        return [{**one, parse.STAGE: stages.get(one["operationId"])} for one in entries]
+        return [{**entry, parse.STAGE: stages.get(entry["operationId"])} for entry in entries]
 
     @cached_property
     def _tables(self) -> dict[str, list[Row]]:

@@ -78,9 +78,9 @@ def first_that_answers(
     if not instances:
         raise ConfigError(f"no {what} is selected, or the inventory has none", hint="bdops inventory show")
     errors: dict[str, BdopsError] = {}
-    named = {one.name: one for one in instances}
+    named = {instance.name: instance for instance in instances}
     *others, last = (named[name] for name in _FAILOVER.order(named))
-    tries = deque([*((one, min(FIRST_TRY_S, timeout_s)) for one in others), (last, timeout_s)])
+    tries = deque([*((other, min(FIRST_TRY_S, timeout_s)) for other in others), (last, timeout_s)])
     while tries:
         (instance, seconds), began = tries.popleft(), time.monotonic()
         try:

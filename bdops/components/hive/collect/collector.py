@@ -121,13 +121,13 @@ def _pool(deployment: Deployment, readings: frozenset[str] | None) -> AbstractCo
     """None where no host is asked: paramiko is slow to import."""
     asked = {
         "processes": with_role(deployment, METASTORE),
-        "site_files": [one for one in deployment.instances if one.settings.site_file],
+        "site_files": [instance for instance in deployment.instances if instance.settings.site_file],
     }
     if all(one.host.ssh.none for name in asked if readings is None or name in readings for one in asked[name]):
         return nullcontext()
     from bdops.transport.ssh.pool import SshPool
 
-    return SshPool(one.host for one in deployment.instances)
+    return SshPool(instance.host for instance in deployment.instances)
 
 
 def _state(

@@ -128,7 +128,9 @@ def read_apart(metastores: Sequence[Instance], timeout_s: float) -> tuple[Apart,
     """The metastores that lack what another one has. None tells its database's URL. Raises as `Metastore`."""
     # Not on the connections of the canaries: while TXNS is locked this waits, and the metastore would seem down.
     with ExitStack() as stack:
-        opened = {one.name: stack.enter_context(Metastore(one, timeout_s=timeout_s)) for one in metastores}
+        opened = {
+            metastore.name: stack.enter_context(Metastore(metastore, timeout_s=timeout_s)) for metastore in metastores
+        }
 
         def sights() -> dict[str, Sight]:
             return {name: _sight(one) for name, one in opened.items()}

@@ -64,7 +64,7 @@ _COLUMNS = re.compile(r"(?is)^\s*(SELECT)\s.{60,}?\s(FROM)\s")
 def read_processes(deployment: Deployment, timeout_s: float, pool: SshPool | None) -> tuple[Process, ...]:
     """Of each metastore, by one command on its host. Never raises for a host: `error` says why it told nothing."""
     metastores = with_role(deployment, METASTORE)
-    asked = [one for one in metastores if not one.host.ssh.none]
+    asked = [metastore for metastore in metastores if not metastore.host.ssh.none]
     values: Mapping[str, Process] = {}
     unread: Mapping[str, str] = {}
     if pool and asked:
@@ -73,8 +73,9 @@ def read_processes(deployment: Deployment, timeout_s: float, pool: SshPool | Non
         found = read_all(tasks, timeout_s=min(timeout_s, request_timeout(SSH_S)))
         values, unread = found.values, found.unread
     return tuple(
-        values.get(one.name) or Process(name=one.name, error=unread.get(one.name, "the inventory says `ssh: none`"))
-        for one in metastores
+        values.get(metastore.name)
+        or Process(name=metastore.name, error=unread.get(metastore.name, "the inventory says `ssh: none`"))
+        for metastore in metastores
     )
 
 
@@ -113,8 +114,8 @@ def _with_use(settings: Database, sessions: Sequence[Mapping[str, Any]], counts:
     return replace(
         load_of(sessions, counts),
         in_use=in_use(sessions, settings.tcp_port, counts),
-        read_only=any(one["read_only"] for one in sessions),
-        own_sessions=sum(bool(one["uses_it"]) and one["user"] == settings.user for one in sessions),
+        read_only=any(session["read_only"] for session in sessions),
+        own_sessions=sum(bool(session["uses_it"]) and session["user"] == settings.user for session in sessions),
     )
 
 

@@ -69,7 +69,7 @@ def _known_message(text: str, *, kept: str) -> str:
     if not known or known.lines_in(kept):
         return ""
     lines = (*known.lines_in(text[:SEARCHED_CHARS]), *text[:SEARCHED_CHARS].splitlines())
-    line = redact(next((one for one in lines if any(mark in one for mark in known.marks)), ""))
+    line = redact(next((line for line in lines if any(mark in line for mark in known.marks)), ""))
     at = max(line.find(mark) for mark in known.marks)
     # From the start of a word, with a few before it: they often name the file or the container.
     before = line[max(at - 80, 0) : at].partition(" ")[2] if at > 80 else line[:at]
@@ -190,11 +190,11 @@ def queries(page: Sequence[Mapping[str, Any]]) -> tuple[Query, ...]:
 
 def transactions(answer: Any) -> Transactions:
     """Of `get_open_txns_info`, which lists the aborted ones too."""
-    still_open = sorted((one for one in answer.open_txns if one.state == OPEN), key=lambda one: one.id)
+    still_open = sorted((txn for txn in answer.open_txns if txn.state == OPEN), key=lambda one: one.id)
     return Transactions(
         newest_id=answer.txn_high_water_mark,
         open=len(still_open),
-        aborted=sum(one.state == ABORTED for one in answer.open_txns),
+        aborted=sum(txn.state == ABORTED for txn in answer.open_txns),
         oldest=tuple(
             Transaction(
                 id=one.id,
@@ -212,20 +212,20 @@ def locks(entries: Iterable[Any] | None) -> tuple[Lock, ...]:
     """Of `show_locks`, which has an entry for each partition: one for each lock and table."""
     found = (
         Lock(
-            id=one.lockid,
-            table=".".join(filter(None, (one.dbname, one.tablename))),
-            waits=one.state == WAITING,
-            only_reads=one.type == SHARED_READ,
-            user=one.user,
-            host=one.hostname,
-            transaction=one.txnid or None,
-            acquired_at=moment(one.acquiredat),
-            heard_at=None if one.txnid else moment(one.lastheartbeat),
-            blocked_by=one.blockedByExtId or None,
-            query=one.agentInfo if re.fullmatch(r"[\w.@-]+_\d{14}_[\w-]+", one.agentInfo or "") else None,
+            id=entry.lockid,
+            table=".".join(filter(None, (entry.dbname, entry.tablename))),
+            waits=entry.state == WAITING,
+            only_reads=entry.type == SHARED_READ,
+            user=entry.user,
+            host=entry.hostname,
+            transaction=entry.txnid or None,
+            acquired_at=moment(entry.acquiredat),
+            heard_at=None if entry.txnid else moment(entry.lastheartbeat),
+            blocked_by=entry.blockedByExtId or None,
+            query=entry.agentInfo if re.fullmatch(r"[\w.@-]+_\d{14}_[\w-]+", entry.agentInfo or "") else None,
         )
-        for one in entries or ()
-        if one.state in (ACQUIRED, WAITING)
+        for entry in entries or ()
+        if entry.state in (ACQUIRED, WAITING)
     )
     # The last of each stays: the one that writes, or that says for whom it waits.
     ranked = sorted(found, key=lambda lock: (lock.id, lock.blocked_by is not None, not lock.only_reads))

@@ -36,10 +36,10 @@ _OTHER_KIND = re.compile(r"jdbc:(derby|oracle|sqlserver)\b")
 
 def read_site_files(deployment: Deployment, timeout_s: float, pool: SshPool | None) -> tuple[SiteFile, ...]:
     """Of each server. Never raises for a host: `error` says why its file was not read."""
-    files = {one.name: _unread(one) for one in deployment.instances}
-    if pool and (asked := [one for one in deployment.instances if files[one.name].path]):
+    files = {instance.name: _unread(instance) for instance in deployment.instances}
+    if pool and (asked := [instance for instance in deployment.instances if files[instance.name].path]):
         limit_s = min(timeout_s, request_timeout(READ_S))
-        addresses = {one.host.name.lower(): one.host.address.lower() for one in deployment.instances}
+        addresses = {instance.host.name.lower(): instance.host.address.lower() for instance in deployment.instances}
         tasks = {one.name: partial(_site_file, pool, one, addresses, limit_s) for one in asked}
         found = read_all(tasks, timeout_s=limit_s)
         files |= {**found.values, **{name: replace(files[name], error=why) for name, why in found.unread.items()}}

@@ -133,7 +133,7 @@ def _show(session: Session, found: Advised, *, detailed_exitcode: bool) -> None:
                 print(Verbatim(escaped(line, lines=True)))  # The user runs this text, so no literal may be hidden.
             else:
                 page.line(sanitize(line, lines=True))
-        if found.old is None and any(one.tips or one.is_doubted for one in found.advices):
+        if found.old is None and any(advice.tips or advice.is_doubted for advice in found.advices):
             page.line(reports.NOT_PROVED)
         report = replace(report, tables=report.tables[-1:] if found.failed else ())
     session.show(report)

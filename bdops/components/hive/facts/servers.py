@@ -57,7 +57,7 @@ def servers(state: HiveState, role: str) -> list[Server]:
 
 def slow_ones(metastores: Iterable[Server]) -> list[Server]:
     """Those that serve so slowly that a HiveServer2, which makes several calls for one answer, can seem to hang."""
-    return [one for one in metastores if (one.canary_ms or 0) >= SLOW_METASTORE_MS]
+    return [metastore for metastore in metastores if (metastore.canary_ms or 0) >= SLOW_METASTORE_MS]
 
 
 def seconds_of(server: Server, setting: str, unit: str) -> float | None:
@@ -135,7 +135,7 @@ def metastore_addresses(server: Server) -> list[str]:
 def metastores_of(state: HiveState, server: Server) -> list[Server] | None:
     """The metastores that a HiveServer2 asks. None: not told, or it has one that the inventory does not know."""
     addresses = metastore_addresses(server)
-    known = [next((m for m in servers(state, METASTORE) if is_called(m, one)), None) for one in addresses]
+    known = [next((m for m in servers(state, METASTORE) if is_called(m, address)), None) for address in addresses]
     return [m for m in known if m] if known and all(known) else None
 
 
@@ -167,7 +167,7 @@ def compaction_workers(state: HiveState) -> int | None:
 def compacts_without_transactions(state: HiveState) -> bool:
     """In Apache's Hive 2 and 3 a worker opens none, and the cleaner waits for locks. Vendors' builds differ."""
     versions = [server.version for server in servers(state, SERVER) if server.version]
-    return bool(versions) and all(re.fullmatch(r"[123]\.\d\.\d\d?", one) for one in versions)
+    return bool(versions) and all(re.fullmatch(r"[123]\.\d\.\d\d?", version) for version in versions)
 
 
 def initiates(metastore: Server) -> bool:
@@ -218,7 +218,7 @@ def idle_times(server: Server) -> list[float | None]:
     def is_at_work(one: Session) -> bool:
         return one.id in ids if one.id else bool(one.operations) and one.user in users
 
-    return [0 if is_at_work(one) else one.idle_s for one in server.sessions or ()]
+    return [0 if is_at_work(session) else session.idle_s for session in server.sessions or ()]
 
 
 def open_results(server: Server) -> list[Query]:
@@ -228,4 +228,4 @@ def open_results(server: Server) -> list[Query]:
 
 def without_queries(state: HiveState) -> list[str]:
     """The HiveServer2 that serve and list no statements."""
-    return [one.short for one in servers(state, SERVER) if not one.failure and one.queries is None]
+    return [server.short for server in servers(state, SERVER) if not server.failure and server.queries is None]

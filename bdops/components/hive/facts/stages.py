@@ -79,7 +79,7 @@ def compile_queue(server: Server) -> str | None:
     if not stages[COMPILING]:
         return f"{said}; it does not tell behind which"
     first, *others = stages[COMPILING]
-    more = f" and {format_list((one.id for one in others), 2)}" if others else ""
+    more = f" and {format_list((other.id for other in others), 2)}" if others else ""
     return f"{said}, behind {first.id} of {first.user}{more}: {first.sql[:120]}"
 
 

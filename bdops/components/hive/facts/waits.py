@@ -98,7 +98,7 @@ def _partition_of(lock: ZooKeeperLock) -> str:
 def left_in_zookeeper(state: HiveState) -> list[ZooKeeperLock]:
     """The locks on tables that are ten minutes old, and of no statement that runs. Exclusive ones first."""
     at_work = {q.id for s in state.servers or () for q in s.queries or () if q.runs}
-    old = (one for one in state.zookeeper_locks or () if age_s(state, one.acquired_at) >= OVERDUE_S)
+    old = (lock for lock in state.zookeeper_locks or () if age_s(state, lock.acquired_at) >= OVERDUE_S)
     left = (lock for lock in old if "." in lock.table and lock.query not in at_work)
     return sorted(left, key=lambda lock: (lock.only_reads, lock.acquired_at))
 
@@ -226,7 +226,9 @@ def owner_of(state: HiveState, transaction: Transaction) -> str | None:
     """Its statement, or a compaction that began at the same time, and what to do about that."""
     if statement := _statement_of(state, transaction):
         return statement
-    if its := next((one for one in state.compactions or () if one.transaction == transaction.id), None):
+    if its := next(
+        (compaction for compaction in state.compactions or () if compaction.transaction == transaction.id), None
+    ):
         if lost := lost_worker(state, its):
             return f"It is of the compaction of {its.name}, whose worker seems to be gone: {lost}. {HANDED_ON}."
         return f"It is of the compaction of {its.name}, and ends with that: see HIVE_COMPACTION_AGE."
@@ -240,20 +242,27 @@ def owner_of(state: HiveState, transaction: Transaction) -> str | None:
             f"- {AFTER_ABORT}\n"
             f"- {why_not_ended(state)}"
         )
-    if id := next((one.query for one in state.locks or () if one.query and one.transaction == transaction.id), None):
+    if id := next(
+        (lock.query for lock in state.locks or () if lock.query and lock.transaction == transaction.id), None
+    ):
         return f"It is of {id}, which no HiveServer2 lists as open. Ask {transaction.user} on {transaction.host}."
     if servers.compacts_without_transactions(state):
         return None
     open_s = age_s(state, transaction.started_at)
     locked = {lock.table for lock in state.locks or () if lock.transaction == transaction.id}
-    compactions = [one for one in state.compactions or () if not locked or one.table in locked]
-    for one in compactions:
-        if one.state == "working" and abs(age_s(state, one.started_at) - open_s) < SAME_START_S:
-            return f"It began with the compaction of {one.name}, and ends with that: see HIVE_COMPACTION_AGE."
-    for one in compactions:
-        if one.state == "failed" and one.started_at and abs(age_s(state, one.started_at) - open_s) < SAME_START_S:
+    compactions = [compaction for compaction in state.compactions or () if not locked or compaction.table in locked]
+    for compaction in compactions:
+        if compaction.state == "working" and abs(age_s(state, compaction.started_at) - open_s) < SAME_START_S:
+            return f"It began with the compaction of {compaction.name}, and ends with that: see HIVE_COMPACTION_AGE."
+    for compaction in compactions:
+        if (
+            compaction.state == "failed"
+            and compaction.started_at
+            and abs(age_s(state, compaction.started_at) - open_s) < SAME_START_S
+        ):
             return (
-                f"It began with the compaction of {one.name}, which has failed and may have left it open (HIVE-24096). "
+                f"It began with the compaction of {compaction.name}, which has failed and may have left it "
+                f"open (HIVE-24096). "
                 "Is it the worker's user and host, and no writer's or replication's (REPL_TXN_MAP)? "
                 f"Then `ABORT TRANSACTIONS {transaction.id}`."
             )

@@ -61,7 +61,9 @@ def _lock(state: HiveState, lock: Lock) -> str:
 
 def _table(state: HiveState, table: str) -> Iterator[Work]:
     locks = [lock for lock in state.locks or () if lock.table == table]
-    every = [one for one in state.compactions or () if table in (one.table, one.name.lower())]
+    every = [
+        compaction for compaction in state.compactions or () if table in (compaction.table, compaction.name.lower())
+    ]
     in_zookeeper = [lock for lock in state.zookeeper_locks or () if lock.table == table]
     kept = [waits.zookeeper_lock_named(state, lock) for lock in in_zookeeper]
     if not locks and not kept and not every:

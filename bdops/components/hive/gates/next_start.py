@@ -20,7 +20,7 @@ _NOT_UNDERSTOOD = re.compile(
 
 
 def _file(state: HiveState, server: Server) -> SiteFile:
-    return next((one for one in state.site_files or () if one.name == server.name), SiteFile(name=server.name))
+    return next((file for file in state.site_files or () if file.name == server.name), SiteFile(name=server.name))
 
 
 def may_serve(server: Server) -> bool:

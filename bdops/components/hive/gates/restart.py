@@ -128,7 +128,7 @@ def _costs(state: HiveState, server: Server) -> Iterator[str]:
         yield "what it runs was not told: its sessions and their statements end with it"
     sessions = server.sessions or ()
     # A few young ones are probes, as is the one that read this state.
-    if len(sessions) >= MANY_SESSIONS or any((one.age_s or 0) >= LONG_S for one in sessions):
+    if len(sessions) >= MANY_SESSIONS or any((session.age_s or 0) >= LONG_S for session in sessions):
         count = plural(len(sessions), "session")
         yield f"it ends {count}, whose clients must connect again, and lose their settings and temporary tables"
     yield from side_effects(state, server)
@@ -180,9 +180,9 @@ def _tokens(state: HiveState) -> Iterator[Obstacle]:
         "its delegation tokens are only in its memory. After a stop, jobs and Trino that hold one are refused until "
         f"they get a new one, also by the other metastores. `{standing.TOKEN_STORE}` can keep them in the database"
     )
-    for one in standing.servers(state, METASTORE):
-        if not one.failure and _forgets_tokens(one):
-            yield Obstacle(TOKENS, one.short, harm, Permission.REFUSE, frozenset({one.name}), acceptable=True)
+    for server in standing.servers(state, METASTORE):
+        if not server.failure and _forgets_tokens(server):
+            yield Obstacle(TOKENS, server.short, harm, Permission.REFUSE, frozenset({server.name}), acceptable=True)
 
 
 def _forgets_tokens(server: Server) -> bool:
@@ -284,16 +284,16 @@ def _unclear_znodes(state: HiveState) -> Iterator[Obstacle]:
     znodes = state.discovery.znodes if state.discovery and state.discovery.removable else ()
     servers = standing.servers(state, SERVER)
     fitting = {s.name: {standing.address_in(one).lower() for one in standing.znodes_of(s, znodes)} for s in servers}
-    for one in servers:
-        own = fitting[one.name]
-        if others := [s.short for s in servers if s != one and own & fitting[s.name]]:
+    for server in servers:
+        own = fitting[server.name]
+        if others := [s.short for s in servers if s != server and own & fitting[s.name]]:
             why = f"one znode fits it and {format_list(others, 3)}"
-        elif len(own - set(one.names)) > 1:
+        elif len(own - set(server.names)) > 1:
             why = f"the znodes of {format_list(sorted(own), 3)} all fit its name"
         else:
             continue
         harm = f"{why}, and a drain could end the wrong server. Give each its own `server_name`, with its domain"
-        yield Obstacle(UNKNOWN, one.short, harm, Permission.UNKNOWN, frozenset({one.name}))
+        yield Obstacle(UNKNOWN, server.short, harm, Permission.UNKNOWN, frozenset({server.name}))
 
 
 def _maybe_the_last(state: HiveState) -> Iterator[Obstacle]:

@@ -139,9 +139,9 @@ def _txn_sql(lab: Lab, statements: str) -> None:
 
 def heal_transaction(lab: Lab, target: str | None) -> None:
     with _metastore(lab) as metastore:
-        for one in metastore.call("get_open_txns_info").open_txns:
-            if one.user == OWNER:
-                metastore.call("abort_txn", shapes().AbortTxnRequest(one.id))
+        for txn in metastore.call("get_open_txns_info").open_txns:
+            if txn.user == OWNER:
+                metastore.call("abort_txn", shapes().AbortTxnRequest(txn.id))
 
 
 @FAULTS.add("hive-transaction-open", shows=("HIVE_OPEN_TXN_AGE",), heal=heal_transaction)

@@ -111,7 +111,7 @@ def site(lab: Lab, role: str, host: str) -> dict[str, object]:
             "org.apache.hadoop.hive.common.metrics.metrics2.JmxMetricsReporter"
         ),
         "hive.server2.support.dynamic.service.discovery": True,
-        "hive.zookeeper.quorum": ",".join(logins.name_of(lab, one) for one in ZOOKEEPER_HOSTS),
+        "hive.zookeeper.quorum": ",".join(logins.name_of(lab, host) for host in ZOOKEEPER_HOSTS),
         "hive.server2.logging.operation.log.location": own / "operations",
         "hive.server2.tez.initialize.default.sessions": False,
         "hive.server2.sleep.interval.between.start.attempts": "3s",
@@ -310,11 +310,11 @@ def stop(lab: Lab, say: ProgressCallback) -> None:
 
 
 def healthy(lab: Lab) -> str | None:
-    for one in lab.deployment("hive").instances:
+    for instance in lab.deployment("hive").instances:
         try:
-            serves(one)
+            serves(instance)
         except BdopsError as e:
-            return f"{one.name} does not serve: {e}"
+            return f"{instance.name} does not serve: {e}"
     return None
 
 

@@ -85,7 +85,7 @@ def _acid(lab: Lab, key: str) -> str:
 def _countries(lab: Lab, run: Run, name: str) -> None:
     stored = _acid(lab, "country")
     run(f"CREATE TABLE {name} (country string, name string) {stored} TBLPROPERTIES ('transactional'='true')")
-    run(f"INSERT INTO {name} VALUES " + ", ".join(f"('{one}', '{one.upper()}')" for one in COUNTRIES))
+    run(f"INSERT INTO {name} VALUES " + ", ".join(f"('{country}', '{country.upper()}')" for country in COUNTRIES))
 
 
 def _from_text(lab: Lab, run: Run, name: str) -> None:

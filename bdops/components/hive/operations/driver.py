@@ -87,7 +87,7 @@ class HiveActor(BaseDriver):
             self._site_files = read_site_files(self._deployment, timeout_s, self._pool)
             self._site_files_until = time.monotonic() + SITE_FILES_S
         state = read_state(self._deployment, timeout_s=timeout_s, readings=READINGS - {"site_files"})
-        if any(one.path and one.error and one.name not in self.down(state) for one in self._site_files):
+        if any(file.path and file.error and file.name not in self.down(state) for file in self._site_files):
             self._site_files_until = 0.0  # The gate asks again, and one lost packet must not pause the job.
         self._state = state = replace(state, site_files=self._site_files)
         return state

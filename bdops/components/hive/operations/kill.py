@@ -87,7 +87,7 @@ def kill_targets(state: HiveState, ids: Sequence[str]) -> list[Target]:
             + after_kill(query.sql),
             args=as_json(Kill(query=query.id, server=server.name)),
         )
-        for server, query in (running[one] for one in dict.fromkeys(ids))
+        for server, query in (running[fromkey] for fromkey in dict.fromkeys(ids))
     ]
 
 

@@ -92,7 +92,7 @@ def compact_targets(metastore: Metastore, table: str, partitions: Sequence[str],
         hint = command("--partition", known[-1]) if known else None
         raise UsageError(f"{table} has {len(known)} partitions: say which to compact", hint=hint)
     unescaped = {unquote(one): one for one in known} | {one: one for one in known}
-    partitions = [unescaped.get(one, one) for one in partitions]
+    partitions = [unescaped.get(partition, partition) for partition in partitions]
     if absent := sorted({*partitions} - {*known}):
         raise UsageError(
             f"{table} has no partition {format_list(absent)}", hint=f"it has {format_list(known, 3) or 'none'}"
@@ -354,8 +354,10 @@ def _require_living_worker(deployment: Deployment, ours: Compaction, pace: Rate)
 
 def queue_of(entries: Sequence[Any], id: int) -> tuple[str, int, bool]:
     """By `show_compact`: a compaction's pool, when its workers last began one (ms), and whether any works. Pure."""
-    pool = next((one.poolName for one in entries if one.id == id), None) or DEFAULT_POOL
-    its = [one for one in entries if (one.poolName or DEFAULT_POOL) == pool and one.state not in parse.NOT_TRIED]
+    pool = next((entry.poolName for entry in entries if entry.id == id), None) or DEFAULT_POOL
+    its = [
+        entry for entry in entries if (entry.poolName or DEFAULT_POOL) == pool and entry.state not in parse.NOT_TRIED
+    ]
     return pool, max((one.start or 0 for one in its), default=0), any(one.state == "working" for one in its)
 
 

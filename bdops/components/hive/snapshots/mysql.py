@@ -218,7 +218,7 @@ def _put_names_in_capitals(database: Database, timeout_s: float) -> None:
         database, f"SELECT table_name AS name FROM information_schema.tables WHERE {own}", timeout_s=timeout_s
     )
     names = {str(row["name"]) for row in rows}
-    small = sorted(one for one in names if re.fullmatch("[a-z0-9_]+", one) and one.upper() not in names)
+    small = sorted(name for name in names if re.fullmatch("[a-z0-9_]+", name) and name.upper() not in names)
     if "dbs" in small:
         renames = ", ".join(f"`{one}` TO `{one.upper()}`" for one in small)
         mysql.run(database, f"RENAME TABLE {renames};", timeout_s=timeout_s)

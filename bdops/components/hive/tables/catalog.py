@@ -109,7 +109,7 @@ def with_all_parts(metastore: Metastore, found: Locations, table: str) -> Locati
     """With each partition of this `db.table`, however many it has. Raises CallFailed and Unreachable."""
     database, _, name = table.partition(".")
     folders = dict(found.folders)
-    for one in (one for one in tables(metastore, database, [name]) if one.keys):
+    for one in (table for table in tables(metastore, database, [name]) if table.keys):
         names = metastore.call("get_partition_names", database, name, -1)
         missing = [part for part in names if f"{table}/{part}" not in folders]
         folders |= {f"{table}/{part.name}": at for part, at in _located_parts(metastore, one, missing) if at}
@@ -240,7 +240,12 @@ def _partitions(metastore: Metastore, table: Table, names: list[str]) -> Iterato
         specs = [thrift.PartitionSpec(partitionList=thrift.PartitionListComposingSpec(whole))]
     for spec in specs:
         if not (shared := spec.sharedSDPartitionSpec):
-            yield from ((one, one.sd and one.sd.location) for one in spec.partitionList.partitions)
+            yield from (
+                (partition, partition.sd and partition.sd.location) for partition in spec.partitionList.partitions
+            )
             continue
-        for one in shared.partitions:
-            yield one, None if None in (spec.rootPath, one.relativePath) else spec.rootPath + one.relativePath
+        for partition in shared.partitions:
+            yield (
+                partition,
+                None if None in (spec.rootPath, partition.relativePath) else spec.rootPath + partition.relativePath,
+            )

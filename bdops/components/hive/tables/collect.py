@@ -71,7 +71,7 @@ def with_read_files(server: Server, table: Table) -> Table:
 
 def _without_hidden(server: Server, table: Table, last: Folder) -> Table:
     """Hive's own count has them too."""
-    has_hidden = not table.transactional and any(one.is_hidden for one in last.entries)
+    has_hidden = not table.transactional and any(entry.is_hidden for entry in last.entries)
     counted = _counted(server, last) if has_hidden else last.read
     if not counted or not table.parts[-1].on_disk:
         return table
@@ -112,7 +112,7 @@ def with_folders(server: Server, metastore: Metastore, table: Table) -> Listed:
         table = replace(table, parts=(*table.parts[:-1], part))
     is_nested = len(table.keys) > 1 and bool(table.partitions)
     above, leaves = _leaves(server, table, top) if top and is_nested else ("", None)
-    there = {one.name for one in leaves or (top.entries if top else ())}
+    there = {leave.name for leave in leaves or (top.entries if top else ())}
     absent = [name for name in table.partitions if top and name.startswith(above) and name not in there]
     paths = folders.placed(table) if top else {}
     table = _with_absent(server, table, top, paths) if top else table
@@ -209,7 +209,7 @@ def _levels(server: Server, table: Table, top: Folder) -> tuple[Entry, ...] | No
 
 def _with_absent(server: Server, table: Table, top: Folder, paths: Mapping[str, str]) -> Table:
     """Marks the partitions whose folders are gone. Of those that lie outside the table's, the first few are asked."""
-    there = {"", *(one.name for one in top.entries)}
+    there = {"", *(entry.name for entry in top.entries)}
     # Hive 4.0.1 counts 0 files in a partition whose folder is gone.
     unseen = (part for part in table.parts if not (part.on_disk and part.on_disk[0]))
     elsewhere = table.moved.keys() - paths.keys()  # A folder of their name says nothing.
@@ -367,7 +367,7 @@ def _folder(server: Server, location: str) -> Folder | None:
     # Rows can get lost in the stream that all sessions share. An empty folder has no row at all.
     if rows and (rows[0][0] or "").split() != ["Found", str(len(entries)), "items"]:
         return None
-    unfinished = [one.name for one in entries if one.is_unfinished]
+    unfinished = [entry.name for entry in entries if entry.is_unfinished]
     statement = statements.measure(location, unfinished) if len(unfinished) <= MOST_MEASURED else None
     sizes = _rows(server, statement) if statement else None
     return Folder(location=location, entries=entries, unfinished_bytes=listing.bytes_in(sizes or (), location))

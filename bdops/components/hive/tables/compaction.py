@@ -171,7 +171,7 @@ def left_behind(before: Folder, after: Folder, *, minor: bool) -> int:
 
 def has_merged(before: Folder, after: Folder) -> bool:
     """Whether there is a new base, or a new delta of writes that were there before."""
-    names = {one.name for one in before.entries}
-    starts = {0, *(one.span[0] for one in before.entries if one.span)}
-    made = (one for one in after.entries if one.name not in names and not one.is_of_a_statement)
+    names = {entry.name for entry in before.entries}
+    starts = {0, *(entry.span[0] for entry in before.entries if entry.span)}
+    made = (entry for entry in after.entries if entry.name not in names and not entry.is_of_a_statement)
     return any(one.span[0] in starts for one in made if one.span)

@@ -236,7 +236,7 @@ def _odd_values(kind: str, values: list[str]) -> str | None:
     if _is_number(kind):
         numbers = [one for one in values if re.fullmatch(r"-?[0-9]+(?:\.[0-9]*)?", one)]
         times = Counter(map(Decimal, numbers))
-        if twice := sorted((one for one in numbers if times[Decimal(one)] > 1), key=Decimal):
+        if twice := sorted((number for number in numbers if times[Decimal(number)] > 1), key=Decimal):
             return f"has one number in two spellings, such as {twice[0]} and {twice[1]}"
     if nulls := [one for one in values if one in ("null", "NULL", r"\N")]:
         return f"has the text {nulls[0]!r}, which IS NULL does not find"

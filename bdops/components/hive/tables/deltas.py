@@ -39,12 +39,12 @@ def notes(table: Table, last: Folder) -> Iterator[str]:
             "now. Did another program put them there? Then move them out to an external table, and let it write there. "
             "INSERT the rows that are then missing, and run ANALYZE. If the files stay, their rows can come twice"
         )
-    elif _is_called_empty(table) and any(_ORIGINAL.fullmatch(one.name) for one in last.entries):
+    elif _is_called_empty(table) and any(_ORIGINAL.fullmatch(entry.name) for entry in last.entries):
         yield (
             f"{table.full_name} has files that its statistics do not know of, so count(*) can miss their rows. "
             "Run ANALYZE. Let other programs write to an external table, and INSERT from there"
         )
-    elif not table.before_4 and any(one.name.startswith("HIVE_UNION_SUBDIR") for one in last.entries):
+    elif not table.before_4 and any(entry.name.startswith("HIVE_UNION_SUBDIR") for entry in last.entries):
         yield (
             f"{table.full_name} is transactional, and has folders of a UNION ALL from before that (HIVE_UNION_SUBDIR). "
             'Hive 4.0.1 fails on them with `For input string: "NION"`. If yours does, run '
@@ -69,14 +69,14 @@ def _doubled_rows(table: Table) -> str:
 def _twins(folder: Folder) -> list[str]:
     """Deltas that differ only in the transaction of their compaction. Of such bases Hive reads one."""
     alike: dict[str, list[str]] = {}
-    for name in sorted(one.name for one in folder.entries if re.fullmatch(r"delta_\d+_\d+_v\d+", one.name)):
+    for name in sorted(entry.name for entry in folder.entries if re.fullmatch(r"delta_\d+_\d+_v\d+", entry.name)):
         alike.setdefault(name.rpartition("_")[0], []).append(name)
     return next((names for names in alike.values() if names[1:]), [])
 
 
 def doubled_writes(folder: Folder) -> list[str]:
     """The twins, or a delta without a statement's number and one that it hides, as after a copy from elsewhere."""
-    names = sorted(one.name for one in folder.entries if one.is_folder)
+    names = sorted(entry.name for entry in folder.entries if entry.is_folder)
     hidden = (pair for pair in pairwise(names) if re.fullmatch(r"(delta_(\d+)_\2) \1_\d+", " ".join(pair)))
     return _twins(folder) or list(next(hidden, ()))
 
@@ -152,7 +152,7 @@ def stray_files(table: Table, folder: Folder) -> list[str]:
     Hive reads the files from before a table's conversion only until there is a base, and in an insert-only table not
     by default (AcidUtils, "original files"; `hive.mm.allow.originals`).
     """
-    seen = [one for one in folder.entries if not one.is_hidden and (one.is_folder or one.size_bytes)]
+    seen = [entry for entry in folder.entries if not entry.is_hidden and (entry.is_folder or entry.size_bytes)]
     own = {one.name for one in seen if one.is_folder and _OF_A_WRITE.match(one.name)}
     reads_originals = not table.insert_only and not any(name.startswith("base_") for name in own)
     others = (one.name for one in seen if one.name not in own)
@@ -161,11 +161,11 @@ def stray_files(table: Table, folder: Folder) -> list[str]:
 
 def lost_originals(table: Table, folder: Folder) -> str | None:
     """Why a compaction of a converted table loses rows. Seen in Hive 2.3.10, which kept 1 row of 12."""
-    names = [one.name for one in folder.entries if _ORIGINAL.fullmatch(one.name)]
+    names = [entry.name for entry in folder.entries if _ORIGINAL.fullmatch(entry.name)]
     buckets = Counter(name.partition("_")[0] for name in names)
     more = [name for name in names if buckets[name.partition("_")[0]] > 1 or "_copy_" in name]
     # Beside a base they are not read at all: see `stray_files`.
-    if not table.before_3 or not more or any(one.name.startswith("base_") for one in folder.entries):
+    if not table.before_3 or not more or any(entry.name.startswith("base_") for entry in folder.entries):
         return None
     return (
         f"it has several files for a bucket from before its transactions ({format_list(more, 3)}), and "

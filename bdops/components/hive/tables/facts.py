@@ -308,7 +308,7 @@ class Table:
 def free_suffix(name: str, taken: Container[str]) -> str:
     """If the CREATE of a copy failed for its name, the INSERT after it would fill the table that has that name."""
     suffixes = (f"{COPY}{n if n > 1 else ''}" for n in count(1))
-    return next(one for one in suffixes if name + one not in taken)
+    return next(suffix for suffix in suffixes if name + suffix not in taken)
 
 
 def values_of(partition: str) -> tuple[str, ...]:
@@ -326,7 +326,7 @@ def table_of(told: Any) -> Table:
     spark_format = "" if is_handled else parameters.get("spark.sql.sources.provider", "").lower()
     spark_buckets = parameters.get("spark.sql.sources.schema.numBuckets", "") if spark_format else ""
     fields = (*((storage and storage.cols) or ()), *(told.partitionKeys or ()))
-    comments = (parameters.get("comment"), *(one.comment for one in fields))
+    comments = (parameters.get("comment"), *(field.comment for field in fields))
     if told.tableType == "VIRTUAL_VIEW":
         kind = "view"
     elif is_handled or spark_format:
@@ -364,7 +364,7 @@ def table_of(told: Any) -> Table:
         is_sorted=bool(storage and storage.sortCols),
         skews_to_folders=bool(storage and storage.storedAsSubDirectories),
         old_hash=parameters.get("bucketing_version") != "2",
-        lost_comments=any(isinstance(one, str) and _LOST.fullmatch(one) for one in comments),
+        lost_comments=any(isinstance(comment, str) and _LOST.fullmatch(comment) for comment in comments),
         view_text=told.viewExpandedText or "",
         parts=() if told.partitionKeys else (part_of("", parameters),),
     )

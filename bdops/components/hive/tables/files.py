@@ -41,9 +41,9 @@ def notes(table: Table, folder: Folder) -> Iterator[str]:
 
 def _hidden_folders(table: Table, folder: Folder) -> Iterator[str]:
     """SHOW TABLE EXTENDED counts what is in them."""
-    hidden = [one for one in folder.entries if one.is_folder and one.is_hidden]
+    hidden = [entry for entry in folder.entries if entry.is_folder and entry.is_hidden]
     counted = table.parts[-1].on_disk if table.parts and folder.read else None
-    more = counted[1] - sum(one.size_bytes for one in folder.entries if not one.is_folder) if counted else 0
+    more = counted[1] - sum(entry.size_bytes for entry in folder.entries if not entry.is_folder) if counted else 0
     if more >= _TELLING_BYTES and not all(one.is_unfinished for one in hidden):
         yield (
             f"{table.full_name} has {format_size(more)} that no query reads, in "
@@ -72,7 +72,9 @@ def _changed(table: Table, folder: Folder) -> Iterator[str]:
 
 def _left_over(table: Table, folder: Folder) -> Iterator[str]:
     """A writer that replaces files by their names leaves the last ones of an earlier run with more tasks."""
-    numbered = (one for one in folder.entries if one.changed and not one.is_folder and _OF_A_TASK.fullmatch(one.name))
+    numbered = (
+        entry for entry in folder.entries if entry.changed and not entry.is_folder and _OF_A_TASK.fullmatch(entry.name)
+    )
     days = {one.name: date.fromisoformat(one.changed) for one in numbered}
     names = sorted(days)
     # One run may go past midnight.
@@ -86,7 +88,7 @@ def _left_over(table: Table, folder: Folder) -> Iterator[str]:
 
 
 def _subfolders(table: Table, folder: Folder) -> Iterator[str]:
-    if below := [one.name for one in folder.entries if one.is_folder and not one.is_hidden]:
+    if below := [entry.name for entry in folder.entries if entry.is_folder and not entry.is_hidden]:
         union = any(name.startswith("HIVE_UNION_SUBDIR") for name in below)
         yield (
             f"{table.full_name} has subfolders in {folder.location}: {format_list(below, 3)}. "
@@ -97,24 +99,24 @@ def _subfolders(table: Table, folder: Folder) -> Iterator[str]:
 
 
 def _files(table: Table, folder: Folder) -> Iterator[str]:
-    files = [one for one in folder.entries if not one.is_folder and not one.is_hidden]
-    if written := [one.name for one in files if one.name.endswith(_OPEN)]:
+    files = [entry for entry in folder.entries if not entry.is_folder and not entry.is_hidden]
+    if written := [file.name for file in files if file.name.endswith(_OPEN)]:
         yield (
             f"{table.full_name} has files that seem to be still written: {format_list(written, 3)}. Hive "
             f"reads them, and "
             "a query can fail when one is renamed. Let the writer begin such names with a dot "
             "(Flume: `hdfs.inUsePrefix`)"
         )
-    if short := [one for one in files if one.size_bytes in _TOO_SHORT.get(table.format, ())]:
+    if short := [file for file in files if file.size_bytes in _TOO_SHORT.get(table.format, ())]:
         yield (
             f"{table.full_name} has {plural(len(short), 'file')} too short for {table.format}: "
             f"{format_list((f'{one.name} ({one.size_bytes} bytes)' for one in short), 3)}. Readers can fail on them. "
             "A writer that is killed leaves such. Move them away if it has ended, and see whether rows are missing"
         )
-    inserted = [one.name for one in files if re.match(r"\d{6}_\d", one.name)]
+    inserted = [file.name for file in files if re.match(r"\d{6}_\d", file.name)]
     if table.skips_lines and table.format == "text" and inserted:
         yield f"{table.full_name} skips header or footer lines, and {inserted[0]} seems to be Hive's own. {NO_HEADER}"
-    packed = [one for one in files if one.ending in _UNSPLIT and one.size_bytes >= problems.GOOD_FILE_BYTES]
+    packed = [file for file in files if file.ending in _UNSPLIT and file.size_bytes >= problems.GOOD_FILE_BYTES]
     if table.format == "text" and packed:
         largest = max(packed, key=lambda one: one.size_bytes)
         yield (
@@ -125,43 +127,47 @@ def _files(table: Table, folder: Folder) -> Iterator[str]:
 
 def are_splittable(folder: Folder) -> bool:
     """Of text. Hadoop picks the codec by the end of a file's name. Subfolders may hold anything."""
-    seen = [one for one in folder.entries if not one.is_hidden]
+    seen = [entry for entry in folder.entries if not entry.is_hidden]
     return bool(seen) and not any(one.is_folder or one.ending in (*_UNSPLIT, ".lz4") for one in seen)
 
 
 def _loaded(table: Table, folder: Folder) -> Iterator[str]:
-    files = [one for one in folder.entries if not one.is_folder and one.size_bytes]
-    if hidden := [one.name for one in files if one.is_hidden and one.ending in _BY_ENDING and not one.is_unfinished]:
+    files = [entry for entry in folder.entries if not entry.is_folder and entry.size_bytes]
+    if hidden := [
+        file.name for file in files if file.is_hidden and file.ending in _BY_ENDING and not file.is_unfinished
+    ]:
         yield (
             f"{table.full_name} has files that no query reads, as they begin with `_` or a dot: "
             f"{format_list(hidden, 3)}"
         )
-    files = [one for one in files if not one.is_hidden]
-    if odd := [one.name for one in files if _BY_ENDING.get(one.ending, table.format) != table.format]:
+    files = [file for file in files if not file.is_hidden]
+    if odd := [file.name for file in files if _BY_ENDING.get(file.ending, table.format) != table.format]:
         yield (
             f"{table.full_name} is stored as {table.format}, and has files named {format_list(odd, 3)}. If they are of "
             "another format, reading fails or gives nonsense: a put converts nothing. Move them to a table of their "
             "own format, and INSERT from that"
         )
-    if packed := [one.name for one in files if one.name.endswith((".zip", ".tar", ".tar.gz", ".tgz", ".xlsx", ".xls"))]:
+    if packed := [
+        file.name for file in files if file.name.endswith((".zip", ".tar", ".tar.gz", ".tgz", ".xlsx", ".xls"))
+    ]:
         yield f"{table.full_name} has {format_list(packed, 3)}. Hive opens no archive or workbook: load the plain files"
     by_default = (
         table.format == "text" and table.serde == PLAIN_SERDE and not table.delimiter and len(table.columns) > 1
     )
-    if by_default and (named := [one.name for one in files if one.ending in (".csv", ".tsv")]):
+    if by_default and (named := [file.name for file in files if file.ending in (".csv", ".tsv")]):
         yield (
             f"{table.full_name} has {format_list(named, 3)}, and no `field.delim`, so Hive splits at ^A. "
             f"If its columns are "
             "NULL, give it the files' delimiter by SET SERDEPROPERTIES, and each partition too. That breaks files "
             "with another delimiter: load those through a separate table"
         )
-    if table.bucket_columns and (loose := [one.name for one in files if not _BUCKET.match(one.name)]):
+    if table.bucket_columns and (loose := [file.name for file in files if not _BUCKET.match(file.name)]):
         yield (
             f"{table.full_name} has {table.buckets} buckets, and files that are not named as Hive names those: "
             f"{format_list(loose, 3)}. Joins by buckets and TABLESAMPLE can then fail or miss rows. Fill it by INSERT"
         )
     yield from buckets.surplus_files(table, folder, files)
-    present = sum(not one.is_folder and not one.is_hidden for one in folder.entries)
+    present = sum(not entry.is_folder and not entry.is_hidden for entry in folder.entries)
     is_bucketed = buckets.applies(table, table.parts[-1] if table.parts else Part())
     if is_bucketed and 0 < present < table.buckets:
         yield (
@@ -169,7 +175,7 @@ def _loaded(table: Table, folder: Folder) -> Iterator[str]:
             "writes none for an empty bucket. Hive reads that, but old releases of Presto call it corrupt: upgrade "
             "them, or write a copy with fewer buckets"
         )
-    if is_bucketed and present > table.buckets and any(_COPY.search(one.name) for one in files):
+    if is_bucketed and present > table.buckets and any(_COPY.search(file.name) for file in files):
         yield (
             f"{table.full_name} has {table.buckets} buckets, and {present:,} files in {folder.location}: each INSERT "
             "INTO adds its own. Hive reads that, but old releases of Presto call it corrupt: upgrade them, or "
@@ -179,8 +185,8 @@ def _loaded(table: Table, folder: Folder) -> Iterator[str]:
 
 def _twice(table: Table, folder: Folder) -> Iterator[str]:
     """Two runs whose files of the same task have the same size."""
-    files = (one for one in folder.entries if not (one.is_folder or one.is_hidden))
-    sizes = {one.name: one.size_bytes for one in files if one.size_bytes >= _TELLING_BYTES}
+    files = (entry for entry in folder.entries if not (entry.is_folder or entry.is_hidden))
+    sizes = {file.name: file.size_bytes for file in files if file.size_bytes >= _TELLING_BYTES}
     firsts: dict[str, str] = {}
     pairs = ((name, firsts.setdefault(_RUN.sub("", name), name)) for name in sorted(sizes))
     copies = [(name, first) for name, first in pairs if name != first]

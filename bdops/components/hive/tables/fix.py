@@ -65,10 +65,10 @@ class Mending:
 
 def planned(deployment: Deployment, problems: Sequence[Problem], top: int, exclude: Sequence[str] = ()) -> Mending:
     """Mend the first `top` of the problems that are FIXABLE. Raises as `targets`, and Unreachable."""
-    out = {one.table for one in problems if any(fnmatchcase(one.table, name.lower()) for name in exclude)}
+    out = {problem.table for problem in problems if any(fnmatchcase(problem.table, name.lower()) for name in exclude)}
     said = [f"--exclude leaves out {format_list(sorted(out)) if out else 'no table with a problem'}"] if exclude else []
-    problems = [one for one in problems if one.table not in out]
-    fixable = [one for one in problems if one.rule in FIXABLE and one.parts and not one.by_hand]
+    problems = [problem for problem in problems if problem.table not in out]
+    fixable = [problem for problem in problems if problem.rule in FIXABLE and problem.parts and not problem.by_hand]
     chosen, passed_over = _chosen(deployment, fixable, top)
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ANSWER_S)) as metastore:
         return Mending(targets(metastore, chosen), [*said, *passed_over, *left_alone(problems, top)])
@@ -79,20 +79,22 @@ def _chosen(deployment: Deployment, problems: Sequence[Problem], top: int) -> tu
     chosen: list[Problem] = []
     passed_over: dict[str, list[str]] = {}
     until = time.monotonic() + LISTING_S
-    for one in problems:
-        if one.rule == "NOT_COMPACTED":
-            idle = _without_work(deployment, one, until)
+    for problem in problems:
+        if problem.rule == "NOT_COMPACTED":
+            idle = _without_work(deployment, problem, until)
             out = {part: ONE_WRITE for part, recount in idle.items() if not recount}
-            out |= dict.fromkeys(_refused(deployment, one, idle, until), PLAIN_FILES)
+            out |= dict.fromkeys(_refused(deployment, problem, idle, until), PLAIN_FILES)
         else:
-            idle, out = {}, dict.fromkeys(_miscounted(deployment, one.table, one.parts), OTHER_FORMAT)
+            idle, out = {}, dict.fromkeys(_miscounted(deployment, problem.table, problem.parts), OTHER_FORMAT)
         for part, why in out.items():
-            passed_over.setdefault(why, []).append(f"{one.table}/{part}".removesuffix("/"))
+            passed_over.setdefault(why, []).append(f"{problem.table}/{part}".removesuffix("/"))
         if recounts := {part: statement for part, statement in idle.items() if statement}:
-            chosen.append(replace(one, rule="STALE_STATISTICS", parts=(*recounts,), statements=(*recounts.values(),)))
-        if any(kept := [part not in (*out, *recounts) for part in one.parts]):
-            parts, statements = tuple(compress(one.parts, kept)), tuple(compress(one.statements, kept))
-            chosen.append(replace(one, parts=parts, statements=statements))
+            chosen.append(
+                replace(problem, rule="STALE_STATISTICS", parts=(*recounts,), statements=(*recounts.values(),))
+            )
+        if any(kept := [part not in (*out, *recounts) for part in problem.parts]):
+            parts, statements = tuple(compress(problem.parts, kept)), tuple(compress(problem.statements, kept))
+            chosen.append(replace(problem, parts=parts, statements=statements))
         if len({(one.table, one.what) for one in chosen}) == top:  # A problem may have steps of two kinds.
             break
     return chosen, [f"--fix leaves out {format_list(names)}. {why}." for why, names in passed_over.items()]
@@ -147,18 +149,18 @@ def _refused(deployment: Deployment, problem: Problem, idle: Container[str], unt
 
 def left_alone(problems: Sequence[Problem], top: int) -> list[str]:
     """What `--fix` does not mend, in lines; for the first `top` tables with small files, what to run by hand. Pure."""
-    small = [one for one in problems if one.rule == "SMALL_FILES" and one.statements]
+    small = [problem for problem in problems if problem.rule == "SMALL_FILES" and problem.statements]
     lines = []
     if small:
         lines += [f"--fix does not merge the small files of {format_list(one.table for one in small)}.", *NOT_MERGED]
         lines += (f"  {statement};" for one in small[:top] for statement in one.statements)
     if len(small) > top:
         lines.append(f"These are the statements for {top} of {len(small)} tables (--top).")
-    if stuck := [one.table for one in problems if one.rule == "NOT_COMPACTED" and not one.parts]:
+    if stuck := [problem.table for problem in problems if problem.rule == "NOT_COMPACTED" and not problem.parts]:
         lines.append(f"--fix leaves out {format_list(stuck)}, which Hive cannot compact. --problems says why.")
-    if risky := dict.fromkeys(one.table for one in problems if one.by_hand):
+    if risky := dict.fromkeys(problem.table for problem in problems if problem.by_hand):
         lines.append(f"--fix does not analyze {format_list(risky)}. {OLD_COUNTS}. Then run ANALYZE yourself.")
-    if left := sum(one.rule not in FIXABLE for one in problems) - len(small):
+    if left := sum(problem.rule not in FIXABLE for problem in problems) - len(small):
         lines.append(f"--fix only compacts and analyzes: it leaves {plural(left, 'problem')} to the tables' owners")
     return lines
 

@@ -33,7 +33,7 @@ def notes(table: Table, top: Folder | None, last: Folder | None) -> Iterator[str
 
 
 def _unfinished(table: Table, folder: Folder) -> Iterator[str]:
-    if left := [one for one in folder.entries if one.is_unfinished]:
+    if left := [entry for entry in folder.entries if entry.is_unfinished]:
         start, names = on_any_hdfs(folder.location), {one.name for one in left}
         firsts = {name: on_any_hdfs(at).removeprefix(start).partition("/")[0] for name, at in table.moved.items()}
         if inside := [name for name, first in firsts.items() if first in names]:
@@ -55,7 +55,7 @@ def _unfinished(table: Table, folder: Folder) -> Iterator[str]:
 
 def _partitions(table: Table, top: Folder, last: Folder | None) -> Iterator[str]:
     """By the first key only. A partition may have its folder anywhere, so this tells what to check."""
-    key, seen = next(iter(table.keys)), [one for one in top.entries if not one.is_hidden]
+    key, seen = next(iter(table.keys)), [entry for entry in top.entries if not entry.is_hidden]
     there = {values_of(one.name)[0]: one.name for one in seen if one.is_folder and one.name.startswith(f"{key}=")}
     known = {values_of(name)[0]: name for name in _known(table)}
     if new := sorted(there[value] for value in there.keys() - known.keys()):
@@ -79,7 +79,7 @@ def _partitions(table: Table, top: Folder, last: Folder | None) -> Iterator[str]
             f"{table.full_name} has folders whose names do not begin with `{key}=`: {format_list(odd, 3)}. Hive reads "
             "such a folder only as the LOCATION of a partition, and MSCK may fail on it"
         )
-    if misnamed := [one.name for one in top.strays if one.is_folder and not _has_its_key(table, one)]:
+    if misnamed := [stray.name for stray in top.strays if stray.is_folder and not _has_its_key(table, stray)]:
         yield (
             f"{table.full_name} has folders that are not named as {'/'.join(f'{one}=...' for one in table.keys)}: "
             f"{format_list(misnamed, 3)}. Hive reads such a folder only as the LOCATION of a partition"
@@ -96,7 +96,7 @@ def _partitions(table: Table, top: Folder, last: Folder | None) -> Iterator[str]
 
 
 def _passed_over(table: Table, top: Folder) -> Iterator[str]:
-    there = {one.name for one in top.entries if one.is_folder}
+    there = {entry.name for entry in top.entries if entry.is_folder}
     if names := [name for name, own in table.other_storage.items() if own.location and name in there]:
         way = (
             "Both may have rows. Keep both, and do not merge them: load missing rows again from their source"
@@ -156,13 +156,13 @@ def _known(table: Table) -> list[str]:
 
 def nested(table: Table, top: Folder, leaves: Iterable[Entry], above: str = "") -> Iterator[str]:
     """Of a table with several keys. `leaves` are the folders of its last key, within `above` if that is given."""
-    firsts = {name.partition("/")[0] for name in _known(table)} & {one.name for one in top.entries}
+    firsts = {name.partition("/")[0] for name in _known(table)} & {entry.name for entry in top.entries}
 
     def by_values(names: Iterable[str]) -> dict[tuple[str, ...], str]:
         # `_partitions` tells of the others.
         return {values_of(name): name for name in names if name.startswith(above) and name.partition("/")[0] in firsts}
 
-    there, known = by_values(one.name for one in leaves if one.is_folder), by_values(_known(table))
+    there, known = by_values(leave.name for leave in leaves if leave.is_folder), by_values(_known(table))
     if new := sorted(there[values] for values in there.keys() - known.keys()):
         yield _unknown(table, top, new)
     if there and (gone := sorted(known[values] for values in by_values(_expected(table)).keys() - there.keys())):
@@ -244,7 +244,7 @@ def _unknown(table: Table, top: Folder, new: Sequence[str]) -> str:
         )
     nulls = [f"{key}={NULL_PARTITION}" for key, kind in table.keys.items() if kind.endswith("int")]
     # HIVE-28654
-    fails = any(one in name for one in nulls for name in new)
+    fails = any(null in name for null in nulls for name in new)
     instead = f". Hive 4.0's MSCK fails on the folder for NULLs of a number: add the others by {_ADD}" * fails
     if not fails and any("%" in name for name in new):
         instead = ". MSCK can refuse a name with `%`, and then adds none: add those first, by ADD PARTITION"
@@ -253,7 +253,7 @@ def _unknown(table: Table, top: Folder, new: Sequence[str]) -> str:
             f". But MSCK fails on {format_list(odd, 3)}, and then adds none. Move such folders out of the table first, "
             f"or add the others by {_ADD}"
         )
-    others = (one for one in top.entries if not (one.is_hidden or _has_its_key(table, one)))
+    others = (entry for entry in top.entries if not (entry.is_hidden or _has_its_key(table, entry)))
     if in_the_way := [one.name for one in (*others, *top.strays)]:
         instead += (
             f". MSCK fails on {format_list(in_the_way, 3)}. "

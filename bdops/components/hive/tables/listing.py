@@ -70,13 +70,13 @@ class Folder:
     @property
     def read(self) -> tuple[int, int] | None:
         """The files and bytes that queries read; None where subfolders have some of them."""
-        seen = [one for one in self.entries if not one.is_hidden]
+        seen = [entry for entry in self.entries if not entry.is_hidden]
         return None if any(one.is_folder for one in seen) else (len(seen), sum(one.size_bytes for one in seen))
 
     @property
     def is_one_write(self) -> bool:
         """It has one base or one delta, and nothing else. A compaction has nothing to do here."""
-        seen = [one for one in self.entries if not one.is_hidden]
+        seen = [entry for entry in self.entries if not entry.is_hidden]
         return len(seen) == 1 and seen[0].is_folder and seen[0].name.startswith(("base_", "delta_"))
 
     @property
@@ -86,7 +86,7 @@ class Folder:
     @property
     def writes(self) -> dict[str, int]:
         """The last write id of each base and delta, by its name."""
-        found = {one.name: _WRITES.match(one.name.rpartition("/")[2]) for one in self.entries}
+        found = {entry.name: _WRITES.match(entry.name.rpartition("/")[2]) for entry in self.entries}
         return {name: int(write[2]) for name, write in found.items() if write and write[2].isdecimal()}
 
     @property
@@ -96,26 +96,30 @@ class Folder:
 
     @property
     def has_base(self) -> bool:
-        return any(one.name.startswith("base_") for one in self.entries)
+        return any(entry.name.startswith("base_") for entry in self.entries)
 
     @property
     def unmerged(self) -> list[Entry]:
         """The deltas that Hive reads: no base or merged delta has their writes (AcidUtils.getAcidState)."""
         found, reached = set(), 0
-        for first, last in sorted({one.span for one in self.entries if one.span}, key=lambda one: (one[0], -one[1])):
+        for first, last in sorted(
+            {entry.span for entry in self.entries if entry.span}, key=lambda one: (one[0], -one[1])
+        ):
             if first and last > reached:
                 found.add((first, last))
             reached = max(reached, last)
-        deltas = [one for one in self.entries if one.span in found]
-        merged = {one.span for one in deltas if not one.is_of_a_statement}
-        return [one for one in deltas if not (one.is_of_a_statement and one.span in merged)]
+        deltas = [entry for entry in self.entries if entry.span in found]
+        merged = {delta.span for delta in deltas if not delta.is_of_a_statement}
+        return [delta for delta in deltas if not (delta.is_of_a_statement and delta.span in merged)]
 
     @property
     def replaced(self) -> set[str]:
         """The names of its entries that a base or a merged delta stands for. Hive does not read them."""
-        bases = sorted((one.span, one.name) for one in self.entries if one.span and one.name.startswith("base_"))
+        bases = sorted(
+            (entry.span, entry.name) for entry in self.entries if entry.span and entry.name.startswith("base_")
+        )
         read = {one.name for one in self.unmerged} | {name for _, name in bases[-1:]}
-        return {one.name for one in self.entries if one.span or bases} - read
+        return {entry.name for entry in self.entries if entry.span or bases} - read
 
     @property
     def is_uncleaned(self) -> bool:
@@ -131,7 +135,7 @@ class Folder:
     def without(self, write_ids: Collection[int]) -> Folder:
         """As if the deltas of these single writes were gone."""
         gone = {(id, id) for id in write_ids}
-        return replace(self, entries=tuple(one for one in self.entries if one.span not in gone))
+        return replace(self, entries=tuple(entry for entry in self.entries if entry.span not in gone))
 
 
 def entries_in(rows: Iterable[Sequence[str | None]], location: str, *, recursive: bool = False) -> tuple[Entry, ...]:

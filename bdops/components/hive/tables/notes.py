@@ -235,7 +235,7 @@ def _old_columns(table: Table) -> Iterator[str]:
                 said += "The table's columns may not hold all its values: copy its files before you write it anew. "
             if gone := [one for one in own if one not in table.columns]:
                 said += f"Only the partition has {format_list(gone, 3)}. "
-            if added := [one for one in table.columns if one not in own]:
+            if added := [column for column in table.columns if column not in own]:
                 said += f"Only the table has {format_list(added, 3)}. "
             yield (
                 f"{said}Others may differ too. If reading it fails, or gives NULLs or another column's values, "

@@ -91,7 +91,7 @@ def read_overview(
             stack.enter_context(Metastore(metastore.instance, timeout_s=timeout_s))
             for _ in range(min(total, catalog.CONNECTIONS))
         ]
-        tables = (one for database, some in names.items() for one in catalog.tables(metastore, database, some))
+        tables = (table for database, some in names.items() for table in catalog.tables(metastore, database, some))
         compared = max(2, catalog.MOST_COMPARED // max(total, 1))
         answers = catalog.each_with_parts(more, tables, compared)
         with_folders = partial(collect.with_folders, server, metastore) if server else None
@@ -145,7 +145,7 @@ def _overview(
         found.not_sampled |= {table.full_name: sampled.not_read} if sampled.not_read else {}
         found.partly_compared += (table.full_name,) if table.partly_compared else ()
         # A statement that reads the rows would fail in the same way.
-        found.problems += (one for one in problems(table) if not (sampled.failed and one.statements))
+        found.problems += (problem for problem in problems(table) if not (sampled.failed and problem.statements))
         uncounted += () if sampled.failed else no_column_statistics(table)
         table = table.whole
         found.rows.append(_row(table))
@@ -274,17 +274,17 @@ def problems_report(found: Overview, top: int) -> Report:
     )
     rows = [
         {
-            "table": one.table,
-            "rule": one.rule,
-            "cost_bytes": one.cost_bytes,
-            "what": one.what,
-            "remedy": one.remedy,
-            "mend": _in_short(one),
-            "gain": one.gain,
-            "statements": list(one.statements),
-            "commands": list(one.commands),
+            "table": problem.table,
+            "rule": problem.rule,
+            "cost_bytes": problem.cost_bytes,
+            "what": problem.what,
+            "remedy": problem.remedy,
+            "mend": _in_short(problem),
+            "gain": problem.gain,
+            "statements": list(problem.statements),
+            "commands": list(problem.commands),
         }
-        for one in found.problems[:top]
+        for problem in found.problems[:top]
     ]
     shown = f" (the first {top} are shown; --top)" if len(found.problems) > top else ""
     notes = f" and {plural(len(found.notes), 'note')}" if found.notes else ""

@@ -221,7 +221,7 @@ def _of_padding(columns: Columns, types: Mapping[str, str]) -> Iterator[str]:
 
     def is_padded(values: Sequence[Any]) -> bool:
         texts = {one for one in values if one and isinstance(one, str)}
-        return len({*map(len, texts)}) == 1 < len({len(one.rstrip(" ")) for one in texts if one.strip()})
+        return len({*map(len, texts)}) == 1 < len({len(text.rstrip(" ")) for text in texts if text.strip()})
 
     if names := [
         name for name in columns if re.match("string|varchar", types.get(name, "")) and is_padded(columns[name])
@@ -366,7 +366,7 @@ def _of_text(columns: Columns, table: Table, storage: Storage) -> Iterator[str]:
 
 def _likely_delimiter(lines: Sequence[str], fields: int) -> str | None:
     """Of the signs that each line has, the one that best gives this number of fields."""
-    signs = [one for one in _DELIMITERS if all(one in line for line in lines)]
+    signs = [delimiter for delimiter in _DELIMITERS if all(delimiter in line for line in lines)]
     if signs and not signs[0].isprintable():  # Values seldom have these.
         return signs[0]
     return min(signs, key=lambda one: sum(abs(line.count(one) + 1 - fields) for line in lines), default=None)

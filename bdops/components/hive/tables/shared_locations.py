@@ -57,7 +57,7 @@ def _hosts(homes: Iterable[Home]) -> Iterator[tuple[Home, list[Home]]]:
     """A home for each folder and address, with those of other tables that lie in it, if either one deletes."""
     at: dict[str, dict[str, Home]] = defaultdict(dict)
     within: dict[str, list[Home]] = defaultdict(list)
-    for home in sorted((one for one in homes if one.location), key=lambda one: (not one.deletes, "/" in one.name)):
+    for home in sorted((home for home in homes if home.location), key=lambda one: (not one.deletes, "/" in one.name)):
         folder = on_any_hdfs(home.location).rstrip("/")
         if home.deletes or folder not in at:
             at[folder].setdefault(address_of(home.location), home)

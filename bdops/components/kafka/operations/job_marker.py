@@ -44,7 +44,7 @@ class GroupBoard:
     """core.board.Board. Not for several threads at once."""
 
     def __init__(self, brokers: Sequence[Instance]) -> None:
-        self._brokers = {one.name: one for one in brokers}
+        self._brokers = {broker.name: broker for broker in brokers}
         self._failover = Failover()
         self._member = ""
         self._generation = -1

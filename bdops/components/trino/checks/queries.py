@@ -343,13 +343,13 @@ def few_fail(state: TrinoState, limits: Limits) -> Verdict:
     hint = _advice(sorted(ours, key=lambda f: -f.count), everybody, ended.window_s) if findings else None
     if not findings:
         findings, hint = _with_their_workers(state, ours, everybody)
-    for one in ended.failures:
-        if one.name in NOT_ONLY_USERS and one.count >= FEW_OF_USERS and 2 * one.count > ended.total:
-            grave = limits["failed"].severity(100 * one.count / max(ended.total, one.count))
-            if grave is not Severity.OK and one not in ours:
-                findings += (Finding(one.name, Severity.WARNING, _failure(state, one)),)
-                summary += f"; most failed with {one.name}"
-                hint = hint or next_step(one)
+    for failure in ended.failures:
+        if failure.name in NOT_ONLY_USERS and failure.count >= FEW_OF_USERS and 2 * failure.count > ended.total:
+            grave = limits["failed"].severity(100 * failure.count / max(ended.total, failure.count))
+            if grave is not Severity.OK and failure not in ours:
+                findings += (Finding(failure.name, Severity.WARNING, _failure(state, failure)),)
+                summary += f"; most failed with {failure.name}"
+                hint = hint or next_step(failure)
     if not findings:
         summary += _single_one(state, everybody)
     return _unless_hidden(state, Verdict(summary, findings, (limits["failed"].metric(round(share, 1)),), hint=hint))

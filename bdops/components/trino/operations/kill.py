@@ -33,7 +33,7 @@ def kill_targets(state: TrinoState, ids: Sequence[str], message: str) -> tuple[T
             hint=state.hidden or "bdops trino queries",
         )
     targets = []
-    for query in (known[one] for one in dict.fromkeys(ids)):
+    for query in (known[fromkey] for fromkey in dict.fromkeys(ids)):
         writes = query.kind not in (None, "SELECT", "EXPLAIN", "DESCRIBE")
         loss = ". It writes: a catalog without transactions keeps what is written so far" if writes else ""
         if query.state == "QUEUED":

@@ -96,7 +96,7 @@ def apps_starved(state: YarnState, limits: Limits) -> Verdict:
     for app in state.apps or ():
         if not app.wants or app.state != "RUNNING":
             continue
-        want = next((one for one in app.wants if reasons.of_want(app, one) in LASTING), app.wants[0])
+        want = next((want for want in app.wants if reasons.of_want(app, want) in LASTING), app.wants[0])
         why, is_alone = reasons.of_want(app, want), (app.containers or 0) <= 1
         label = f" with the label {want.label}" if want.label else ""
         has = "only its master" if is_alone else plural(app.containers or 0, "container")

@@ -68,8 +68,8 @@ def odd_labels(state: YarnState) -> Iterator[str]:
     """Labels that only the nodes have, or only the queues."""
     if state.nodes is None:
         return
-    shares = [one for queue in state.queues or () for one in queue.labels]
-    given = {one.label for one in shares if one.share_percent or one.used_percent}
+    shares = [label for queue in state.queues or () for label in queue.labels]
+    given = {share.label for share in shares if share.share_percent or share.used_percent}
     there = {label for node in state.nodes if node.state == "RUNNING" for label in node.labels}
     for label in sorted(given - there):
         advice = (
@@ -79,7 +79,7 @@ def odd_labels(state: YarnState) -> Iterator[str]:
         )
         yield look(f"label {label}", "queues have a share of it, and no running node has it", advice)
     used = {label for node in state.nodes if node.containers for label in node.labels}
-    for label in sorted(({one.label for one in shares} & there) - given - used):
+    for label in sorted(({share.label for share in shares} & there) - given - used):
         advice = f"set accessible-node-labels.{label}.capacity for a queue and all above it, root among them"
         yield look(f"label {label}", "its nodes are empty, and no queue has a share of them", advice)
 

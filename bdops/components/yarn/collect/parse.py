@@ -238,7 +238,7 @@ def _fair(queue: Json, full_above: str | None = None) -> Iterator[Queue]:
 
 def _one_frame(stack: re.Match[str]) -> str:
     frames: list[str] = re.findall(_FRAME, stack[0])
-    return next((one for one in frames if not re.match(r" at (?:javax?|sun|jdk|scala)\.", one)), frames[0])
+    return next((frame for frame in frames if not re.match(r" at (?:javax?|sun|jdk|scala)\.", frame)), frames[0])
 
 
 def _diagnostics(value: Any) -> str:
@@ -283,7 +283,9 @@ def app(told: Json) -> App:
 
 def _left_s(told: Json) -> int | None:
     limits = items(told, "timeouts", "timeout") if "timeouts" in told else ()
-    return next((_whole(one.get("remainingTimeInSeconds")) for one in limits if one.get("type") == "LIFETIME"), None)
+    return next(
+        (_whole(limit.get("remainingTimeInSeconds")) for limit in limits if limit.get("type") == "LIFETIME"), None
+    )
 
 
 def has_been_alone(told: Json) -> bool:

@@ -89,7 +89,7 @@ def configure(lab: Lab, host: str, *, recovery: bool = True) -> None:
         host,
         lab.folder_of("yarn", host),
         racks={name: h.rack for h in lab.hosts for name in (h.address, kdc.host_name(h.name))},
-        zk=",".join(f"{lab.host(one).address}:2181" for one in ZK_HOSTS),
+        zk=",".join(f"{lab.host(host).address}:2181" for host in ZK_HOSTS),
         keytab=kdc.keytab(lab, host) if lab.kerberos else None,
         recovery=recovery,
     )

@@ -34,11 +34,11 @@ def targets(state: YarnState, ids: Sequence[str], reason: str) -> Iterator[Targe
     if state.apps is None:
         raise StateUnknown(f"the applications are not known: {state.unread.get('apps')}", hint="bdops yarn status")
     apps = {app.id: app for app in state.apps}
-    for one in dict.fromkeys(ids):
-        if (app := apps.get(one)) is None:
-            named = [a.id for a in state.apps if a.name == one]
+    for fromkey in dict.fromkeys(ids):
+        if (app := apps.get(fromkey)) is None:
+            named = [a.id for a in state.apps if a.name == fromkey]
             raise UsageError(
-                f"no application {one} runs or waits; it may have ended",
+                f"no application {fromkey} runs or waits; it may have ended",
                 hint=f"name it by its id: {' or '.join(named[:3])}" if named else "bdops yarn apps",
             )
         age = "" if app.age_s is None else f" for {format_duration(app.age_s)}"

@@ -91,8 +91,10 @@ def drained_by(state: YarnState, steps: Sequence[Step]) -> tuple[set[str], set[s
     """Of the NodeManagers that these steps drain and do not stop: those that they took out, and those that an older
     drain still keeps out."""
     drains = [step_arguments(step, Nodes) for step in steps if DRAIN in step.acts]
-    nodes = {name for one in drains for name in one.nodes} - {step.instance for step in steps if "stop" in step.acts}
-    older = nodes & {name for one in drains for name in one.already}
+    nodes = {name for drain in drains for name in drain.nodes} - {
+        step.instance for step in steps if "stop" in step.acts
+    }
+    older = nodes & {name for drain in drains for name in drain.already}
     return nodes - older, set(_out(state, older))
 
 

@@ -156,7 +156,7 @@ def queues(state: YarnState) -> Report:
             "masters_limit_bytes": _bytes(q.masters_limit_mb),
             "pending": q.pending,
             "labels": [
-                f"{one.label} {one.used_percent or 0:.0f}% of {one.share_percent or 0:.0f}%" for one in q.labels
+                f"{label.label} {label.used_percent or 0:.0f}% of {label.share_percent or 0:.0f}%" for label in q.labels
             ],
             "problem": "stopped" if q.state == "STOPPED" else held.get(q.path) or _at_limit(reasons, q),
         }

@@ -43,10 +43,10 @@ def merged(snapshot: Opened, logs: Sequence[Opened], *, since: int, until: int) 
     changes = Changes(dict(reader.session_timeouts), ephemerals, since)
     for log in logs:
         with log() as stream:
-            for one in transactions(stream):
-                if one.zxid > until:
+            for transaction in transactions(stream):
+                if transaction.zxid > until:
                     break
-                changes.play(one)
+                changes.play(transaction)
     # An election begins a new epoch, whose transaction 0 is in no log.
     if changes.last_zxid < until and until & 0xFFFFFFFF:
         raise Damaged(f"its logs end at transaction {changes.last_zxid:#x}, and the server is at {until:#x}")

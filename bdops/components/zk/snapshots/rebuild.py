@@ -488,10 +488,10 @@ def compare(ours: SnapshotReader, theirs: SnapshotReader, zxid: int) -> Compared
             yield node
 
     with compared(ours, watched()) as both:
-        for one in both.differences():
-            if not _is_newer(one, zxid, touched):
-                found.unexplained.append(f"{one.path}: {one.change}")
-            elif one.mzxid_after is None:
+        for difference in both.differences():
+            if not _is_newer(difference, zxid, touched):
+                found.unexplained.append(f"{difference.path}: {difference.change}")
+            elif difference.mzxid_after is None:
                 found.newer += 1
     return found
 

@@ -376,5 +376,5 @@ def test_a_backend_runs_out_of_files(tmp_path: Path) -> None:
 @pytest.mark.parametrize(("silent", "is_told"), [("be1/be", True), ("/be", False)])
 def test_one_silent_http_port_is_worth_a_look(tmp_path: Path, silent: str, is_told: bool) -> None:
     state = seen(tmp_path)
-    heard = tuple(replace(one, answers=not one.name.endswith(silent)) for one in state.servers or ())
+    heard = tuple(replace(server, answers=not server.name.endswith(silent)) for server in state.servers or ())
     assert ("HTTP port does not answer" in judged(replace(state, servers=heard))["BE_DOWN"].summary) == is_told

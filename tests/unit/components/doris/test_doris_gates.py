@@ -124,7 +124,7 @@ def test_a_list_without_followers_allows_nothing(
     state = replace(state, frontends=tuple(observers))
     assert against(state, "fe1") == against(state, "be1") == answer
     assert status(state).status == severity.value
-    [quorum] = [one for one in run_checks(CHECKS, state, component="doris") if "QUORUM" in one.code]
+    [quorum] = [check for check in run_checks(CHECKS, state, component="doris") if "QUORUM" in check.code]
     assert quorum.severity is severity
 
 

@@ -27,14 +27,14 @@ SHARED = set_("be1 be2 be3 be4", tag='{"cloud_unique_id": "1"}')
 def test_the_row_of_totals_is_no_database(tmp_path: Path) -> None:
     """GlobalTransactionMgr.getDbInfo, since 2.0."""
     state = seen(tmp_path)
-    assert ([one.database for one in state.loads or ()], state.commits, state.jobs) == (["shop"], (), ())
+    assert ([load.database for load in state.loads or ()], state.commits, state.jobs) == (["shop"], (), ())
 
 
 def test_shared_storage_has_jobs_and_no_replicas_to_lose(tmp_path: Path) -> None:
     """CloudGlobalTransactionMgr."""
     state = seen(tmp_path, SHARED, set_(wrong={"Unrecoverable": [3]}))
     assert state.jobs == ()
-    assert Severity.CRITICAL not in {one.severity for one in run_checks(CHECKS, state, component="doris")}
+    assert Severity.CRITICAL not in {check.severity for check in run_checks(CHECKS, state, component="doris")}
 
 
 def test_shared_storage_shows_no_lost_tablets(tmp_path: Path) -> None:
@@ -87,7 +87,7 @@ def test_the_row_of_a_missing_replica_is_short(tmp_path: Path, monkeypatch: pyte
         if all(len(row) == len(answer.columns) for row in rows):
             await usual(self, answer)
             return
-        heads = (packets.make_column_definition_41(self.server_charset, name=one.name) for one in answer.columns)
+        heads = (packets.make_column_definition_41(self.server_charset, name=column.name) for column in answer.columns)
         for packet in (
             packets.make_column_count(self.capabilities, len(answer.columns)),
             *heads,
@@ -132,14 +132,16 @@ def test_the_group_of_a_dropped_database_holds_up_no_be(tmp_path: Path) -> None:
 @pytest.mark.parametrize(("release", "answer"), [("1.2", "unknown LOSSES_UNKNOWN"), ("3.0", "ok")])
 def test_an_fe_that_tells_no_settings_may_be_in_recovery(tmp_path: Path, release: str, answer: str) -> None:
     state = seen(tmp_path, release=release)
-    servers = tuple(replace(one, settings=None) if "fe1" in one.name else one for one in state.servers or ())
+    servers = tuple(
+        replace(server, settings=None) if "fe1" in server.name else server for server in state.servers or ()
+    )
     assert [against(replace(state, servers=servers), name) for name in ("fe1", "fe3")] == [answer, "ok"]
 
 
 def test_a_rollback_is_no_failed_load(tmp_path: Path) -> None:
     """TransactionEntry.abortTransaction."""
     state = seen(tmp_path, set_(ended=[("ABORTED", 30, "user rollback")] * 6))
-    assert [one.failed for one in state.loads or ()] == [0]
+    assert [load.failed for load in state.loads or ()] == [0]
 
 
 def test_an_old_release_counts_no_colocated_tablet_as_lost(tmp_path: Path) -> None:

@@ -19,7 +19,7 @@ from tests.support.doris.answers import Cluster
 @pytest.mark.parametrize(("least", "spare"), [(-1, 1), (1, 1), (2, 1), (3, 0), (5, 0)])
 def test_a_table_may_need_more_than_a_majority(tmp_path: Path, least: int, spare: int) -> None:
     budgets = gate_facts(read(Cluster("3.0", min_load_replica_num=least), tmp_path)).budgets
-    (loads,) = (one for one in budgets if one.rule == "DORIS_WRITE_MAJORITY")
+    (loads,) = (budget for budget in budgets if budget.rule == "DORIS_WRITE_MAJORITY")
     assert (loads.spare, "min_load_replica_num" in loads.harm) == (spare, not spare)
 
 

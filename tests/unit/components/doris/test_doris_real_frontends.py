@@ -43,16 +43,16 @@ def test_the_answers_of_a_master_are_read(release: str) -> None:
     frontends = [parse.frontend(row, lambda *_: None, UTC) for row in sql.rows("SHOW FRONTENDS")]
     assert ([be.alive for be in backends], sum(fe.is_master for fe in frontends)) == ([True] * 4, 1)
     assert {disk.free_bytes for disk in master.read_disks(sql, backends)} == {800 * 2**30}
-    replicas = {one.table: one.replicas for one in master.read_spreads(sql)}
+    replicas = {spread.table: spread.replicas for spread in master.read_spreads(sql)}
     assert [replicas[f"shop.{name}"] for name in ("orders", "mv", "lone")] == [3, 3, 1]
-    assert [one.name for one in master.read_views(sql)] == ["shop.mv"]
-    assert [one.name for one in master.read_colocations(sql)] == ["shop.g1"]
+    assert [view.name for view in master.read_views(sql)] == ["shop.mv"]
+    assert [colocation.name for colocation in master.read_colocations(sql)] == ["shop.g1"]
     assert ("schema change", "orders") in [(job.kind, job.name) for job in master.read_jobs(sql, UTC, now, 10)]
-    (loads,) = (one for one in master.read_loads(sql, UTC, now) if one.database == "shop")
+    (loads,) = (load for load in master.read_loads(sql, UTC, now) if load.database == "shop")
     assert loads.oldest_open
     assert loads.failed_at
     assert loads.oldest_open.began_at < now > loads.failed_at
-    finished = [one.error or "" for one in master.read_repairs(sql, UTC, now) if one.state == "FINISHED"]
+    finished = [repair.error or "" for repair in master.read_repairs(sql, UTC, now) if repair.state == "FINISHED"]
     assert finished
     assert not [error for error in finished if "waiting" in error]
 

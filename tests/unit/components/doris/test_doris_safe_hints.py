@@ -68,7 +68,7 @@ def test_a_restore_that_commits_is_waited_for(tmp_path: Path, phase: str, answer
 
 def test_what_was_not_told_is_no_yes(tmp_path: Path) -> None:
     state = seen(tmp_path)
-    servers = tuple(replace(one, settings=None) for one in state.servers or ())
+    servers = tuple(replace(server, settings=None) for server in state.servers or ())
     for untold in (replace(state, jobs=None), replace(state, servers=servers)):
         assert [against(untold, host) for host in ("be1", "fe2", "fe1")] == [*["unknown LOSSES_UNKNOWN"] * 2, "ok"]
         assert against(untold, "be1", "DORIS_LOSSES_UNKNOWN") == "ok"

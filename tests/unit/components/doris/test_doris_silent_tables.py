@@ -21,7 +21,8 @@ HOUR = 3600
 def visited(hours: float, folder: Path, **settings: str) -> DorisState:
     state = read(Cluster("3.0", jobs={"DYNAMIC PARTITION TABLES": [("NORMAL", hours * HOUR, "")]}), folder)
     servers = (
-        replace(one, settings={**one.settings, **settings}) if one.settings else one for one in state.servers or ()
+        replace(server, settings={**server.settings, **settings}) if server.settings else server
+        for server in state.servers or ()
     )
     return replace(state, servers=tuple(servers))
 

@@ -156,7 +156,7 @@ def test_a_wrong_clock_on_the_master_itself_is_outvoted() -> None:
     ],
 )
 def test_settings_are_not_fixable_while_a_node_is_away_or_that_is_unknown(state: EsState, fixable: bool) -> None:
-    assert [one.fixable for one in stale_settings(replace(state, settings=SOMEBODYS))] == [fixable, fixable]
+    assert [setting.fixable for setting in stale_settings(replace(state, settings=SOMEBODYS))] == [fixable, fixable]
 
 
 def test_a_read_only_cluster_lets_no_node_stop() -> None:

@@ -15,7 +15,10 @@ from bdops.snapshots.status import SnapshotStatus
 from tests.support.flink.builders import BUSY, HEALTHY, IDLE, LEADER, OTHER_IDLE, STANDBY, cluster, job, results, wrong
 
 OOPS = Failure(age_s=30, cause="IllegalStateException: oops")
-SILENT = tuple(replace(one, silent_s=35) if one.instance == IDLE else one for one in HEALTHY.taskmanagers or ())
+SILENT = tuple(
+    replace(taskmanager, silent_s=35) if taskmanager.instance == IDLE else taskmanager
+    for taskmanager in HEALTHY.taskmanagers or ()
+)
 WAITING = job(tasks_running=2, tasks_waiting=2, in_state_s=30)
 OLD = Checkpoint(id=7, age_s=400, took_s=1)
 
@@ -121,6 +124,9 @@ def test_nobody_leads_because_of_zookeeper() -> None:
 
 
 def test_a_checkpoint_waits_for_a_taskmanager_that_hangs() -> None:
-    silent = tuple(replace(one, silent_s=40) if one.instance == BUSY else one for one in HEALTHY.taskmanagers or ())
+    silent = tuple(
+        replace(taskmanager, silent_s=40) if taskmanager.instance == BUSY else taskmanager
+        for taskmanager in HEALTHY.taskmanagers or ()
+    )
     state = cluster(job(running=Checkpoint(age_s=500)), taskmanagers=silent)
     assert chain(state, "orders") == ["FLINK_CHECKPOINT_SLOW", "FLINK_TASKMANAGERS"]

@@ -15,9 +15,17 @@ from tests.support.flink.builders import BUSY, HEALTHY, IDLE, LEADER, ORDERS, OT
 
 ALL = [server.name for server in HEALTHY.expected]
 STALE = cluster(job(completed=Checkpoint(age_s=400)))
-UNMATCHED = replace(HEALTHY, taskmanagers=tuple(replace(one, instance=None) for one in HEALTHY.taskmanagers or ()))
-SILENT = tuple(replace(one, silent_s=45) if one.instance == BUSY else one for one in HEALTHY.taskmanagers or ())
-CUT_OFF = tuple(replace(one, cut_off="late") if one.name == STANDBY else one for one in HEALTHY.jobmanagers or ())
+UNMATCHED = replace(
+    HEALTHY, taskmanagers=tuple(replace(taskmanager, instance=None) for taskmanager in HEALTHY.taskmanagers or ())
+)
+SILENT = tuple(
+    replace(taskmanager, silent_s=45) if taskmanager.instance == BUSY else taskmanager
+    for taskmanager in HEALTHY.taskmanagers or ()
+)
+CUT_OFF = tuple(
+    replace(jobmanager, cut_off="late") if jobmanager.name == STANDBY else jobmanager
+    for jobmanager in HEALTHY.jobmanagers or ()
+)
 CASES = [
     (replace(HEALTHY, jobmanagers=CUT_OFF), [LEADER], ["NO_STANDBY"]),
     (replace(HEALTHY, jobmanagers=CUT_OFF), [STANDBY], []),

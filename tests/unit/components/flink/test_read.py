@@ -138,7 +138,7 @@ def test_the_jobs_are_read_past_a_standby_that_is_cut_off(behind_a_cut_off_stand
     state = read_state(behind_a_cut_off_standby, timeout_s=6, readings=frozenset())
     assert state.jobs
     assert state.taskmanagers
-    assert [bool(one.cut_off) for one in state.jobmanagers or ()] == [True, False]
+    assert [bool(jobmanager.cut_off) for jobmanager in state.jobmanagers or ()] == [True, False]
     assert wrong(state)["JOBMANAGER"] == "warning"
 
 
@@ -148,7 +148,7 @@ def test_such_a_standby_is_named_in_any_order_and_beside_slow_jobs(
     pages["hangs"] = ("/applications/overview", "/exceptions")
     turned = replace(behind_a_cut_off_standby, instances=behind_a_cut_off_standby.instances[::-1])
     state = read_state(turned, timeout_s=6, readings=frozenset())
-    assert [bool(one.cut_off) for one in state.jobmanagers or ()] == [False, True]
+    assert [bool(jobmanager.cut_off) for jobmanager in state.jobmanagers or ()] == [False, True]
 
 
 def test_a_jobmanager_that_misses_one_reading_is_not_cut_off(
@@ -157,7 +157,7 @@ def test_a_jobmanager_that_misses_one_reading_is_not_cut_off(
     standby["hangs"] = ("/jobs/overview",)
     state = read_state(behind_a_cut_off_standby, timeout_s=6, readings=frozenset())
     assert state.jobs
-    assert not any(one.cut_off for one in state.jobmanagers or ())
+    assert not any(jobmanager.cut_off for jobmanager in state.jobmanagers or ())
 
 
 def test_the_jobmanager_that_tells_the_jobs_is_not_cut_off(
@@ -166,7 +166,7 @@ def test_the_jobmanager_that_tells_the_jobs_is_not_cut_off(
     standby["hangs"] = ()
     del standby["/overview"]
     state = read_state(behind_a_cut_off_standby, timeout_s=6, readings=frozenset())
-    assert not any(one.cut_off for one in state.jobmanagers or ())
+    assert not any(jobmanager.cut_off for jobmanager in state.jobmanagers or ())
 
 
 def test_an_act_passes_over_such_a_standby(behind_a_cut_off_standby: Deployment) -> None:
@@ -186,7 +186,7 @@ def test_on_yarn_a_jobmanager_is_read_through_the_proxy_where_its_port_is_shut(p
     ]
     pages["/ws/v1/cluster/apps"] = {"apps": {"app": apps}}
     state = read(tmp_path, "resourcemanager", pages["port"])
-    assert [(one.answers, one.error) for one in state.jobmanagers or ()] == [
+    assert [(jobmanager.answers, jobmanager.error) for jobmanager in state.jobmanagers or ()] == [
         (True, None),
         (False, "it waits in YARN: Queue's AM resource limit exceeded."),
     ]

@@ -28,9 +28,9 @@ def block(file: str, wanted: int, live: int, *, needed: int = 1, striped: bool =
 
 
 def files_of(blocks: list[BlockState], scanned: Scanned) -> Iterator[BlockState]:
-    for one in blocks:
+    for block in blocks:
         scanned.files += 1
-        yield one
+        yield block
 
 
 def surveyed(blocks: list[BlockState], *, named: int = 10, files: int = 1000, until: float = NEVER) -> BlockSurvey:

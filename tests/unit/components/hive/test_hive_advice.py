@@ -84,7 +84,9 @@ def test_a_query_with_totals_gets_its_finding_without_a_rewrite() -> None:
         for one in (text, f"{text} GROUP BY id, code, amount WITH ROLLUP")
     )
     seen = examine.explained(hive, plain)
-    found = [one.problem for query in (plain, totals) for one in examine.findings(hive, replace(seen, query=query))]
+    found = [
+        finding.problem for query in (plain, totals) for finding in examine.findings(hive, replace(seen, query=query))
+    ]
     assert [(one.rule, bool(one.statements)) for one in found] == [("HIDDEN_FILTER", True), ("HIDDEN_FILTER", False)]
 
 

@@ -97,7 +97,10 @@ def test_a_recursive_listing_must_have_all_bytes(on_disk: tuple[int, int] | None
 
 @pytest.mark.parametrize("write", ["TRUNCATE t", "DROP TABLE IF EXISTS `d`.`T`", "INSERT INTO -- x\nt SELECT * FROM u"])
 def test_a_script_knows_what_it_has_changed(write: str) -> None:
-    assert [one.changed for one in statements(f"{write}; SELECT 1", database="d", name="s")] == [set(), {"t"}]
+    assert [statement.changed for statement in statements(f"{write}; SELECT 1", database="d", name="s")] == [
+        set(),
+        {"t"},
+    ]
 
 
 @pytest.mark.parametrize(

@@ -37,7 +37,7 @@ def test_a_decimal_key_is_read_row_by_row(size: str, is_misread: bool) -> None:
     assert plan_hazards.are_possible(seen) == is_misread
     scans = [Scan(table="d.t", column_statistics=None, pruned_late=False, row_by_row=one) for one in (False, True)]
     assert not any(plan_hazards.of_other(seen, Plan(scans=(scans[0],), without_tasks=True)))
-    assert [any(plan_hazards.of_other(seen, Plan(scans=(one,)))) for one in scans] == [is_misread, False]
+    assert [any(plan_hazards.of_other(seen, Plan(scans=(scan,)))) for scan in scans] == [is_misread, False]
 
 
 @pytest.mark.parametrize(("kind", "is_lost"), [("boolean", True), ("varchar(25)", True), ("varchar(26)", False)])

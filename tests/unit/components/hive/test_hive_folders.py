@@ -57,7 +57,7 @@ def test_an_unknown_folder_that_has_older_rows_too_is_not_moved_away(name: str) 
 def test_thousands_of_tiny_files_in_a_large_table_are_not_called_few(files: int, is_few: bool) -> None:
     large = Part(name="ds=1/h=0", files=9000, size_bytes=9000 << 28, rows=10**9, accurate=True)
     tiny = Part(name="ds=2/h=0", files=files, size_bytes=files << 10, rows=10**6, accurate=True)
-    (said,) = (one for one in notes(replace(BY_DAY, parts=(large, tiny))) if "fewer tasks" in one)
+    (said,) = (note for note in notes(replace(BY_DAY, parts=(large, tiny))) if "fewer tasks" in note)
     assert ("too few" in said) == is_few
 
 

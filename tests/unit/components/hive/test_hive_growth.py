@@ -36,8 +36,8 @@ def statements(text: str) -> list[Statement]:
 def test_a_large_statement_does_not_hide_one_that_grew(new: list[str], grown: str) -> None:
     before, after = (
         [
-            Advice(statement=one, scanned_bytes=Counter({one.text: BYTES[one.text]}))
-            for one in statements(";\n".join(texts))
+            Advice(statement=statement, scanned_bytes=Counter({statement.text: BYTES[statement.text]}))
+            for statement in statements(";\n".join(texts))
         ]
         for texts in ([LARGE, DAY], new)
     )
@@ -62,7 +62,9 @@ def test_what_is_not_counted_is_named(text: str, named: bool) -> None:
 
 
 def test_the_name_of_an_included_file_is_no_query() -> None:
-    assert [len(reading.queries_of(one)) for one in statements(f"source from.sql;\n!run from.sql\n{DAY}")] == [0, 0, 1]
+    assert [
+        len(reading.queries_of(statement)) for statement in statements(f"source from.sql;\n!run from.sql\n{DAY}")
+    ] == [0, 0, 1]
 
 
 def test_a_set_without_its_semicolon_does_not_hide_a_query() -> None:

@@ -18,7 +18,7 @@ OPERATION = "9fc325f9-0000-4000-8000-000000000001"
 
 def listed(**shown: Any) -> HiveState:
     queries = parse.queries([{"operationId": OPERATION, "state": "RUNNING", "queryDisplay": shown}])
-    return replace(HEALTHY, servers=tuple(replace(one, queries=queries) for one in HEALTHY.servers or ()))
+    return replace(HEALTHY, servers=tuple(replace(server, queries=queries) for server in HEALTHY.servers or ()))
 
 
 @pytest.mark.parametrize(

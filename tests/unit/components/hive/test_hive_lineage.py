@@ -134,7 +134,7 @@ def test_a_condition_above_a_view_is_rewritten_only_if_it_reaches_the_files() ->
     (hidden,) = rewrites.hidden_filters(seen.query, seen.tables)
     filters = ("((id + 1L) = 8L)", "id is not null", "((paid + 1L) = 8L)")
     scans = [Scan(table="d.t", column_statistics=True, pruned_late=False, filter=one) for one in filters]
-    assert (hidden.edit.text, [hidden.reaches([one]) for one in scans]) == ("v.id = 7", [True, False, False])
+    assert (hidden.edit.text, [hidden.reaches([scan]) for scan in scans]) == ("v.id = 7", [True, False, False])
 
 
 @pytest.mark.parametrize(

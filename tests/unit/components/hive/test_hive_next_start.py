@@ -44,7 +44,7 @@ def test_only_a_plain_login_is_compared(values: dict[str, str], login: str | Non
 def test_only_a_real_include_ends_the_comparison() -> None:
     text, include = site_xml({USER: "hms"}), '<xi:include xmlns:xi="http://www.w3.org/2001/XInclude" href="a"/>'
     texts = (text.replace("<configuration>", f"<configuration>{one}") for one in (include, f"<!-- {include} -->"))
-    assert [parsed(FILE, one, Database(), None).login for one in texts] == [None, "other user"]
+    assert [parsed(FILE, text, Database(), None).login for text in texts] == [None, "other user"]
 
 
 def test_a_final_value_wins_over_a_later_one() -> None:
@@ -167,7 +167,7 @@ def test_a_schema_that_the_metastore_does_not_use_says_nothing_of_its_start() ->
 
 def test_the_role_of_another_program_holds_no_stop() -> None:
     roles = [DatabaseState(where="db", user="hive", locked_out=(role,)) for role in ("hive", "reports")]
-    assert [verdict_with(one, replace(FILE, login="same")) for one in roles] == ["refuse", "ok"]
+    assert [verdict_with(role, replace(FILE, login="same")) for role in roles] == ["refuse", "ok"]
 
 
 def test_a_metastore_that_was_too_slow_to_tell_its_settings_is_not_stopped() -> None:
@@ -176,7 +176,7 @@ def test_a_metastore_that_was_too_slow_to_tell_its_settings_is_not_stopped() -> 
 
 def test_a_namespace_that_is_not_there_is_no_reason_to_restart() -> None:
     states = (replace(HEALTHY, discovery=Discovery(path="/hs2", exists=is_there)) for is_there in (True, False))
-    assert [found(one)["SERVER_UNREGISTERED"] for one in states] == ["critical", "unknown"]
+    assert [found(state)["SERVER_UNREGISTERED"] for state in states] == ["critical", "unknown"]
 
 
 @pytest.mark.parametrize(("other_start", "verdict"), [(1, "unknown"), (2, "ok")])

@@ -44,7 +44,7 @@ def test_a_table_that_hive_cannot_compact_gets_a_copy(fact: str) -> None:
 )
 def test_a_partition_that_analyze_cannot_name_gets_a_note(kind: str, odd: str, plain: str) -> None:
     table = keyed(kind, odd, plain)
-    assert [one.parts for one in problems.no_statistics(table)] == [(f"p={plain}",)]
+    assert [statistic.parts for statistic in problems.no_statistics(table)] == [(f"p={plain}",)]
     assert f"number of rows in p={odd} of d.t" in " ".join(notes.notes(table))
 
 

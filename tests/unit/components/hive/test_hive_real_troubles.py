@@ -81,7 +81,7 @@ def test_the_list_of_queries_tells_who_waits_for_a_lock() -> None:
 def test_why_leads_from_a_waiting_statement_to_the_holder_of_the_lock() -> None:
     state = aged(replace(saved("drop-waits-for-a-reader"), transactions=None), 700)
     causes = CauseGraph(find_problems(run_checks(COMPONENT.checks, state, component="hive")), CAUSATION)
-    (late,) = causes.explain(one for one in causes.problems if one.code == "HIVE_QUERY_AGE")
+    (late,) = causes.explain(problem for problem in causes.problems if problem.code == "HIVE_QUERY_AGE")
     assert (len(late.objects), "waiting for a lock on ck.l" in late.detail) == (3, True)
     assert [(cause.code, cause.objects) for cause in late.because] == [("HIVE_LOCKS", ("ck.l",))]
 

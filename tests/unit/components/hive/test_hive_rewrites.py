@@ -175,7 +175,7 @@ def test_only_the_plain_largest_key_is_the_newest_partition(subquery: str, found
 def test_the_newest_value_takes_the_place_of_its_subquery(test: str, new: str | None) -> None:
     text = f"SELECT 1 FROM t WHERE ds {test} (SELECT max(ds) FROM t)"
     flaws = [rules.newest_finding(one, "'9'") for one in rewrites.newest_by_subquery(query(text), TABLES)]
-    assert [sql.edited(text, one.edits) for one in flaws] == ([f"SELECT 1 FROM t WHERE ds {new}"] if new else [])
+    assert [sql.edited(text, flaw.edits) for flaw in flaws] == ([f"SELECT 1 FROM t WHERE ds {new}"] if new else [])
 
 
 def test_the_newest_of_all_is_not_put_in_for_the_newest_of_some() -> None:

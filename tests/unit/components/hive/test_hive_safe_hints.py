@@ -18,7 +18,9 @@ WRITING = replace(HEALTHY, transactions=OLD, locks=(Lock(id=5, table="other.t", 
 
 
 def hint(state: HiveState, code: str) -> str:
-    return next(one.hint or "" for one in run_checks(COMPONENT.checks, state, component="hive") if one.code == code)
+    return next(
+        check.hint or "" for check in run_checks(COMPONENT.checks, state, component="hive") if check.code == code
+    )
 
 
 def test_only_the_lock_without_a_transaction_is_to_be_deleted() -> None:

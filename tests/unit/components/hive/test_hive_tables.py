@@ -56,7 +56,7 @@ CASES = {
 @pytest.mark.parametrize("case", CASES)
 def test_the_problems_of_a_table(case: str) -> None:
     given, rules = CASES[case]
-    assert [one.rule for one in problems(given)] == rules
+    assert [problem.rule for problem in problems(given)] == rules
 
 
 @pytest.mark.parametrize(("location", "copied"), [("hdfs://a/d/t", True), ("hdfs://a/d/", False), ("hdfs://a", False)])
@@ -87,14 +87,14 @@ def test_what_hive_does_not_know_is_not_zero() -> None:
 
 def test_two_copies_of_one_name_are_pointed_out() -> None:
     (text,) = problems(table(format="text"))
-    managed = replace(text, statements=tuple(one.replace("EXTERNAL ", "") for one in text.statements))
+    managed = replace(text, statements=tuple(statement.replace("EXTERNAL ", "") for statement in text.statements))
     rewritten = replace(text, statements=("CREATE TABLE report AS SELECT * FROM t WHERE id = 7",))
     assert [len(list(copy_notes([text, other]))) for other in (managed, text, rewritten)] == [2, 1, 1]
     assert not any(copy_notes([rewritten]))
 
 
 def test_folders_that_are_gone_share_one_note() -> None:
-    (said,) = (one for one in notes(table(30, unreadable=True)) if "is gone" in one)
+    (said,) = (note for note in notes(table(30, unreadable=True)) if "is gone" in note)
     assert "ds=1, ds=2" in said
 
 

@@ -12,7 +12,7 @@ FORMAT = "SET hive.input.format=org.apache.hadoop.hive.ql.io.HiveInputFormat;"
 
 
 def notes(script: str) -> list[str]:
-    advices = [Advice(statement=one) for one in statements(script, database="shop", name="q")]
+    advices = [Advice(statement=statement) for statement in statements(script, database="shop", name="q")]
     return [" ".join(one.notes) for one in with_withheld(advices)]
 
 

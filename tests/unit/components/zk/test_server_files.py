@@ -55,8 +55,8 @@ def tree(*logs: bytes, until: int, snapshot: bytes | None = None, since: int = 0
 def log(*entries: Transaction) -> bytes:
     """A log with these transactions."""
     parts = [b"ZKLG" + struct.pack(">iq", 2, 0)]
-    for one in entries:
-        body = struct.pack(">qiqqi", one.session, 0, one.zxid, one.time_ms, one.kind) + one.body
+    for entry in entries:
+        body = struct.pack(">qiqqi", entry.session, 0, entry.zxid, entry.time_ms, entry.kind) + entry.body
         parts.append(struct.pack(">qi", zlib.adler32(body), len(body)) + body + b"B")
     return b"".join(parts)
 
@@ -192,7 +192,7 @@ def test_the_root_is_written_and_guarded_too() -> None:
 
 
 def test_a_log_that_is_missing_in_the_middle_is_damage() -> None:
-    every = [one for each in LOGS for one in transactions(io.BytesIO(each))]
+    every = [transaction for each in LOGS for transaction in transactions(io.BytesIO(each))]
     with pytest.raises(Damaged, match="a log is missing: transaction 0x100000010 comes after 0x100000009"):
         tree(LOGS[0], log(*every[15:]), until=LAST)
 

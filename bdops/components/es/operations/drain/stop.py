@@ -34,8 +34,8 @@ def targets(state: EsState, instances: Collection[str]) -> tuple[Target, ...]:
     args = as_json(Excluded(nodes=nodes, until_stopped=True))
     first = target(state, nodes, DRAIN)
     stops = [
-        replace(one, acts=(EMPTY, "stop", LEAVE), rank=one.rank + 1, note=_note(state, one, nodes), args=args)
-        for one in restart.targets(emptied(state, instances), instances, "stop")
+        replace(target, acts=(EMPTY, "stop", LEAVE), rank=target.rank + 1, note=_note(state, target, nodes), args=args)
+        for target in restart.targets(emptied(state, instances), instances, "stop")
     ]
     return (replace(first, args=args), *stops)
 

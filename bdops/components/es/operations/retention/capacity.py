@@ -54,7 +54,7 @@ def room_of(state: EsState, indices: Sequence[Aged], wish: Wish) -> Room:
     what fills the disks, unless the wish is to free a part.
     """
     percent = wish.over_percent or 100
-    counted = [one for one in indices if one.dated_at and not any(map(wish.excludes, one.facts.known_as))]
+    counted = [index for index in indices if index.dated_at and not any(map(wish.excludes, index.facts.known_as))]
     if untold := [one.facts.name for one in counted if one.size_bytes is None]:
         raise StateUnknown(f"the size of {format_list(untold, 3)} is not told", hint="bdops es indices list")
     names = {one.facts.name for one in counted}

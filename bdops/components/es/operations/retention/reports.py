@@ -33,17 +33,17 @@ def index_list(state: EsState, indices: Sequence[Aged]) -> Report:
     """Each index with colour, size, age, snapshot, and what keeps a pattern from deleting it."""
     used = usage(state)
     rows = []
-    for one in indices:
-        how = used.get(one.facts.name)
+    for index in indices:
+        how = used.get(index.facts.name)
         rows.append(
             {
-                "index": one.facts.name,
-                "colour": (how.colour if how else None) if one.facts.open else "closed",
-                "size_bytes": one.size_bytes,
+                "index": index.facts.name,
+                "colour": (how.colour if how else None) if index.facts.open else "closed",
+                "size_bytes": index.size_bytes,
                 "documents": how.documents if how else None,
-                "age_s": max(0, round((state.taken_at - one.dated_at).total_seconds())) if one.dated_at else None,
-                "snapshot": one.snapshot,
-                "kept": protection(one.facts, named=False),
+                "age_s": max(0, round((state.taken_at - index.dated_at).total_seconds())) if index.dated_at else None,
+                "snapshot": index.snapshot,
+                "kept": protection(index.facts, named=False),
             }
         )
     return Report(summary=amount(indices), tables=(Table(name="indices", columns=_COLUMNS, rows=rows, empty=""),))
@@ -51,8 +51,8 @@ def index_list(state: EsState, indices: Sequence[Aged]) -> Report:
 
 def amount(indices: Sequence[Aged]) -> str:
     """`3 indices, 1.5 GiB with replicas`."""
-    untold = sum(one.size_bytes is None for one in indices)
-    size = format_size(sum(one.size_bytes or 0 for one in indices))
+    untold = sum(index.size_bytes is None for index in indices)
+    size = format_size(sum(index.size_bytes or 0 for index in indices))
     more = f" (the size of {untold} is not known)" if untold else ""
     return f"{plural(len(indices), 'index', 'indices')}, {size} with replicas{more}"
 

@@ -201,43 +201,43 @@ def choose(indices: Sequence[Aged], wish: Wish, now: datetime) -> tuple[list[Age
     staying: dict[str, list[str]] = defaultdict(list)
     newer: dict[str, int] = defaultdict(int)
     total_bytes = 0
-    current = {_series(one.facts.name) for one in indices if _is_current(one, wish, now)}
-    for one in sorted(indices, key=lambda i: (i.dated_at or now, _numbers(i), i.facts.name), reverse=True):
-        name, named = one.facts.name, one.facts.name in wish.patterns
-        if any(map(wish.excludes, one.facts.known_as)):
+    current = {_series(index.facts.name) for index in indices if _is_current(index, wish, now)}
+    for index in sorted(indices, key=lambda i: (i.dated_at or now, _numbers(i), i.facts.name), reverse=True):
+        name, named = index.facts.name, index.facts.name in wish.patterns
+        if any(map(wish.excludes, index.facts.known_as)):
             staying["its alias or data stream is excluded (--exclude)"].append(name)
             continue
-        why = protection(one.facts, named=named)
+        why = protection(index.facts, named=named)
         if wish.ahead_s is not None:
-            why = _not_ahead(one.facts, wish, now, current) or why
-        elif (limited or wish.min_age_s is not None) and one.dated_at is None:
+            why = _not_ahead(index.facts, wish, now, current) or why
+        elif (limited or wish.min_age_s is not None) and index.dated_at is None:
             why = why or _no_date(wish)
-        elif limited and one.dated_at is not None:
+        elif limited and index.dated_at is not None:
             series = _series(name)
             # A copy is no series of its own while the original one goes on. It never takes an original's place.
             original = _series(_COPY_MARKS.sub("", name))
-            age_s = (now - one.dated_at).total_seconds()
-            total_bytes += one.size_bytes or 0
+            age_s = (now - index.dated_at).total_seconds()
+            total_bytes += index.size_bytes or 0
             old = wish.older_than_s is not None and age_s > wish.older_than_s
             over = wish.over_bytes is not None and total_bytes > wish.over_bytes
             if age_s < 0 or not (old or over):
-                uncounted = wish.over_bytes is not None and one.size_bytes is None
+                uncounted = wish.over_bytes is not None and index.size_bytes is None
                 why = (NO_SIZE if uncounted else WITHIN) if not over else why or "its date is not over yet"
             elif max(newer[series], newer[original]) < wish.keep and not named:
                 why = why or "the newest of its series (--keep)"
-            elif wish.over_percent and not old and not one.size_bytes:
+            elif wish.over_percent and not old and not index.size_bytes:
                 why = why or "it takes no disk"
             newer[series] += age_s > -AHEAD_S
-        if wish.min_age_s is not None and one.dated_at and (now - one.dated_at).total_seconds() < wish.min_age_s:
+        if wish.min_age_s is not None and index.dated_at and (now - index.dated_at).total_seconds() < wish.min_age_s:
             why = why or "too young (--min-age)"
-        if wish.only_in_snapshot and one.snapshot == OUTDATED:
+        if wish.only_in_snapshot and index.snapshot == OUTDATED:
             why = why or "possibly written after its newest snapshot (--only-in-snapshot)"
-        elif wish.only_in_snapshot and not one.in_snapshot:
+        elif wish.only_in_snapshot and not index.in_snapshot:
             why = why or "in no good snapshot (--only-in-snapshot)"
         if why:
             staying[why].append(name)
         else:
-            going.append(one)
+            going.append(index)
     return going[::-1], dict(staying)
 
 

@@ -69,9 +69,11 @@ def with_outdated(node: Node, state: EsState, indices: Iterable[Aged]) -> list[A
     """Return the indices, with OUTDATED in place of each snapshot that may lack some of their writes."""
     # A mounted index cannot be written.
     mounted, indices = {index.name for index in state.indices or () if index.mounted_from}, list(indices)
-    snapshots = {one.facts.name: one.snapshot for one in indices if one.in_snapshot and one.facts.name not in mounted}
+    snapshots = {
+        index.facts.name: index.snapshot for index in indices if index.in_snapshot and index.facts.name not in mounted
+    }
     changed = changed_since(node, snapshots)
-    return [replace(one, snapshot=OUTDATED) if one.facts.name in changed else one for one in indices]
+    return [replace(index, snapshot=OUTDATED) if index.facts.name in changed else index for index in indices]
 
 
 def changed_since(node: Node, snapshots: Mapping[str, str]) -> set[str]:
@@ -107,9 +109,9 @@ def _open_is_unchanged(node: Node, index: str, shards: int, snapshot: StoredSnap
 
 def judge_translogs(translogs: Collection[Translog], started_ms: int, ended_ms: int) -> bool | None:
     """Return whether the last write came before a snapshot, or None if the last flush came during the snapshot."""
-    if any(one.uncommitted or one.created_ms > ended_ms + TOLERANCE_MS for one in translogs):
+    if any(translog.uncommitted or translog.created_ms > ended_ms + TOLERANCE_MS for translog in translogs):
         return False
-    if all(not one.operations and one.created_ms < started_ms - TOLERANCE_MS for one in translogs):
+    if all(not translog.operations and translog.created_ms < started_ms - TOLERANCE_MS for translog in translogs):
         return True
     return None
 

@@ -178,7 +178,7 @@ def require_right_clock(node: Node, now: datetime) -> None:
     require_same_time(now, _from_ms(Templates(node).now_ms()))
     params = {"filter_path": "nodes.*.timestamp", "timeout": "5s"}
     nodes = node.get("_nodes/stats/os", params, timeout_s=CALL_S).get("nodes", {})
-    require_majority_time(now, [_from_ms(one["timestamp"]) for one in nodes.values()])
+    require_majority_time(now, [_from_ms(node["timestamp"]) for node in nodes.values()])
 
 
 def _from_ms(ms: int) -> datetime:
