@@ -10,7 +10,6 @@ from io import StringIO
 from typing import TYPE_CHECKING
 
 from bdops.errors import BdopsError, ConfigError, ExitCode, OutputClosed, Terminated
-from bdops.late_methods import compile_late
 from bdops.registry import COMPONENTS
 
 if TYPE_CHECKING:
@@ -30,12 +29,9 @@ def main() -> None:
         return
     # Imports make many objects and no garbage: looking through them took a fifth of a check's time.
     gc.set_threshold(500_000)
-    compile_late()
     # Neither pydantic's search of all packages for plugins nor numpy's threads are of use here, and both cost time.
     os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "1")
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
-    # paramiko imports it if it can, for its own reader of ssh_config, which is not used here. That takes 0.1 s.
-    sys.modules.setdefault("invoke", None)  # type: ignore[arg-type]
     sys.stderr = sys.stderr or StringIO()  # closed, as by 2>&-
     sys.stdin = sys.stdin or open(os.devnull)  # noqa: SIM115, PTH123 (closed, as by <&-)
     with _status_line(sys.argv[1:]):
@@ -81,7 +77,7 @@ def _run(argv: list[str]) -> int:
     except TyperException as e:
         context = getattr(e, "ctx", None)
         where = context.command_path if context else "bdops"
-        error = BdopsError(e.format_message(), code="USAGE", hint=f"see `{where} --help`")
+        error = BdopsError(e.format_message(), code="USAGE", hint=f"See `{where} --help`.")
         show_error(error, _asked_output(argv) or session.output, session.command)
         return _code(session, argv, ExitCode.USAGE)
     except BdopsError as e:

@@ -28,7 +28,7 @@ from typing import Any
 import typer
 
 from bdops.__main__ import main as bdops_main
-from bdops.cli.application import Reading
+from bdops.cli.application import ReadOnlyCommand
 from bdops.cli.options import common_params
 from bdops.cli.session import OUTPUTS, SINKS
 from bdops.collect.state_file import save_state, state_schema
@@ -75,7 +75,7 @@ def _reading_commands(group: Any, context: typer.Context, prefix: str) -> Iterat
         own = [param for param in command.params if param.name not in common]
         if hasattr(command, "list_commands"):
             yield from _reading_commands(command, context, f"{line} ")
-        elif isinstance(command, Reading) and _needs_only_a_state(own):
+        elif isinstance(command, ReadOnlyCommand) and _needs_only_a_state(own):
             flags = [param.opts[0] for param in own if getattr(param, "is_flag", False)]
             yield from (line, *(f"{line} {flag}" for flag in flags if flag not in SKIPPED_FLAGS))
 

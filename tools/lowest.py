@@ -14,7 +14,6 @@ ROOT = Path(__file__).parent.parent
 TEST_TOOLS = ("pytest", "pytest-timeout", "pytest-xdist", "hypothesis")
 TESTS = (
     "tests/contract/test_libraries.py",
-    "tests/unit/cli/test_plain_values.py",
     "tests/unit/transport/test_known_hosts.py",
     "tests/unit/inventory/test_yaml_source.py",
     "tests/unit/transport/test_http.py",

@@ -90,12 +90,15 @@ def _timeout(text: str | float) -> float:
     return parse_time(text, parse_timeout)
 
 
-def require_in_range(param: Any, value: Any) -> None:
-    """Raise BadParameter for nan, infinity, and a number that is too large for any parameter of its kind."""
-    is_count = isinstance(value, int) and param.metavar != "ID"
-    limit = MAX_COUNT if is_count else MAX_NUMBER
-    if isinstance(value, int | float) and not abs(value) <= limit:
-        raise typer.BadParameter(f"expected a number of at most {limit}", param=param)
+def require_in_range(ctx: Any, param: Any) -> None:
+    """Raise BadParameter if a numeric parameter is NaN, infinite, or too large for the servers' integer types."""
+    value = ctx.params.get(param.name)
+    # A parser returns its own unit, such as bytes, so its result is not a count.
+    is_count = param.metavar != "ID" and not param.type_descriptor.parameter_info.parser
+    for number in value if isinstance(value, list | tuple) else [value]:
+        limit = MAX_COUNT if is_count and isinstance(number, int) else MAX_NUMBER
+        if isinstance(number, int | float) and not abs(number) <= limit:
+            raise typer.BadParameter(f"expected a number of at most {limit}", ctx=ctx, param=param)
 
 
 def parse_throttle(text: str | None) -> str | None:

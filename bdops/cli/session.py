@@ -74,11 +74,12 @@ class Session:
 
         Raises ConfigError when there is none, or it is invalid.
         """
-        from bdops.cli.inventory_cache import cached_inventory
+        from bdops.inventory.load import load_inventory
+        from bdops.registry import OnDemand, settings
 
         if self.loaded is None:
             path = self.inventory_path or _find_inventory(self.configured_inventory)
-            self.loaded = cached_inventory(path)
+            self.loaded = load_inventory(path, OnDemand(settings))
             self._remember_names(self.loaded)
         return self.loaded
 

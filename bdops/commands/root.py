@@ -1,8 +1,7 @@
-"""The root command. It knows its subcommands by name alone: a module is imported when one of its commands runs."""
+"""The root command. It knows only the names of its subcommands, and imports a module when its command is called."""
 
 from __future__ import annotations
 
-from copy import copy
 from difflib import get_close_matches
 from importlib import import_module
 from typing import Annotated, Any, cast
@@ -11,43 +10,81 @@ import typer
 
 from bdops import __version__
 from bdops.cli.application import App, Group
+from bdops.cli.help import parameter_sections, write_sections
 from bdops.errors import UsageError
-from bdops.registry import COMPONENTS, READ_ONLY, commands
+from bdops.registry import COMPONENTS, commands
 
-COMMANDS: dict[str, str] = {
-    "check": "Check everything, or what a selector names; a monitoring plugin.",
-    "watch": "Watch clusters and jobs live, and go into what is wrong.",
-    "why": "Explain what is wrong: from symptom to cause.",
-    "changes": "What changed, on one time line: checks, jobs, settings, restarts.",
-    "logs": "Show or follow the logs of servers.",
-    **{
-        name: f"{title}: status, checks, lists{'' if name in READ_ONLY else ', restarts'}."
-        for name, title in COMPONENTS.items()
+SECTIONS: dict[str, dict[str, str]] = {
+    "Find out what is wrong": {
+        "check": "Check the health of all or selected clusters.",
+        "watch": "Watch clusters and jobs live.",
+        "why": "Find the cause of a problem.",
+        "changes": "Show recent changes on one timeline.",
+        "logs": "Show or follow server logs.",
     },
-    "jobs": "Jobs: list, show, follow, resume, abort, undo.",
-    "doctor": "Try every way into the servers (`connect`); find and remove what jobs, or anyone, left behind.",
-    "run": "Run a playbook: operations, one after the other, as one job.",
-    "ssh": "Open a shell on a host.",
-    "exec": "Run a command on hosts.",
-    "push": "Copy a file to hosts.",
-    "pull": "Copy a file from hosts.",
-    "host": "Restart or maintain everything on one host.",
-    "cron": "Put checks and other commands into the crontab.",
-    "completion": "Print the completion script of a shell.",
-    "docs": "Read the documentation; print an example.",
-    "inventory": "Validate and explain the inventory.",
-    "lab": "Real clusters of real servers on this machine.",
+    "Operate one system": {name: f"Operate {title}." for name, title in COMPONENTS.items()}
+    | {
+        "zk": "ZooKeeper: status, rolling restart, snapshot, members.",
+        "kafka": "Kafka: status, rolling restart, rebalance, snapshot.",
+        "hdfs": "HDFS: blocks, rolling restart, rebalance, snapshot.",
+        "es": "Elasticsearch: rolling restart, rebalance, snapshot.",
+        "yarn": "YARN: status, queues, rolling restart, drain.",
+        "hive": "Hive: status, query advice, rolling restart, snapshot.",
+        "flink": "Flink: status, jobs, rolling restart, savepoint.",
+        "trino": "Trino: status, queries, rolling restart.",
+        "doris": "Doris: status, checks, tablets (read-only).",
+    },
+    "Run and repair jobs": {
+        "jobs": "List, resume, abort or undo jobs.",
+        "doctor": "Test connections, or clean up after interrupted jobs.",
+        "run": "Run a playbook as one job.",
+    },
+    "Work on hosts": {
+        "ssh": "Open a shell on a host.",
+        "exec": "Run a command on hosts.",
+        "push": "Copy a file to hosts.",
+        "pull": "Copy a file from hosts.",
+        "host": "Restart, drain or maintain everything on one host.",
+    },
+    "Set up and learn": {
+        "cron": "Schedule checks and other commands with cron.",
+        "completion": "Print a shell completion script.",
+        "docs": "Read the manual, or print an example file.",
+        "inventory": "Create, validate and inspect the inventory.",
+        "lab": "Run real test clusters on this machine.",
+    },
 }
+COMMANDS: dict[str, str] = {name: text for section in SECTIONS.values() for name, text in section.items()}
+
+HELP = """Operate Kafka, HDFS, Elasticsearch, ZooKeeper, YARN, Hive, Flink, Trino and Doris clusters.
+
+\b
+Common tasks:
+  Check health            bdops check
+  Rolling restart         bdops kafka restart --dry-run
+  Rebalance data          bdops kafka rebalance --dry-run
+  Under-replicated data   bdops hdfs blocks --under-replicated
+  Snapshot and restore    bdops es snapshot --help
+  Monitor from cron       bdops cron install --help
+"""
+
+SYSTEMS_BY_VERB: dict[str, tuple[str, ...]] = {
+    "status": ("kafka", "hdfs", "es", "zk", "yarn", "hive", "flink", "trino", "doris"),
+    "restart": ("kafka", "hdfs", "es", "zk", "yarn", "hive", "flink", "trino", "host"),
+    "rebalance": ("kafka", "hdfs", "es"),
+    "snapshot": ("kafka", "hdfs", "es", "zk", "hive"),
+}
+"""The verbs that users try without a system, and the systems that have them."""
 
 
-def app_of(command: str) -> typer.Typer:
-    """The application that is this command: a component's own, or that of a module of this package."""
-    found = commands(command) if command in (*COMPONENTS, "host") else import_module(f"bdops.commands.{command}")
-    return cast(typer.Typer, found.app)
+def load_app(command: str) -> App:
+    """Import and return the application of a top-level command."""
+    module = commands(command) if command in (*COMPONENTS, "host") else import_module(f"bdops.commands.{command}")
+    return cast(App, module.app)
 
 
 class LazyGroup(Group):
-    """A group whose commands are imported when they are called."""
+    """A group that imports and builds only the command that is called."""
 
     def list_commands(self, ctx: Any) -> list[str]:
         return list(COMMANDS)
@@ -56,46 +93,41 @@ class LazyGroup(Group):
         if cmd_name not in COMMANDS:
             return None
         if cmd_name not in self.commands:
-            command = typer.main.get_command(app_of(cmd_name))
+            command = typer.main.get_command(load_app(cmd_name))
             command.name = cmd_name
             self.commands[cmd_name] = command
         return self.commands[cmd_name]
 
     def resolve_command(self, ctx: Any, args: list[str]) -> Any:
         if args and not args[0].startswith("-"):
-            require_command(args[0])
-        if args[1:] and args[0] in COMPONENTS and (group := _with_one_verb(*args[:2])):
+            require_command(args[0], args[1:])
+        if args[1:] and args[0] in COMPONENTS and (narrowed := load_app(args[0]).narrowed_to(args[1])):
+            group = typer.main.get_group(narrowed)
+            group.name = args[0]
             return args[0], group, args[1:]
         return super().resolve_command(ctx, args)
 
-    def format_commands(self, ctx: Any, formatter: Any) -> None:
-        with formatter.section("Commands"):
-            formatter.write_dl(list(COMMANDS.items()))
+    def format_options(self, ctx: Any, formatter: Any) -> None:
+        write_sections(formatter, {heading: list(section.items()) for heading, section in SECTIONS.items()})
+        write_sections(formatter, parameter_sections(self.get_params(ctx), ctx))
 
 
-def _with_one_verb(component: str, verb: str) -> Any:
-    """A component's group with this verb alone; None where it has none such. To build all takes a tenth of a check."""
-    app = copy(app_of(component))
-    app.registered_groups = [group for group in app.registered_groups if group.name == verb]
-    app.registered_commands = [
-        c for c in app.registered_commands if (c.name or getattr(c.callback, "__name__", "").replace("_", "-")) == verb
-    ]
-    if not app.registered_groups and not app.registered_commands:
-        return None
-    group = typer.main.get_group(app)
-    group.name = component
-    return group
+def require_command(word: str, rest: list[str] | None = None) -> None:
+    """Raise UsageError, with the command that was probably meant, if `word` is not a top-level command."""
+    if word in COMMANDS:
+        return
+    if systems := SYSTEMS_BY_VERB.get(word):
+        named = (part for argument in rest or () for part in argument.split("/") if part in systems)
+        raise UsageError(
+            f"`{word}` needs a system first: {', '.join(systems)}",
+            hint=f"Run `bdops {next(named, systems[0])} {word} --help`.",
+        )
+    likely = get_close_matches(word, COMMANDS, n=1)
+    hint = f"Did you mean `bdops {likely[0]}`?" if likely else "See `bdops --help`."
+    raise UsageError(f"there is no command {word!r}", hint=hint)
 
 
-def require_command(word: str) -> None:
-    """Raise UsageError, with the likely spelling, for a word that is no command."""
-    if word not in COMMANDS:
-        likely = get_close_matches(word, COMMANDS, n=1)
-        hint = f"did you mean `bdops {likely[0]}`?" if likely else "see `bdops --help`"
-        raise UsageError(f"there is no command {word!r}", hint=hint)
-
-
-app = App(cls=LazyGroup, help="Look after Kafka, HDFS, Elasticsearch, ZooKeeper, YARN, Hive, Flink, Trino and Doris.")
+app = App(cls=LazyGroup, help=HELP)
 
 
 def _print_version(value: bool) -> None:
@@ -114,5 +146,5 @@ def _root(
 
 
 def root_command() -> Any:
-    """The whole command tree, its leaves not yet imported."""
+    """Return the root of the command tree. Its subcommands are not imported yet."""
     return typer.main.get_command(app)

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 import typer
 
-from bdops.commands.root import COMMANDS, app_of
+from bdops.commands.root import COMMANDS, load_app
 from tests.support.cli import bdops, environment
 
 INVENTORY = """\
@@ -139,7 +139,7 @@ def test_a_reader_that_went_away_is_no_error(inventory: Path) -> None:
 
 @pytest.mark.parametrize("name", COMMANDS)
 def test_every_command_says_what_it_is_for_with_an_example(name: str) -> None:
-    app = app_of(name)
+    app = load_app(name)
     command = typer.main.get_command(app)
     leaves = list(command.commands.items()) if hasattr(command, "commands") else [(name, command)]
     for leaf, found in leaves:

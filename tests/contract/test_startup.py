@@ -21,7 +21,7 @@ HEAVY = {
 FRAME = {
     "bdops", "bdops.__main__", "bdops.cli", "bdops.cli.application", "bdops.cli.options", "bdops.cli.session",
     "bdops.commands", "bdops.commands.root", "bdops.core", "bdops.core.units", "bdops.errors", "bdops.registry",
-    "bdops.late_methods", "bdops.render", "bdops.render.errors", "bdops.core.shell",
+    "bdops.cli.help", "bdops.render", "bdops.render.errors", "bdops.core.shell",
 }  # fmt: skip
 
 RUN = """
@@ -133,15 +133,13 @@ def test_a_saved_state_loads_its_own_component_alone() -> None:
 
 
 @pytest.mark.parametrize("engine", ["yarn", "flink", "trino"])
-def test_a_second_check_validates_nothing(engine: str, tmp_path: Path) -> None:
+def test_a_check_without_ssh_loads_neither_protobuf_nor_the_host_checks(engine: str, tmp_path: Path) -> None:
     file = tmp_path / "inventory.yaml"
     role = {"yarn": "resourcemanager", "flink": "jobmanager", "trino": "coordinator"}[engine]
     hosts = {"node1": {"address": "127.0.0.1"}}
     cluster = {"ssh": "none", "hosts": hosts, "components": {engine: {"roles": {role: {"hosts": "node1"}}}}}
-    checks = {"HOST_SWAP": {"enabled": False}}
-    file.write_text(json.dumps({"version": 1, "clusters": {"prod": {**cluster, "checks": checks}}}))
+    file.write_text(json.dumps({"version": 1, "clusters": {"prod": cluster}}))
     argv = (engine, "check", "prod", "-i", str(file), "--timeout", "1s", "-o", "nagios", "-v")
-    assert "pydantic" in loaded(*argv, BDOPS_STATE_DIR=str(tmp_path))
     modules = loaded(*argv, BDOPS_STATE_DIR=str(tmp_path))
     assert "urllib3" in modules
-    assert not {"pydantic", "bdops.inventory.load", "google", "bdops.components.host"} & modules
+    assert not {"google", "paramiko", "bdops.components.host"} & modules

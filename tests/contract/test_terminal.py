@@ -13,7 +13,7 @@ from typing import Any
 import pexpect
 import pytest
 
-from bdops.cli.application import Reading
+from bdops.cli.application import ReadOnlyCommand
 from bdops.cli.completion import TREE, Names, complete, remember_inventory, remember_topics
 from bdops.cli.completion_cache import KINDS
 from bdops.commands.completion import FREE
@@ -53,7 +53,9 @@ def test_a_command_that_only_reads_offers_no_option_of_changes() -> None:
 
 
 def test_a_command_that_changes_is_not_declared_as_reading() -> None:
-    assert not [n for n, o in operations().items() if o.kind == "changes" and isinstance(command_of(n), Reading)]
+    assert not [
+        n for n, o in operations().items() if o.kind == "changes" and isinstance(command_of(n), ReadOnlyCommand)
+    ]
 
 
 def test_a_script_may_still_give_yes_to_a_command_that_reads(tmp_path: Path) -> None:
@@ -103,7 +105,7 @@ def test_tab_offers_the_groups_and_columns_that_a_table_has_shown(tmp_path: Path
     assert complete(tree, ["kafka", "groups", "--columns"], "group,la", names)[1] == [("group,lag", "")]
 
 
-FROM_STATES = [name for name, c in COMMANDS.items() if isinstance(c, Reading) and answers_from_a_state(c)]
+FROM_STATES = [name for name, c in COMMANDS.items() if isinstance(c, ReadOnlyCommand) and answers_from_a_state(c)]
 FROM_STATES.remove("watch")  # it has no end, and tests/unit/render/test_screen.py has its screen
 _WORD = re.compile(r"[^\s,]+")
 _CODE = re.compile(f"(?:{'|'.join(COMPONENTS).upper()})_")

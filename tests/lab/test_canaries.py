@@ -85,7 +85,7 @@ def commands(node: Any, words: tuple[str, ...] = ()) -> Iterator[Command]:
     """Walk the command tree. A group that is a command too has a subcommand with its own name."""
     if not hasattr(node, "list_commands"):
         is_own = len(words) > 1 and words[-1] == words[-2]
-        yield Command(words[:-1] if is_own else words, "dry_run" not in node.not_offered and words != ("exec",))
+        yield Command(words[:-1] if is_own else words, "dry_run" not in node.hidden_options and words != ("exec",))
         return
     for name in node.list_commands(None):
         yield from commands(node.get_command(None, name), (*words, name))
