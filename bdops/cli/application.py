@@ -98,7 +98,7 @@ class Group(_CommonOptions, TyperGroup):
         if args and not args[0].startswith("-"):
             # No option precedes the command. Typer would import pydantic only to validate the absent ones.
             group = copy(self)
-            group.params = []
+            group.params, group.add_help_option = [], False
         return TyperGroup.make_context(group, info_name, args, parent, **extra)
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:

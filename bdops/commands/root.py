@@ -72,7 +72,7 @@ SYSTEMS_BY_VERB: dict[str, tuple[str, ...]] = {
     "status": ("kafka", "hdfs", "es", "zk", "yarn", "hive", "flink", "trino", "doris"),
     "restart": ("kafka", "hdfs", "es", "zk", "yarn", "hive", "flink", "trino", "host"),
     "rebalance": ("kafka", "hdfs", "es"),
-    "snapshot": ("kafka", "hdfs", "es", "zk", "hive"),
+    "snapshot": ("kafka", "hdfs", "es", "zk", "hive", "flink"),
 }
 """The verbs that users try without a system, and the systems that have them."""
 

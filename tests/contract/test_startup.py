@@ -96,7 +96,7 @@ def test_a_saved_state_is_judged_without_a_client_for_http(component: str, tmp_p
     file = tmp_path / "state.json"
     file.write_text(json.dumps(state))
     modules = loaded(component, "check", "--state", str(file))
-    assert f"bdops.components.{component}.read" in modules
+    assert f"bdops.components.{component}.checks" in modules
     assert "urllib3" not in modules
 
 
