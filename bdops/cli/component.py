@@ -96,9 +96,7 @@ def component_app(component: str) -> App:
             session.doing(None)
             session.say("paste the log here, then press Ctrl-D; or name its file")
         lines = read_log_lines(file, getattr(file, "name", "standard input"))
-        session.show(
-            log_report(lines, component_of(component).messages, component, lambda other: component_of(other).messages)
-        )
+        session.show(log_report(lines, component_of(component).messages, lambda other: component_of(other).messages))
 
     app.add_typer(state_app, name="state")
     if component not in READ_ONLY:

@@ -20,15 +20,15 @@ from bdops.logs.evidence import (
     RECENT_S,
     LogEvidence,
     LogTail,
-    new_log_lines,
+    file_evidence,
     running_server_evidence,
     stopped_server_evidence,
-    was_stopped,
     without_error,
 )
 from bdops.logs.files import read_log_lines
-from bdops.logs.matcher import LogRules, as_written
+from bdops.logs.matcher import was_stopped
 from bdops.logs.native_stacks import describe_no_stall, parse_native_threads
+from bdops.logs.rules import LogRules
 from bdops.logs.search import Tail, blocks
 from bdops.plugin.component import Observation
 from bdops.registry import component
@@ -64,8 +64,8 @@ def by_hand(given: Sequence[str], seen: Observation) -> Looked:
         is_file = os.path.exists(text)  # noqa: PTH110 (that of Path raises, as in a folder that may not be read)
         whose, _, file = ("", "", text) if is_file or "=" not in text else text.partition("=")
         server, system = _owner(whose, file, seen)
-        log = LogTail(server=server, system=system, lines=tuple(as_written(_lines_of(file), _messages(system))))
-        logged = tuple(new_log_lines(log, _messages(system)))
+        log = LogTail(server=server, system=system, lines=tuple(_lines_of(file)))
+        logged = tuple(file_evidence(log, _messages(system)))
         looked += Looked(logged=logged, read=(server,), notes=() if logged else (_without_message(file, log),))
     return looked
 
@@ -150,7 +150,7 @@ def _told_by(log: LogTail, serving: Mapping[str, bool | None], blamed: Collectio
     if serving.get(log.server) is not False:
         return lately(serves=True)
     # One that does not serve may run all the same, and say all the time why.
-    found = stopped_server_evidence(log, known) or ([] if was_stopped(log, known) else lately(serves=False))
+    found = stopped_server_evidence(log, known) or ([] if was_stopped(log.lines, known) else lately(serves=False))
     return found or (without_error(log, known) if log.server in blamed else [])
 
 

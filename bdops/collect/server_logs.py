@@ -10,7 +10,8 @@ from bdops.collect.parallel import read_all
 from bdops.core.model import Deployment, Instance
 from bdops.core.redaction import redact
 from bdops.errors import StateUnknown
-from bdops.logs.matcher import LogRules, ServerLog, relevant_log_lines
+from bdops.logs.matcher import relevant_log_lines
+from bdops.logs.rules import LogRules, ServerLog
 from bdops.transport.services.actions import own_log, service_log, service_of
 from bdops.transport.ssh.pool import SshPool
 
@@ -63,5 +64,9 @@ def since_started(lines: Sequence[str]) -> Sequence[str]:
 
 def named_in(journal: Iterable[str], known: LogRules) -> str | None:
     """The path of the server's own log, where its service's journal names it."""
-    paths = [line.partition(known.place)[2].strip() for line in journal if known.place and known.place in line]
+    paths = [
+        line.partition(known.log_path_prefix)[2].strip()
+        for line in journal
+        if known.log_path_prefix and known.log_path_prefix in line
+    ]
     return next((path for path in reversed(paths) if path.startswith("/") and path.endswith(".log")), None)

@@ -1,104 +1,118 @@
-"""The check that each system has of the logs of its servers that do not serve: why they ended, and what to do. Pure."""
+"""Turns log rules into findings and advice, and builds each system's check of its servers' logs."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any
 
+from bdops.checks.advice import Hint
 from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.core.units import format_list, plural
-from bdops.logs.matcher import UNKNOWN, LogRule, LogRules, ServerLog, find_exit_cause, interpret_unknown_error
+from bdops.logs.matcher import NOT_THE_CAUSE, describe_error, find_exit_cause, interpret_unknown_error
+from bdops.logs.rules import LogRule, LogRules, ServerLog
 
-Logs = Sequence[ServerLog]
 LogCause = Mapping[str, tuple[LogRule, str]]
-"""What is wrong with servers by their own logs, each by its name, with the line that tells it."""
+"""The matching rule and the matched line, by instance name."""
 
 
-def hint_from_logs(logs: Logs | None, known: LogRules, down: Collection[str]) -> str | None:
-    """What to do about the first of these servers whose log tells why it ended, and about others with the same."""
-    return advice_from_logs(
-        {
-            log.name: found
-            for log in logs or ()
-            if log.name in down and (found := find_exit_cause(log.lines or (), known))
-        },
-        known,
-    )
+def rule_hint(rule: LogRule, servers: Sequence[str] = ()) -> Hint:
+    """Return the advice of a rule as a hint, addressed to these instances if any are given."""
+    text = f"{rule.full_advice}\n{NOT_THE_CAUSE}" if rule.is_inferred else rule.full_advice
+    return Hint(rule.id, f"{', '.join(map(_short_name, servers))}: {text}" if servers else text)
 
 
-def advice_from_logs(told: LogCause, known: LogRules | None = None) -> str | None:
-    """What to do about the first of these servers, and about others with the same; None for none."""
-    return next(_addressed(told, known), None)
+def error_hint(error: str | None, rules: LogRules) -> Hint | None:
+    """Return the advice for an error that a server returned, or None if nothing is known about it."""
+    rule = describe_error(error, rules) if error else None
+    return rule_hint(rule) if rule else None
 
 
-def advice_for_each(told: LogCause, known: LogRules | None = None) -> str:
-    """What to do about each of these servers: a line for those with the same advice."""
-    return "\n".join(_addressed(told, known))
+def exit_hint(logs: Sequence[ServerLog] | None, rules: LogRules, down: Collection[str]) -> Hint | None:
+    """Return the advice for the first of these instances whose log shows why it exited."""
+    causes = {log.name: find_exit_cause(log.lines or (), rules) for log in logs or () if log.name in down}
+    return next(iter(log_hints(causes)), None)
 
 
-def hint_about(hint: str, servers: Collection[str], *, logged: Collection[str]) -> str:
-    """A check's hint without the advice that is for other servers than these; `logged` are those whose logs tell."""
-    own, known = set(map(_short, servers)), set(map(_short, logged))
-    lines = [(line, set(line.partition(": ")[0].split(", "))) for line in hint.split("\n")]
-    foreign = {line: names for line, names in lines if own and names <= known - own}
-    kept = [line for line, _ in lines if line not in foreign]
-    if foreign and not any(names <= known and names & own for _, names in lines):
-        others = format_list(sorted(set().union(*foreign.values())))
-        kept.insert(0, f"read its own log: bdops has found a cause only in that of {others}, and it may be another one")
-    return "\n".join(kept)
+def log_hints(causes: Mapping[str, tuple[LogRule, str] | None]) -> list[Hint]:
+    """Return one hint for each distinct advice, addressed to the instances that it concerns."""
+    servers: dict[tuple[str, str], list[str]] = {}
+    for name, cause in causes.items():
+        for hint in _hints_for_line(*cause) if cause else ():
+            servers.setdefault(hint, []).append(_short_name(name))
+    return [Hint(hint_id, f"{', '.join(names)}: {text}") for (hint_id, text), names in servers.items()]
 
 
-def _addressed(told: LogCause, known: LogRules | None) -> Iterator[str]:
-    names: dict[str, list[str]] = {}
-    for name, (trouble, line) in told.items():
-        read = (
-            interpret_unknown_error(line, known, system=trouble.system).sentences
-            if trouble.key == UNKNOWN or trouble.wraps
-            else ()
-        )
-        for advice in (trouble.advice, *read):
-            names.setdefault(advice, []).append(_short(name))
-    return (f"{', '.join(servers)}: {advice}" for advice, servers in names.items())
+def _hints_for_line(rule: LogRule, line: str) -> list[tuple[str, str]]:
+    hints = [(rule.id, rule.advice)]
+    if rule.is_catch_all or rule.is_wrapper:
+        inferred = interpret_unknown_error(line, rule.system)
+        hints += [(inferred.id, " ".join(inferred.sentences))] if inferred.sentences else []
+    return hints
 
 
-def log_finding(name: str, severity: Severity, trouble: LogRule, line: str) -> Finding:
-    """What the log of one server tells."""
-    return Finding(_short(name), severity, f"{trouble.means}: `{line}`", (name,))
+def log_finding(name: str, severity: Severity, rule: LogRule, line: str) -> Finding:
+    """Return the finding for a rule that matched a line in an instance's log."""
+    return Finding(_short_name(name), severity, f"{rule.meaning} Log: `{line}`", (name,), cause=rule.id)
 
 
 def log_check(
     code: str,
-    known: LogRules,
+    rules: LogRules,
     severity: Severity = Severity.CRITICAL,
     *,
     running: Callable[[Any], Mapping[str, tuple[LogRule, str] | None]] = lambda state: {},
     uses: tuple[str, ...] = (),
 ) -> Check[Any]:
-    """A check of the state's `logs`. It is left out where there are none: nothing is down, or no host may be asked.
+    """Return a check of the state's `logs`. It does not apply if no log was read.
 
-    severity: how grave one server's end is. Where one may be missing, that is for other checks to say.
-    running: of a state the servers that run outside their cluster, each with the reason that its log tells, if any.
-    uses: the readings that this needs.
+    `running` returns the servers that run outside their cluster, each with the cause in its log, if there is one.
+    `uses` names the state fields that `running` needs.
     """
 
-    def judge(state: Any, limits: Limits) -> Verdict | None:
-        read = [log for log in state.logs or () if log.lines is not None]
-        if not read:
+    def evaluate(state: Any, limits: Limits) -> Verdict | None:
+        logs = [log for log in state.logs or () if log.lines is not None]
+        if not logs:
             return None
-        out = running(state)
-        why = {log.name: out[log.name] if log.name in out else find_exit_cause(log.lines or (), known) for log in read}
-        told = {name: found for name, found in why.items() if found}
-        ways = ("out of the cluster" if name in out else "down" for name in told or why)
-        how = " or ".join(sorted(set(ways)))
-        if not told:
-            return Verdict(f"{plural(len(read), 'server')} {how}, and no log tells why in words that bdops knows")
-        findings = tuple(log_finding(name, severity, *found) for name, found in told.items())
-        summary = f"{plural(len(findings), 'server')} {how} for a reason that the log tells"
-        return Verdict(summary, findings, hint=advice_for_each(told, known))
+        outside = running(state)
+        causes = {
+            log.name: outside[log.name] if log.name in outside else find_exit_cause(log.lines, rules) for log in logs
+        }
+        findings = tuple(log_finding(name, severity, *cause) for name, cause in causes.items() if cause)
+        if not findings:
+            return Verdict(f"no known error in the logs of {plural(len(logs), 'unavailable server')}")
+        servers = format_list([finding.object for finding in findings], 3)
+        return Verdict(f"the log shows why a server is unavailable: {servers}", findings, advice=log_hints(causes))
 
-    return Check(code, judge, uses=("logs", *uses))
+    return Check(code, evaluate, uses=("logs", *uses))
 
 
-def _short(name: str) -> str:
-    """`node3/datanode` of `prod/hdfs/node3/datanode`."""
+def _short_name(name: str) -> str:
+    """Return `node3/datanode` for `prod/hdfs/node3/datanode`."""
     return "/".join(name.split("/")[2:]) or name
+
+
+# The rest of this module is deleted together with `Verdict.hint`.
+
+
+def hint_from_logs(logs: Sequence[ServerLog] | None, rules: LogRules, down: Collection[str]) -> str | None:
+    hint = exit_hint(logs, rules, down)
+    return hint.text if hint else None
+
+
+def advice_from_logs(causes: LogCause) -> str | None:
+    return next((hint.text for hint in log_hints(causes)), None)
+
+
+def advice_for_each(causes: LogCause) -> str:
+    return "\n".join(hint.text for hint in log_hints(causes))
+
+
+def hint_about(hint: str, servers: Collection[str], *, logged: Collection[str]) -> str:
+    own, known = set(map(_short_name, servers)), set(map(_short_name, logged))
+    lines = [(line, set(line.partition(": ")[0].split(", "))) for line in hint.split("\n")]
+    foreign = {line: names for line, names in lines if own and names <= known - own}
+    kept = [line for line, _ in lines if line not in foreign]
+    if foreign and not any(names <= known and names & own for _, names in lines):
+        others = format_list(sorted(set().union(*foreign.values())))
+        kept.insert(0, f"Read this server's log. A cause was found only in the log of {others}, and it may differ.")
+    return "\n".join(kept)

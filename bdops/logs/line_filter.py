@@ -1,4 +1,4 @@
-"""Selects the lines of a log that contain a known text, each with its exception and causes. Pure."""
+"""Selects the lines of a log that contain a known text, each with its exception and causes."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _FRAME = "\tat "
 """Most lines of a stack trace begin with this, and need no further test."""
 _STACK = r"\s*(?:at |\.{3} \d+ |Suppressed: )|\t| {4}"
 _CRASH = r" *\d+# |#(?: |$)"
-"""A frame of a server in C++, and a line of the report that Java writes when it crashes."""
+"""A frame of a C++ server, or a line of a JVM crash report."""
 _EXCEPTION_LINE, _STACK_LINE = re.compile(EXCEPTION), re.compile(_STACK)
 _CONTINUATION = re.compile(rf"(?P<exception>{EXCEPTION})|(?P<crash>{_CRASH})|{_STACK}")
 

@@ -1,123 +1,97 @@
-"""The messages of logs that bdops knows: `logs.yaml` in a component's folder, read when a log is to be explained.
+"""Reads log rules from `components/NAME/data/log_rules.yaml` and from the shared files in `logs/data`.
 
-`ends` has why a process ends, the surest first. The other lists follow in the order in which they are told: the gravest
-first, what does no harm last. An entry has the fields of a `Trouble`. One mark needs no list, and a list of patterns
-matches where one of them does. `{NAME}` stands for one of the file's `words`, or for one of `log_messages`.
-`of_work` has the errors of jobs and applications: checks look for these also in what an API tells of a failure.
-`waits` has frames in which a thread waits: they count in a thread dump alone.
-`vague` comes last, and has what fits many causes: it counts for an error of which nothing else is known.
-Where it is long, it is in `families.yaml`, which is read as the end of the same page.
-An entry that is only a name, such as `HOST_FILES`, is that trouble of `log_messages`: systems share these.
+A file maps group names to lists of rules. The first matching rule wins, so specific rules come before general ones.
+The groups `fatal`, `generic`, `harmless` and `thread_waits` set the kind of their rules; all other groups hold errors.
+A rule has the fields of `LogRule`, and these keys:
 
-`parts.yaml` has the table of `core/parts.py`. There too a pattern may be a list, `~` in it stands for the system's
-`own` packages, and `all` has the fields that all its parts share.
+- `include: ID` copies a shared rule, or an earlier rule of the same file. Other keys override the copy's fields.
+  `also_contains` adds texts, and `{INCLUDED}` in `advice` stands for the included advice.
+- `examples` are log excerpts that must select the rule. `source` says where the message is documented.
+
+A list of patterns matches if one of them does. `{NAME}` in a pattern or in advice is replaced with an entry of the
+section `fragments`. Sections whose names start with `subsystem` are described in `subsystems.py`.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from pkgutil import get_data
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bdops.logs.entries import DEEPEST, THROWN
-from bdops.logs.matcher import (
-    CGROUPS,
-    CONNTRACK,
-    FULL_COLLECTIONS,
-    HOST_FILES,
-    JAVA_FRAME,
-    MORE_FILES,
-    NOT_THE_PARENT,
-    STOPPED,
-    TINY_HEAP,
-    LogRule,
-)
 
-if TYPE_CHECKING:
-    from bdops.logs.search import Matcher
-    from bdops.logs.subsystems import SubsystemTable
+Fields = dict[str, Any]
 
-_FAILURE = re.compile(r"(?i)(?:fail(?:ed)? to|unable to|can ?not|could not) \w+ \w")
-_SHARED = {
-    "STOPPED": STOPPED,
-    "HOST_FILES": HOST_FILES,
-    "CONNTRACK": CONNTRACK,
-    "FULL_COLLECTIONS": FULL_COLLECTIONS,
-    "CGROUPS": CGROUPS,
-    "TINY_HEAP": TINY_HEAP,
-}
+_PATTERN_KEYS = ("pattern", "within", "crash_frame")
+_ADVICE_KEYS = ("advice", "advice_without_quorum")
+_DOCUMENTATION_KEYS = ("examples", "source")
+_FRAGMENT = re.compile(r"\{([A-Z_]+)\}")
+_FAILURE_PHRASE = re.compile(r"(?i)(?:fail(?:ed)? to|unable to|can ?not|could not) \w+ \w")
 
 
 @cache
-def load_rules(component: str) -> Mapping[str, tuple[LogRule, ...]]:
-    """What the logs of a component can tell, by the names of the lists."""
-    page = get_data(f"bdops.components.{component}", "logs.yaml") or b""
-    with suppress(FileNotFoundError):
-        page += get_data(f"bdops.components.{component}", "families.yaml") or b""
-    lists = _loaded(page)
-    words = {"THROWN": THROWN, "DEEPEST": DEEPEST, "MORE_FILES": MORE_FILES, "JAVA_FRAME": JAVA_FRAME}
-    words |= {"NOT_THE_PARENT": NOT_THE_PARENT, **lists.pop("words", {})}
-
-    def filled(text: str) -> str:
-        return re.sub(r"\{([A-Z_]+)\}", lambda name: filled(words[name[1]]), text)
-
-    def trouble(entry: Mapping[str, Any]) -> LogRule:
-        marks, pattern = entry["marks"], entry.get("pattern", "")
-        marks = (marks,) if isinstance(marks, str) else marks
-        texts = {key: filled(entry[key]) for key in ("advice", "alone", "within", "frame") if key in entry}
-        return LogRule(
-            **{
-                **entry,
-                **texts,
-                "marks": tuple(marks) if pattern else _in_both_cases(marks),
-                "unless_followed_by": tuple(entry.get("unless_followed_by", ())),
-                "pattern": filled(pattern if isinstance(pattern, str) else "|".join(pattern)),
-            }
-        )
-
-    return {
-        name: tuple(_SHARED[e] if isinstance(e, str) else trouble(e) for e in found) for name, found in lists.items()
-    }
-
-
-def build_matcher(patterns: Sequence[bytes]) -> Matcher:
-    """Return an Aho-Corasick automaton for the patterns."""
-    from ahocorasick_rs import BytesAhoCorasick, Implementation  # Checks of healthy servers read no log.
-
-    return BytesAhoCorasick(patterns, implementation=Implementation.DFA)
-
-
-def _in_both_cases(marks: Sequence[str]) -> tuple[str, ...]:
-    """Releases differ in whether a message begins with a capital."""
-    others = (mark[0].swapcase() + mark[1:] for mark in marks if _FAILURE.match(mark))
-    return tuple(dict.fromkeys((*marks, *others)))
+def read_system_file(system: str) -> Mapping[str, Any]:
+    """Return the sections of a system's rule file."""
+    return _read_yaml(f"bdops.components.{system}", "data/log_rules.yaml")
 
 
 @cache
-def load_subsystems(component: str) -> SubsystemTable:
-    """What bdops knows of the parts of a component."""
-    from bdops.logs.subsystems import Subsystem, SubsystemTable
-
-    page = _loaded(get_data(f"bdops.components.{component}", "parts.yaml") or b"")
-
-    def fields(entry: Mapping[str, Any]) -> dict[str, Any]:
-        joined = {key: "|".join(value) if isinstance(value, list) else value for key, value in entry.items()}
-        own = {key: joined[key].replace("~", f"^{page['own']}") for key in ("code", "weak", "helpers") if key in joined}
-        return joined | own
-
-    shared = page.pop("all", {})
-    parts = tuple(Subsystem(**fields(shared | part)) for part in page.pop("parts"))
-    notes: dict[str, Any] = {
-        name: tuple(tuple(Subsystem(**fields(note)) for note in each) for each in page.pop(name, ()))
-        for name in ("leads", "notes", "ids")
-    }
-    return SubsystemTable(system=component, parts=parts, **(fields(page) | notes))
+def read_shared_file(name: str) -> Mapping[str, Any]:
+    """Return the sections of a file in `logs/data`."""
+    return _read_yaml("bdops.logs", f"data/{name}.yaml")
 
 
-def _loaded(page: bytes) -> Any:
-    import yaml
+def read_rule_fields(sections: Mapping[str, Any]) -> Iterator[tuple[str, Fields]]:
+    """Yield the group and the fields of each rule, with includes and fragments resolved."""
+    shared = read_shared_file("shared_rules")
+    fragments = {"THROWN": THROWN, "DEEPEST": DEEPEST, **shared["fragments"], **sections.get("fragments", {})}
+    defined = {entry["id"]: entry for entry in shared["rules"]}
+    for group, entries in sections.items():
+        if group == "fragments" or group.startswith("subsystem"):
+            continue
+        for entry in entries:
+            fields = _merge(defined[entry["include"]], entry) if "include" in entry else entry
+            defined.setdefault(fields["id"], fields)
+            yield group, _normalize(fields, fragments)
 
-    return yaml.load(page, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))  # noqa: S506 (both are safe)
+
+def join_patterns(pattern: str | Sequence[str]) -> str:
+    """Return one regular expression that matches wherever one of the given ones does."""
+    return pattern if isinstance(pattern, str) else "|".join(pattern)
+
+
+def _merge(included: Fields, overrides: Fields) -> Fields:
+    fields = included | overrides
+    del fields["include"]
+    fields["contains"] = [*fields["contains"], *fields.pop("also_contains", ())]
+    fields["advice"] = fields["advice"].replace("{INCLUDED}", included["advice"])
+    return fields
+
+
+def _normalize(entry: Fields, fragments: Mapping[str, str]) -> Fields:
+    fields = {key: value for key, value in entry.items() if key not in _DOCUMENTATION_KEYS}
+    for key in fields.keys() & {*_PATTERN_KEYS, *_ADVICE_KEYS}:
+        fields[key] = _expand(join_patterns(fields[key]), fragments)
+    texts = fields.get("contains", ())
+    fields["contains"] = tuple(texts) if fields.get("pattern") else _with_both_capitalizations(texts)
+    fields["unless_followed_by"] = tuple(fields.get("unless_followed_by", ()))
+    return fields
+
+
+def _expand(text: str, fragments: Mapping[str, str]) -> str:
+    return _FRAGMENT.sub(lambda name: _expand(fragments[name[1]], fragments), text)
+
+
+def _with_both_capitalizations(texts: Sequence[str]) -> tuple[str, ...]:
+    """Add "failed to ..." for "Failed to ...", and the reverse, because releases differ in this."""
+    variants = (text[0].swapcase() + text[1:] for text in texts if _FAILURE_PHRASE.match(text))
+    return tuple(dict.fromkeys((*texts, *variants)))
+
+
+def _read_yaml(package: str, resource: str) -> Any:
+    import yaml  # A check of healthy servers reads no rules.
+
+    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+    return yaml.load(get_data(package, resource) or b"", Loader=loader)  # noqa: S506 (both loaders are safe)

@@ -1,4 +1,4 @@
-"""Where the threads of a server in C++ stand still, by the output of `pstack` or gdb's `thread apply all bt`. Pure."""
+"""Finds stalled threads of a C++ server in the output of `pstack` or of gdb's `thread apply all bt`."""
 
 from __future__ import annotations
 
@@ -9,115 +9,135 @@ from dataclasses import dataclass
 from itertools import islice, takewhile
 
 from bdops.core.units import format_list
-from bdops.logs.matcher import LogRule
+from bdops.logs.rules import LogRule, Match
 
 FIRST_FRAME = "#0 "
-AGAIN = "Take another dump some seconds later: only what stays the same is stuck"
+TAKE_ANOTHER_DUMP = "Take another dump a few seconds later. Only threads that have not moved are stuck."
 
-_HEAD = re.compile(r'Thread \d+ \((?:Thread 0x\w+ \()?LWP (\d+)\)?(?: "([^"]*)")?')
+_THREAD_HEADER = re.compile(r'Thread \d+ \((?:Thread 0x\w+ \()?LWP (\d+)\)?(?: "([^"]*)")?')
 _FRAME = re.compile(r"#(\d+) +(?:0x[\da-f]+ in )?(.*)")
 _CRASHED = re.compile(
     r"<signal handler called>|(?:terminated with|received) signal SIG(?!INT|STOP|PIPE)|(?: |__GI_)abort \("
 )
-_SCOPED = re.compile(r"(?:\w+::)+~?\w+")
-_OF_LIBRARIES = re.compile(r"(?:std|__\w+|boost|absl|butil|bthread)::|.*(?:Mutex|Lock|LockGuard|ConditionVariable)::")
-"""With a program's own wrappers of locks: their caller tells more."""
+_QUALIFIED_NAME = re.compile(r"(?:\w+::)+~?\w+")
+_LIBRARY_CODE = re.compile(r"(?:std|__\w+|boost|absl|butil|bthread)::|.*(?:Mutex|Lock|LockGuard|ConditionVariable)::")
+"""This includes a program's own lock wrappers, whose callers are more informative."""
 _NO_PLACE = "libraries, or code without symbols"
-_LOCKS = re.compile(r"lll_lock_wait|mutex_(?:timed)?lock|rwlock_\w*(?:rd|wr)lock|shared_mutex\w*::lock|SpinLock::")
-_WAITS = re.compile(r"cond_(?:timed|clock)?wait|futex|sem_\w*wait|condition_variable\w*::wait|pthread_\w*join")
-_RESTS = re.compile(r"epoll_p?wait|poll$|accept4?$|sleep")
+_LOCKING = re.compile(r"lll_lock_wait|mutex_(?:timed)?lock|rwlock_\w*(?:rd|wr)lock|shared_mutex\w*::lock|SpinLock::")
+_WAITING = re.compile(r"cond_(?:timed|clock)?wait|futex|sem_\w*wait|condition_variable\w*::wait|pthread_\w*join")
+_SLEEPING = re.compile(r"epoll_p?wait|poll$|accept4?$|sleep")
 _IDLE = re.compile(
     r"(?i)::(?:dispatch_thread|\w*work(?:er)?_thread\w*|\w*blocking_get|\w*take|wait_task|run|\w*_callback|\w*daemon\w*)$"
     r"|CountDownLatch::wait_for$|^(?:os|Monitor|Parker|PlatformEvent|PlatformMonitor|rocksdb|brpc|bvar|apache)::"
 )
-"""Where pools wait for work, and threads in the background for their next round. A BE has a JVM in it."""
-_SHOWN, _CHOSEN, _MANY, _FLOOD = 3, 5, 16, 2000
-"""Places that are named; threads that somebody picked out of a dump; threads at one place; threads of one name."""
+"""Functions in which pools and background threads wait for work, including those of the JVM inside a Doris BE."""
+_MAX_PLACES = 3
+_EXCERPT_THREADS = 5
+"""A dump with at most this many threads is a selection, so each of its waits is reported."""
+_MANY_AT_ONE_PLACE, _MANY_WITH_ONE_NAME = 16, 2000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NativeThread:
-    """`calls` are its functions, the innermost first, without their arguments. Older dumps have no `name`."""
+    """A thread with its functions, innermost first. Older dumps have no thread names."""
 
     name: str
     calls: tuple[str, ...]
 
     @property
     def place(self) -> str:
-        """Its innermost function that is not of the language's libraries."""
-        return next((call for call in self.calls if _is_own(call)), _NO_PLACE)
+        """The innermost function outside the standard libraries."""
+        return next(filter(_is_application_code, self.calls), _NO_PLACE)
 
-    def is_in(self, words: re.Pattern[str]) -> bool:
-        """Whether one of the calls inside its place has them."""
-        return any(map(words.search, takewhile(lambda call: not _is_own(call), self.calls)))
+    @property
+    def is_active(self) -> bool:
+        return not any(map(self.is_in, (_LOCKING, _WAITING, _SLEEPING)))
 
-
-def _is_own(call: str) -> bool:
-    return bool(_SCOPED.fullmatch(call)) and not _OF_LIBRARIES.match(call)
-
-
-def _function(frame: str) -> str:
-    """Without templates, arguments and the type that it returns."""
-    text, changes = re.sub(r"\(anonymous namespace\)::|\[abi:\w+\]", "", frame), 1
-    while changes:
-        text, changes = re.subn(r"<[^<>]*>", "", text)
-    return text.partition("(")[0].strip().rpartition(" ")[2]
+    def is_in(self, functions: re.Pattern[str]) -> bool:
+        """Return whether one of the library calls inside `place` matches."""
+        return any(map(functions.search, takewhile(lambda call: not _is_application_code(call), self.calls)))
 
 
 def parse_native_threads(lines: Iterable[str]) -> list[NativeThread]:
-    """Each thread as it was dumped last. None for a crash, whose other threads only stood where they were."""
+    """Return the last stack of each thread. A crash dump yields nothing, because its threads were not stalled."""
     threads: dict[str | int, tuple[str, list[str]]] = {}
     calls: list[str] = []
     lwp = name = ""
     for number, line in enumerate(lines):
         if _CRASHED.search(line):
             return []
-        if head := _HEAD.match(line):
-            lwp, name = head[1], head[2] or ""
+        if header := _THREAD_HEADER.match(line):
+            lwp, name = header[1], header[2] or ""
         elif frame := _FRAME.match(line):
             if frame[1] == "0":
                 threads[lwp or number] = name, (calls := [])
                 lwp = name = ""
-            calls.append(_function(frame[2]))
+            calls.append(_function_name(frame[2]))
     return [NativeThread(name=name, calls=tuple(calls)) for name, calls in threads.values()]
 
 
-def find_stalls(threads: Sequence[NativeThread], known: Sequence[LogRule]) -> Iterator[tuple[LogRule, int, str]]:
-    """What threads wait for, how many do, and where: known waits, locks, other crowds, and floods of threads."""
-    left = [thread for thread in threads if thread.is_in(_LOCKS) or thread.is_in(_WAITS)]
-    elsewhere = [thread for thread in threads if not any(map(thread.is_in, (_LOCKS, _WAITS, _RESTS)))]
-    for trouble in known:
-        if waiting := [one for one in left if trouble.lines_in(one.place)]:
-            left = [one for one in left if not trouble.lines_in(one.place)]
-            yield trouble, len(waiting), waiting[0].place
-    for place, count in Counter(one.place for one in left if one.is_in(_LOCKS)).most_common(_SHOWN):
-        advice = f"The dump does not say who holds it: look for another thread in that code. {AGAIN}"
-        yield LogRule(marks=(), means=f"threads wait for a lock in {place}", advice=advice), count, place
-    waiting = [one for one in left if not one.is_in(_LOCKS)]
-    for verb, some, least in (("wait", waiting, 1 if len(threads) <= _CHOSEN else _MANY), ("are", elsewhere, _MANY)):
-        places = Counter(one.place for one in some if one.place != _NO_PLACE and not _IDLE.search(one.place))
-        for place, count in places.most_common(_SHOWN):
-            if count >= least:
-                advice = f"That may be where they idle. {AGAIN}. Then look for that function in the issue tracker"
-                yield LogRule(marks=(), means=f"threads {verb} in {place}", advice=advice), count, place
-    for name, count in Counter(thread.name for thread in threads if thread.name).most_common(1):
-        if count >= _FLOOD:
-            advice = "If they only ever get more, they leak. Their name tells the pool. A restart helps for a time"
-            yield LogRule(marks=(), means=f"very many threads are named `{name}`", advice=advice), count, name
+def find_stalls(threads: Sequence[NativeThread], rules: Sequence[LogRule]) -> Iterator[Match]:
+    """Yield known waits, contended locks, other places with many threads, and a suspected thread leak."""
+    blocked = [thread for thread in threads if thread.is_in(_LOCKING) or thread.is_in(_WAITING)]
+    for rule in rules:
+        if matched := [thread for thread in blocked if rule.matching_lines(thread.place)]:
+            blocked = [thread for thread in blocked if not rule.matching_lines(thread.place)]
+            yield Match(rule, len(matched), matched[0].place)
+    yield from _contended_locks(blocked)
+    waiting = [thread for thread in blocked if not thread.is_in(_LOCKING)]
+    yield from _crowded_places(waiting, "wait", 1 if len(threads) <= _EXCERPT_THREADS else _MANY_AT_ONE_PLACE)
+    yield from _crowded_places([thread for thread in threads if thread.is_active], "are", _MANY_AT_ONE_PLACE)
+    yield from _leak(threads)
 
 
 def describe_no_stall(threads: Sequence[NativeThread]) -> str:
-    """What to make of stacks in which `standstills_of` finds nothing. gdb's `bt` on a core file prints just one."""
-    if len(threads) == 1 and threads[0].place != _NO_PLACE and not any(map(threads[0].is_in, (_LOCKS, _WAITS, _RESTS))):
-        own = format_list(islice(dict.fromkeys(filter(_is_own, threads[0].calls)), _SHOWN))
+    """Return advice for stacks in which `find_stalls` finds nothing. gdb's `bt` on a core file prints only one."""
+    if len(threads) == 1 and threads[0].place != _NO_PLACE and threads[0].is_active:
+        functions = format_list(islice(dict.fromkeys(filter(_is_application_code, threads[0].calls)), _MAX_PLACES))
         return (
-            f"This is the stack of one thread, in {own}. Is it from a core file? Then the server crashed there. Give "
-            "`log` its .out file, which tells what it was working on, and look for these functions in the issue "
-            "tracker. Does the server still run? Then take the stacks of all its threads, twice"
+            f"This is the stack of one thread, in {functions}. If it is from a core file, the server crashed there. "
+            "Its .out file shows what it was working on. Search the issue tracker for these functions. "
+            "If the server is still running, dump the stacks of all its threads twice."
         )
     has_symbols = any(thread.place != _NO_PLACE for thread in threads)
     return (
-        "These are stacks of `pstack` or gdb. None waits for a lock, and no crowd waits outside a pool. "
-        + ("" if has_symbols else "Do they show `??`? Then the program has no symbols. ")
-        + "Is its CPU busy? `top -H -p PID` gives the LWP of the threads to look at"
+        "These are stacks from `pstack` or gdb. No thread waits for a lock, and only thread pools have many waiters. "
+        + ("" if has_symbols else "If the frames show `??`, the program has no symbols. ")
+        + "If the CPU is busy, `top -H -p PID` shows the LWP of the threads to look at."
     )
+
+
+def _contended_locks(threads: Sequence[NativeThread]) -> Iterator[Match]:
+    advice = f"The dump does not show the holder. Look for another thread in that code. {TAKE_ANOTHER_DUMP}"
+    for place, count in Counter(thread.place for thread in threads if thread.is_in(_LOCKING)).most_common(_MAX_PLACES):
+        meaning = f"Threads wait for a lock in {place}."
+        yield Match(LogRule(id="threads.lock_contention", meaning=meaning, advice=advice), count, place)
+
+
+def _crowded_places(threads: Sequence[NativeThread], verb: str, min_count: int) -> Iterator[Match]:
+    advice = f"They may be idle there. {TAKE_ANOTHER_DUMP} Then search the issue tracker for that function."
+    places = Counter(thread.place for thread in threads if thread.place != _NO_PLACE and not _IDLE.search(thread.place))
+    for place, count in places.most_common(_MAX_PLACES):
+        if count >= min_count:
+            meaning = f"Threads {verb} in {place}."
+            yield Match(LogRule(id="threads.same_function", meaning=meaning, advice=advice), count, place)
+
+
+def _leak(threads: Sequence[NativeThread]) -> Iterator[Match]:
+    advice = "If their number keeps growing, they leak. The name identifies the pool. A restart helps temporarily."
+    for name, count in Counter(thread.name for thread in threads if thread.name).most_common(1):
+        if count >= _MANY_WITH_ONE_NAME:
+            meaning = f"Very many threads are named `{name}`."
+            yield Match(LogRule(id="threads.leak", meaning=meaning, advice=advice), count, name)
+
+
+def _is_application_code(call: str) -> bool:
+    return bool(_QUALIFIED_NAME.fullmatch(call)) and not _LIBRARY_CODE.match(call)
+
+
+def _function_name(frame: str) -> str:
+    """Return a frame without its template parameters, arguments and return type."""
+    text, changes = re.sub(r"\(anonymous namespace\)::|\[abi:\w+\]", "", frame), 1
+    while changes:
+        text, changes = re.subn(r"<[^<>]*>", "", text)
+    return text.partition("(")[0].strip().rpartition(" ")[2]

@@ -1,13 +1,12 @@
-"""Splits a log of any size into blocks, and searches a block for many texts at once. Pure."""
+"""Splits a log of any size into blocks, and searches a block for many texts at once."""
 
 from __future__ import annotations
 
 from bisect import bisect_right
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate, islice, repeat
 from operator import add, itemgetter
-from typing import Protocol
 
 BLOCK_CHARS = 256 << 10
 _LINES_PER_STEP = 256
@@ -34,22 +33,14 @@ def count_chars(lines: Sequence[str]) -> int:
     return sum(map(len, lines)) + len(lines)
 
 
-class Matcher(Protocol):
-    """A multi-pattern matcher. It comes from outside, because `core` imports no library."""
-
-    def find_matches_as_indexes(self, haystack: bytes, overlapping: bool = False) -> list[tuple[int, int, int]]:
-        """Return the index of the pattern, the start and the end of each match."""
-
-
-BuildMatcher = Callable[[Sequence[bytes]], Matcher]
-
-
 class TextSearch:
     """Finds fixed texts in lines, in one pass whatever their number."""
 
-    def __init__(self, texts: Iterable[str], build_matcher: BuildMatcher) -> None:
+    def __init__(self, texts: Iterable[str]) -> None:
+        from ahocorasick_rs import BytesAhoCorasick, Implementation  # A check of healthy servers reads no log.
+
         self._texts = sorted(set(texts) - {""})
-        self._matcher = build_matcher(list(map(_encode, self._texts)))
+        self._matcher = BytesAhoCorasick(list(map(_encode, self._texts)), implementation=Implementation.DFA)
 
     def texts_in(self, text: str) -> set[str]:
         """Return the texts that occur in a text."""

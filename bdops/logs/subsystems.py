@@ -1,6 +1,13 @@
-"""What an error tells although no message knows it: which part of its system threw it, and where to look first. Pure.
+"""Attributes an error that no log rule matches to the subsystem that threw it.
 
-Nothing here is the cause. Each system has its table in `parts.yaml`: the fields of `Parts`, with `Part`s in its lists.
+The result says where to look, and never claims to be the cause. A system's `log_rules.yaml` may have these sections:
+
+- `subsystems` lists `Subsystem` entries, narrow ones first.
+- `subsystem_leads`, `subsystem_ids` and `subsystem_notes` have entries of the same form, whose advice is added before
+  or after that of the subsystem. Of each `tag`, the first match applies. `\\1` in the advice is the pattern's group.
+- `subsystem_table` has the other fields of `SubsystemTable`, and `defaults` for all subsystems.
+
+In `frames`, `weak_pattern` and `helpers`, `~` stands for the system's `own` packages.
 """
 
 from __future__ import annotations
@@ -8,376 +15,505 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cache
 from itertools import takewhile
+from typing import Any
 
 from bdops.core.shell import command
 from bdops.logs.entries import EXIT_CODE
-from bdops.logs.java_libraries import THAT_METHOD, is_foreign_call, meaning_of, reading_of, thrower_of
+from bdops.logs.libraries import (
+    THROWING_METHOD,
+    describe_exception,
+    describe_trace,
+    find_thrower,
+    is_third_party,
+)
+from bdops.logs.loader import join_patterns, read_system_file
+from bdops.logs.rules import LogRule
 from bdops.logs.stack_traces import ThrownException, parse_trace, trace_frames, without_frames
 from bdops.logs.text import shorten_line
 
-DO_AS_TOLD = "The message says what to do: begin with its own words"
-A_BUG = "Such an exception in its own code is often a bug: search its tracker for its first method in the stack"
-FEW_WORDS = 4
-"""Fewer are a class or a number, and no reason."""
+UNMATCHED = "log.unmatched_error"
+"""The ID of an error that is attributed to no subsystem."""
+FOLLOW_THE_MESSAGE = "The message contains instructions. Follow them first."
+LIKELY_BUG = "This exception in the server's own code is often a bug. Search the issue tracker for the top stack frame."
 
-_CHARS, _CALLS, _HEAD_CHARS = 4000, 300, 250
+_MIN_CAUSE_WORDS = 4
+_MAX_CHARS, _MAX_FRAMES, _HEAD_CHARS = 4000, 300, 250
+_MAX_IDENTIFIERS = 2
 _NEVER = "(?!)"
-_HELPER = re.compile(
+_JAVA_HELPER = re.compile(
     r"(?!sun\.security\.|com\.sun\.(?:security|jndi)\.)"
     r"(?:javax?|jdk|sun|com\.sun|scala|com\.google\.common|org\.apache\.commons)\."
 )
-_CRASH = "the stack is at the end of its .out file, or in hs_err_pid*.log"
-_SIGNALS = {
-    "132": "an instruction that its CPU lacks (SIGILL): take a build for that CPU",
-    "134": f"that it gave up (SIGABRT): {_CRASH}",
-    "137": "a kill (SIGKILL), most often for memory: see `dmesg -T`, and the limit of its container",
-    "139": f"a crash (SIGSEGV): {_CRASH}",
-    "143": "that it was told to stop (SIGTERM): by a person, a timeout or a liveness probe",
+_CRASH_STACK = "The stack is at the end of the .out file, or in hs_err_pid*.log."
+_EXIT_CODES = {
+    "132": "an instruction that the CPU lacks (SIGILL). Install a build for this CPU.",
+    "134": f"that the process aborted (SIGABRT). {_CRASH_STACK}",
+    "137": "that the process was killed (SIGKILL), usually for memory. Check `dmesg -T` and the container's limit.",
+    "139": f"a crash (SIGSEGV). {_CRASH_STACK}",
+    "143": "that a person, a timeout or a liveness probe stopped the process (SIGTERM).",
 }
-_PLACE = re.compile(r" at ((?:[a-z]\w*\.){2,20}[\w$]+\.[\w$<>]+)$")
-"""How a state keeps the call that threw."""
+_TRAILING_FRAME = re.compile(r" at ((?:[a-z]\w*\.){2,20}[\w$]+\.[\w$<>]+)$")
+"""The form in which a state records the method that threw an error."""
 _HOST_OR_FILE = re.compile(r"\.(?:com|net|org|io|cn|de|lan|local|internal|test|svc|xml|ya?ml|jar|conf|keytab|jks|log)$")
-_ADVISES = re.compile(
+_INSTRUCTION = re.compile(
     r"(?i:\bplease (?!file|report|open|contact|see|refer|check (?:your|(?:the )?logs))|\bmake sure|did you forget"
     r"|\byou (?:can|should|need|may)\b|you'd better|\btry (?:to )?increas|avoided by |must be (?:enabled|set)\b)"
     r"|\b(?:Set|Use|Try|Consider|Increase) |\bCheck (?:for|that|if|the)"
 )
-_OF_THE_HOST = re.compile(
+_ENVIRONMENT_ERROR = re.compile(
     r"(?<!\w)(?:NoClassDefFound|NoSuch\w+|Linkage|UnsatisfiedLink|OutOf\w*Memory|StackOverflow|Verify|IllegalAccess"
     r"|UnsupportedClassVersion|ServiceConfiguration)Error|ClassNotFound|No space left|Input/output error|Read-only file"
 )
-"""A missing jar or a full disk is no matter of the part that met it."""
-_SAYS_LITTLE = re.compile(
+"""Errors such as a missing jar or a full disk, which are not the fault of the subsystem that met them."""
+_AMBIGUOUS_CLASS = re.compile(
     r"(?:Illegal(?:State|Argument)|EOF|Corrupt\w*|NullPointer|OutOfBounds|ClassCast|Validation|Verify|Meta"
     r"|UnsupportedOperation|NumberFormat|Parse|(?<!Socket)(?<!Connect)Timeout|Remote\w*)Exception"
 )
-"""Classes whose meaning depends on who throws them: the part says more."""
+"""Exception classes whose meaning depends on the subsystem that throws them."""
+_READ_TIMEOUT = re.compile(r"(?i)\bread time(?:d )?out\b(?! ?[=:] ?\d+(?![\d.]))")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Subsystem:
-    """Errors with the same first `look`. `name` says whose they are, or `means` what kind of trouble.
+    """A family of errors with the same first step. It has the `name` of a subsystem, or the `meaning` of a failure."""
 
-    Patterns tell it, in this order: `words` in the deepest cause; `code` in a call, a class or a logger; `weak` in the
-    whole error or a call, where nothing else tells. The error or a call must have `needs`, and none may have `unless`.
-    outer: its words count in what wraps the cause too, and its code anywhere in the stack.
-    foreign: it is all code that bdops does not know.
-    outside: the ports and ids in its errors are those of another system.
-    """
-
-    look: str
+    id: str
+    advice: str
     name: str = ""
-    means: str = ""
-    words: str = _NEVER
-    code: str = _NEVER
-    weak: str = _NEVER
-    needs: str = ""
+    meaning: str = ""
+    tag: str = ""
+    pattern: str = _NEVER
+    """A pattern for the deepest cause. It is tried first."""
+    frames: str = _NEVER
+    """A pattern for a stack frame, an exception class or a logger."""
+    weak_pattern: str = _NEVER
+    """A pattern for the whole error. It is tried last."""
+    requires: str = ""
     unless: str = _NEVER
     outer: bool = False
+    """`pattern` also applies to wrapping exceptions, and `frames` to the whole stack."""
     foreign: bool = False
+    """The entry stands for all third-party code."""
     outside: bool = False
+    """Ports and IDs in these errors belong to another system."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SubsystemTable:
-    """What bdops knows of the parts of one system. In each list the first that fits counts.
-
-    leads, notes: lists of what is said before the part, and after it. `\\1` in their looks is a group of their words.
-    ids: the same, of what the system has numbered. ports: what listens at each by default.
-    settings: where those are set whose names begin so. `setting` finds such names, in its group if it has one.
-    own: how its calls begin; `depth` of these classes are asked, as those further out are in every stack.
-    helpers: calls that throw for their callers. others: calls that are of no part, whatever their names.
-    logger: finds the code that logged an entry. spelled: the code's names count as words, all in small letters.
-    noise: what is no evidence. names: the same, but shown with the cause, as names that users chose.
-    before: what comes before the cause in a line.
-    passed_on: errors whose class and stack are a client's. surroundings: causes that are no matter of any part.
-    """
+    """The subsystems of one system, and the patterns that its errors are parsed with."""
 
     system: str
-    parts: tuple[Subsystem, ...]
-    leads: tuple[tuple[Subsystem, ...], ...] = ()
-    notes: tuple[tuple[Subsystem, ...], ...] = ()
-    ids: tuple[tuple[Subsystem, ...], ...] = ()
+    subsystems: tuple[Subsystem, ...]
+    leads: tuple[Subsystem, ...] = ()
+    notes: tuple[Subsystem, ...] = ()
+    ids: tuple[Subsystem, ...] = ()
     ports: Mapping[int, str] = field(default_factory=dict)
+    """What listens on each port by default."""
     settings: Mapping[str, str] = field(default_factory=dict)
+    """Where a setting is configured, by a pattern for the start of its name."""
     setting: str = r"(?<![\w./@$-])[a-z][\w-]*(?:\.[a-z][\w-]*){1,12}(?![\w(/-]|\.\w|:\d)"
+    """Finds the names of settings in a message."""
     own: str = _NEVER
+    """Matches the packages of the system's own code."""
     depth: int = 3
+    """How many of the system's own classes are examined. Those further out occur in every stack."""
     helpers: str = _NEVER
+    """Matches frames that throw on behalf of their callers."""
     others: str = _NEVER
+    """Matches frames that belong to no subsystem, whatever their names."""
     logger: str = _NEVER
+    """Finds the name of the logger in an entry's first line."""
     spelled: bool = False
+    """Class and method names are split into lowercase words, and searched with `pattern`."""
     noise: str = _NEVER
+    """Matches text that is ignored."""
     names: str = _NEVER
+    """Matches names that users chose. They are ignored in matching, but shown with the cause."""
     before: str = _NEVER
+    """Matches what precedes the cause in a line."""
     passed_on: str = _NEVER
+    """Matches errors whose class and stack are a client's, and not the server's."""
     surroundings: str = _NEVER
+    """Matches causes that are the fault of no subsystem."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Interpretation:
-    """What is `said` of an error, the most useful first. `cause`: the words of its deepest one.
+    """What an error reveals without a rule. All texts are complete sentences, except `cause`."""
 
-    is_placed: a part, a library or a setting was found, and not only what its class means.
-    has_lead: one of the table's `leads` fits. means: as of its part.
-    general: what any Java server's error tells, where nothing is `said`.
-    """
-
-    said: tuple[str, ...] = ()
-    general: tuple[str, ...] = ()
+    id: str = UNMATCHED
+    advice: tuple[str, ...] = ()
+    """The most useful sentence is first."""
+    fallback_advice: tuple[str, ...] = ()
+    """What the error would mean in any Java server. It is filled only if `advice` is empty."""
     cause: str = ""
-    means: str = ""
-    is_placed: bool = False
+    """The message of the deepest exception."""
+    meaning: str = ""
+    is_attributed: bool = False
+    """A subsystem, library or setting was identified, and not only the exception's class."""
     has_lead: bool = False
 
     @property
     def sentences(self) -> tuple[str, ...]:
-        """For where nothing else says what it means."""
-        return (f"It seems that {self.means}", *self.said) if self.means else self.said or self.general
+        """The meaning and the advice, for an error that has no other description."""
+        if self.meaning:
+            return (f"Probable meaning: {self.meaning}", *self.advice)
+        return self.advice or self.fallback_advice
 
-    def beneath(self, marks: Sequence[str], advice: str) -> tuple[str, ...]:
-        """With the advice of a wrapper that has these marks. That sends for the cause, which may be here already."""
-        if self.means:
-            return self.said
-        # The wrapper and the part in it may give the same warning.
-        advice = ". ".join(one for one in advice.split(". ") if one not in self.said)
+    def advice_for_wrapper(self, wrapper: LogRule) -> tuple[str, ...]:
+        """Return this advice, combined with that of a rule that matched only the wrapper of the error."""
+        if self.meaning:
+            return self.advice
+        general = " ".join(
+            sentence for sentence in re.split(r"(?<=\.) ", wrapper.advice) if sentence not in self.advice
+        )
         cause = shorten_line(self.cause).rstrip(". ")
-        says_little = not cause or (len(cause.split()) < FEW_WORDS and not self.is_placed)
-        if says_little or any(mark in self.cause for mark in marks):
-            return (*self.said, advice)
-        if self.is_placed:
-            return (*self.said, f"Its deepest cause: {cause}", advice)
-        return (f"bdops does not know its deepest cause, so go by its words: {cause}", *self.said, advice)
+        is_uninformative = not cause or (len(cause.split()) < _MIN_CAUSE_WORDS and not self.is_attributed)
+        if is_uninformative or any(text in self.cause for text in wrapper.contains):
+            return (*self.advice, general)
+        if self.is_attributed:
+            return (*self.advice, f"Deepest cause: {cause}.", general)
+        return (f"No rule matches the deepest cause: {cause}.", *self.advice, general)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Error:
-    """`words` are all of it without stacks and noise, `whole` these and its calls. `messages`: the deepest first."""
-
+class _ParsedError:
     trace: Sequence[ThrownException]
-    calls: Sequence[str]
+    frames: Sequence[str]
     logger: str
     messages: Sequence[str]
+    """The messages of the exceptions, deepest first."""
     cause: str
-    words: str
-    whole: str
+    text: str
+    """The whole error without stack frames and noise."""
+    text_with_frames: str
 
-    def allows(self, part: Subsystem) -> bool:
-        return bool(re.search(part.needs, self.whole)) and not re.search(part.unless, self.whole)
+    def allows(self, subsystem: Subsystem) -> bool:
+        text = self.text_with_frames
+        return bool(re.search(subsystem.requires, text)) and not re.search(subsystem.unless, text)
 
 
-def read(text: str, table: SubsystemTable, trace: Sequence[ThrownException] | None = None) -> Interpretation:
-    """Of an error with all its lines. `trace`: what was thrown, where that is known better than from the text."""
-    trace = _trace(text) if trace is None else trace
-    error = _error(text, trace, table)
-    part, whose, meant = _origin(error, table)
-    settings = _setting(error, table)
-    is_placed = bool(part or whose or settings)
-    leads = [*_notes(table.leads, error, is_explained=is_placed or bool(meant))]
-    named = [] if part and part.outside else [*_port(text, table), *_notes(table.ids, error)]
-    means = part.means if part else ""
-    told = [DO_AS_TOLD] if says_what_to_do(error.cause) and not means else []
-    first = (*whose, *settings) if means else (*settings, *whose)
-    said = (*leads, *told, *first, *meant, *named[:2], *_notes(table.notes, error))
+@dataclass(frozen=True, slots=True)
+class _Origin:
+    """The subsystem of an error, with sentences about who threw it and about its exception class."""
+
+    subsystem: Subsystem | None
+    attribution: tuple[str, ...] = ()
+    class_advice: tuple[str, ...] = ()
+
+
+_Hit = tuple[Subsystem, str]
+"""A subsystem, and the frame that identified it. The frame is empty if the message did."""
+
+
+@cache
+def load_subsystems(system: str) -> SubsystemTable | None:
+    """Return the subsystem table of a system, if it has one."""
+    sections = read_system_file(system)
+    if "subsystems" not in sections:
+        return None
+    table = dict(sections["subsystem_table"])
+    defaults = table.pop("defaults", {})
+
+    def with_joined_patterns(entry: Mapping[str, Any]) -> dict[str, Any]:
+        fields = {key: join_patterns(value) if isinstance(value, list) else value for key, value in entry.items()}
+        for key in fields.keys() & {"frames", "weak_pattern", "helpers"}:
+            fields[key] = fields[key].replace("~", f"^{table['own']}")
+        return fields
+
+    def entries(section: str, common: Mapping[str, Any]) -> tuple[Subsystem, ...]:
+        return tuple(Subsystem(**with_joined_patterns({**common, **entry})) for entry in sections.get(section, ()))
+
+    return SubsystemTable(
+        system=system,
+        subsystems=entries("subsystems", defaults),
+        leads=entries("subsystem_leads", {}),
+        notes=entries("subsystem_notes", {}),
+        ids=entries("subsystem_ids", {}),
+        **with_joined_patterns(table),
+    )
+
+
+def interpret(text: str, system: str, trace: Sequence[ThrownException] | None = None) -> Interpretation:
+    """Return what the text, class and stack of an error reveal."""
+    trace = _parse_trace(text) if trace is None else trace
+    table = load_subsystems(system)
+    if table is None:
+        return Interpretation(advice=_general_advice(text, system, trace))
+    error = _parse_error(text, trace, table)
+    origin = _find_origin(error, table)
+    subsystem = origin.subsystem
+    settings = _setting_advice(error, table)
+    is_attributed = bool(subsystem or origin.attribution or settings)
+    leads = tuple(_matching_notes(table.leads, error, use_weak=not is_attributed and not origin.class_advice))
+    advice = (*leads, *_main_advice(error, origin, settings), *_closing_notes(text, error, subsystem, table))
     return Interpretation(
-        said=(*dict.fromkeys(said), *_how_it_ended(text)) if said else (),
-        general=() if said else read_any(text, table.system, error.trace).said,
-        cause=_error(text, trace, replace(table, names=_NEVER)).cause,
-        means=means,
-        is_placed=is_placed,
+        id=subsystem.id if subsystem else UNMATCHED,
+        advice=(*dict.fromkeys(advice), *_exit_advice(text)) if advice else (),
+        fallback_advice=() if advice else _general_advice(text, system, error.trace),
+        cause=_parse_error(text, trace, replace(table, names=_NEVER)).cause,
+        meaning=subsystem.meaning if subsystem else "",
+        is_attributed=is_attributed,
         has_lead=bool(leads),
     )
 
 
-def read_any(text: str, system: str, trace: Sequence[ThrownException] | None = None) -> Interpretation:
-    """Of a system that has no table: what any Java server's error tells."""
-    read = reading_of(_trace(text) if trace is None else trace, system=system)
-    return Interpretation(said=(*read, *_how_it_ended(text)))
+def has_instructions(message: str) -> bool:
+    """Return whether a server's message contains its own advice."""
+    return bool(_INSTRUCTION.search(message))
 
 
-def _how_it_ended(text: str) -> Iterator[str]:
-    yield from _dead_thread(text)
-    if (code := re.search(EXIT_CODE, text)) and code[1] in _SIGNALS:
-        yield f"Exit code {code[1]} means {_SIGNALS[code[1]]}"
+def _main_advice(error: _ParsedError, origin: _Origin, settings: Sequence[str]) -> tuple[str, ...]:
+    if origin.subsystem and origin.subsystem.meaning:
+        return (*origin.attribution, *settings, *origin.class_advice)
+    instructions = [FOLLOW_THE_MESSAGE] if has_instructions(error.cause) else []
+    return (*instructions, *settings, *origin.attribution, *origin.class_advice)
 
 
-def _dead_thread(text: str) -> Iterator[str]:
-    """A pool replaces its threads, and the end of `main` is the end of the program."""
-    found = re.search(r'Exception in thread "(?!main")([^"\n]+)"', text)
-    if found and "pool" not in found[1].lower() and not re.search("ThreadPool|ForkJoin", text):
+def _closing_notes(text: str, error: _ParsedError, subsystem: Subsystem | None, table: SubsystemTable) -> list[str]:
+    notes = list(_matching_notes(table.notes, error))
+    if subsystem and subsystem.outside:
+        return notes
+    identifiers = [*_port_advice(text, table), *_matching_notes(table.ids, error)]
+    return [*identifiers[:_MAX_IDENTIFIERS], *notes]
+
+
+def _general_advice(text: str, system: str, trace: Sequence[ThrownException]) -> tuple[str, ...]:
+    return (*describe_trace(trace, system), *_exit_advice(text))
+
+
+def _exit_advice(text: str) -> Iterator[str]:
+    # A pool replaces its threads, and the death of `main` ends the process.
+    thread = re.search(r'Exception in thread "(?!main")([^"\n]+)"', text)
+    if thread and "pool" not in thread[1].lower() and not re.search("ThreadPool|ForkJoin", text):
         yield (
-            f"This ended the thread `{found[1]}`. Does `jstack PID` show none of that name? Then its work is not done "
-            "until the server is restarted"
+            f"This killed the thread `{thread[1]}`. If `jstack PID` shows no thread of that name, its work is not "
+            "done until the server is restarted."
         )
+    if (code := re.search(EXIT_CODE, text)) and code[1] in _EXIT_CODES:
+        yield f"Exit code {code[1]} means {_EXIT_CODES[code[1]]}"
 
 
-def says_what_to_do(message: str) -> bool:
-    """Whether a server has put its own advice into a message."""
-    return bool(_ADVISES.search(message))
-
-
-def _trace(text: str) -> list[ThrownException]:
-    if place := _PLACE.search(text[-_CHARS:]):
-        return [ThrownException(text.removesuffix(place[0]).rpartition(" ... ")[2], (place[1],))]
+def _parse_trace(text: str) -> list[ThrownException]:
+    if frame := _TRAILING_FRAME.search(text[-_MAX_CHARS:]):
+        return [ThrownException(text.removesuffix(frame[0]).rpartition(" ... ")[2], (frame[1],))]
     lines = text.split("\n")
     return parse_trace(lines[1:]) or parse_trace(lines)
 
 
-def _error(text: str, trace: Sequence[ThrownException], table: SubsystemTable) -> _Error:
-    def clean(said: str) -> str:
-        return re.sub(f"{table.noise}|{table.names}", " ", without_frames(_ends(said)), flags=re.MULTILINE)
-
-    head = _ends(text.strip().partition("\n")[0])
+def _parse_error(text: str, trace: Sequence[ThrownException], table: SubsystemTable) -> _ParsedError:
+    head = _clip(text.strip().partition("\n")[0])
     logger = re.search(table.logger, head[:_HEAD_CHARS])
-    # What comes before the class in a line was written before the error, and names settings that are not its own.
-    messages = [_ends(one.text[max(0, one.text.find(one.kind)) :]) for one in reversed(trace)][:_CALLS]
-    messages += [] if parse_trace([head]) else [head[logger.end() if logger else 0 :] if trace else _ends(text)]
-    words = clean("\n".join(line for line in text.split("\n") if not line.lstrip().startswith("at ")))
-    cause = next((clean(one.text) for one in reversed(trace) if not one.is_bare), words)
-    bare = trace[-1].kind if trace and trace[-1].is_bare else ""
-    cause = re.split(table.before, cause)[-1].strip()
-    trace = [] if re.search(table.passed_on, text) else trace
-    calls = [call.replace(".lambda$", ".") for call in dict.fromkeys(trace_frames(trace))][:_CALLS]
-    return _Error(
-        trace=trace,
-        calls=calls,
+    # Text before the exception's class was logged before the error, and may name unrelated settings.
+    messages = [_clip(thrown.text[max(0, thrown.text.find(thrown.kind)) :]) for thrown in reversed(trace)][:_MAX_FRAMES]
+    if not parse_trace([head]):
+        messages.append(head[logger.end() if logger else 0 :] if trace else _clip(text))
+    cleaned = _clean("\n".join(line for line in text.split("\n") if not line.lstrip().startswith("at ")), table)
+    own_trace = [] if re.search(table.passed_on, text) else trace
+    frames = [frame.replace(".lambda$", ".") for frame in dict.fromkeys(trace_frames(own_trace))][:_MAX_FRAMES]
+    return _ParsedError(
+        trace=own_trace,
+        frames=frames,
         logger="".join(logger.groups("")) if logger else "",
         messages=messages,
-        cause=cause if bare in cause else f"{cause} {bare}",
-        words=words,
-        whole="\n".join((words, *calls)),
+        cause=_deepest_cause(trace, cleaned, table),
+        text=cleaned,
+        text_with_frames="\n".join((cleaned, *frames)),
     )
 
 
-def _ends(text: str) -> str:
-    return text if len(text) <= 2 * _CHARS else f"{text[:_CHARS]}\n{text[-_CHARS:]}"
+def _deepest_cause(trace: Sequence[ThrownException], whole: str, table: SubsystemTable) -> str:
+    """Return the deepest message, followed by the class of a deeper exception that has no message."""
+    message = next((_clean(thrown.text, table) for thrown in reversed(trace) if not thrown.is_bare), whole)
+    message = re.split(table.before, message)[-1].strip()
+    bare_class = trace[-1].kind if trace and trace[-1].is_bare else ""
+    return message if bare_class in message else f"{message} {bare_class}"
 
 
-def _origin(error: _Error, table: SubsystemTable) -> tuple[Subsystem | None, tuple[str, ...], tuple[str, ...]]:
-    """The part; sentences on whose error it is, with the looks; and one on what its class means."""
-    parts = [part for part in table.parts if error.allows(part)]
-    above, by_code = _by_calls(error, parts, table)
-    deepest = [replace(one, frames=above) for one in error.trace[-1:] if above or not _is_plain(one.kind, table)]
-    library, its_look = thrower_of(deepest, table.system)
-    library = library if its_look and (above or not by_code) else ""
-    found = _by_words(error, parts, table) or by_code or (None if library else _by_the_rest(error, parts, table))
-    part, call = found or (None, "")
-    texts = [one.text for one in reversed(error.trace)] or [error.cause]
-    texts = [_SAYS_LITTLE.sub("", _ends(text)) for text in texts] if part else texts
-    meant = tuple(filter(None, map(meaning_of, texts)))[:1]
-    is_of_host = meant and (_OF_THE_HOST.search(error.cause) or re.search(table.surroundings, error.cause))
-    if part and part.means and (not is_of_host or not call):
-        return part, (part.look,), ()
-    whose = [(library, its_look)] if library else []
-    if part and not part.means:
-        inner = takewhile(lambda one: one != call, error.calls if call in error.calls else ())
-        is_caller = bool(library) or any(re.match(table.own, one) and not re.match(table.helpers, one) for one in inner)
-        whose.insert(len(whose) if call else 0, (_whose(part, call, is_caller=is_caller), part.look))
-    if is_of_host:
-        return None, (*meant, *(who for who, _ in whose if who)), ()
-    if part and not part.foreign and not meant and _is_own_bug(error, table):
-        meant = (A_BUG,)
-    if meant and not whose and (own := next((call for call in error.calls if re.match(table.own, call)), None)):
-        meant = (meant[0].replace(THAT_METHOD, ".".join(own.split(".")[-2:])),)
-    return part, tuple(said for each in whose for said in each if said), meant
+def _clean(text: str, table: SubsystemTable) -> str:
+    return re.sub(f"{table.noise}|{table.names}", " ", without_frames(_clip(text)), flags=re.MULTILINE)
 
 
-def _is_own_bug(error: _Error, table: SubsystemTable) -> bool:
-    """A null, or a failed check that has no words for a user."""
-    for one in error.trace[-1:]:
-        if re.search(r"NullPointerException|IllegalStateException(?:: null)?\s*$", one.text):
-            return bool(re.match(table.own, next((call for call in one.frames if not _HELPER.match(call)), "")))
-    return False
+def _clip(text: str) -> str:
+    return text if len(text) <= 2 * _MAX_CHARS else f"{text[:_MAX_CHARS]}\n{text[-_MAX_CHARS:]}"
 
 
-def _whose(part: Subsystem, call: str, *, is_caller: bool) -> str:
-    if not part.name or not call:
-        return part.name and f"It seems to be about {part.name}"
-    where = call if part.foreign else ".".join(call.split(".")[-2:])
-    return f"It {'was called by' if is_caller else 'comes from'} {part.name} ({where})"
+def _find_origin(error: _ParsedError, table: SubsystemTable) -> _Origin:
+    hit, library = _identify(error, table)
+    subsystem, frame = hit or (None, "")
+    class_advice = _class_advice(error, ignore_ambiguous=subsystem is not None)
+    is_environment = bool(class_advice) and any(
+        re.search(pattern, error.cause) for pattern in (_ENVIRONMENT_ERROR, table.surroundings)
+    )
+    if subsystem and subsystem.meaning and not (is_environment and frame):
+        return _Origin(subsystem, (subsystem.advice,))
+    throwers = _throwers(error, hit, library, table)
+    if is_environment:
+        return _Origin(None, (class_advice, *(who for who, _ in throwers if who)))
+    if not class_advice and subsystem and not subsystem.foreign and _looks_like_bug(error, table):
+        class_advice = LIKELY_BUG
+    if not throwers:
+        class_advice = _with_own_method(class_advice, error, table)
+    attribution = tuple(sentence for thrower in throwers for sentence in thrower if sentence)
+    return _Origin(subsystem, attribution, (class_advice,) if class_advice else ())
 
 
-def _by_words(error: _Error, parts: Sequence[Subsystem], table: SubsystemTable) -> tuple[Subsystem, str] | None:
-    if table.spelled:
-        own = [re.sub(table.own, "", call) for call in error.calls if re.match(table.own, call)]
-        native = re.findall(r"\d+# +\w+::([\w:]+)", error.whole)
-        code = " ".join((error.logger, *[*own, *native][: table.depth])).replace("_", " ")
-        words = re.sub(r"(?m)^\s*\d+# .*", "", error.words)
-        said = re.sub(r"(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", " ", f"{words} {code}").lower()
-        return next(((part, "") for part in parts if re.search(rf"\b(?:{part.words})\b", said)), None)
-    fits = (part for part in parts if re.search(part.words, error.words if part.outer else error.cause, re.MULTILINE))
-    return next(((part, "") for part in fits), None)
+def _identify(error: _ParsedError, table: SubsystemTable) -> tuple[_Hit | None, tuple[str, str] | None]:
+    """Return the subsystem of an error, and the attribution and advice for a library that threw it."""
+    allowed = [subsystem for subsystem in table.subsystems if error.allows(subsystem)]
+    library_frames, by_frames = _match_frames(error, allowed, table)
+    deepest = [
+        replace(thrown, frames=library_frames)
+        for thrown in error.trace[-1:]
+        if library_frames or not _is_own_or_helper(thrown.kind, table)
+    ]
+    who, advice = find_thrower(deepest, table.system)
+    library = (who, advice) if who and advice and (library_frames or not by_frames) else None
+    hit = _match_message(error, allowed, table) or by_frames
+    return hit or (None if library else _match_weakly(error, allowed, table)), library
 
 
-def _by_calls(
-    error: _Error, parts: Sequence[Subsystem], table: SubsystemTable
-) -> tuple[tuple[str, ...], tuple[Subsystem, str] | None]:
-    """The calls of other code that threw it, and the innermost call that is of a part, with that."""
-    above: list[str] = []
-    asked: set[str] = set()
-    for call in error.calls:
-        is_near = len(asked) < table.depth
-        # What kind of trouble it is cannot be told by who called the library that has it.
-        fit = [part for part in parts if part.outer or (is_near and not (above and part.means))]
-        if part := _by_code(call, fit, table):
-            return tuple(above), (part, call)
-        if _HELPER.match(call) or re.match(table.helpers, call):
+def _class_advice(error: _ParsedError, *, ignore_ambiguous: bool) -> str:
+    texts = [thrown.text for thrown in reversed(error.trace)] or [error.cause]
+    if ignore_ambiguous:
+        texts = [_AMBIGUOUS_CLASS.sub("", _clip(text)) for text in texts]
+    return next(filter(None, map(describe_exception, texts)), "")
+
+
+def _throwers(
+    error: _ParsedError, hit: _Hit | None, library: tuple[str, str] | None, table: SubsystemTable
+) -> list[tuple[str, str]]:
+    """Return the attribution and the advice for the library and the subsystem, innermost first."""
+    libraries = [library] if library else []
+    if hit is None or hit[0].meaning:
+        return libraries
+    subsystem, frame = hit
+    if not frame:
+        return [(subsystem.name and f"The error seems to concern {subsystem.name}.", subsystem.advice), *libraries]
+    inner = takewhile(lambda other: other != frame, error.frames if frame in error.frames else ())
+    is_caller = library or any(re.match(table.own, other) and not re.match(table.helpers, other) for other in inner)
+    verb = "The failing code was called by" if is_caller else "The error comes from"
+    place = frame if subsystem.foreign else _class_and_method(frame)
+    return [*libraries, (subsystem.name and f"{verb} {subsystem.name} ({place}).", subsystem.advice)]
+
+
+def _with_own_method(advice: str, error: _ParsedError, table: SubsystemTable) -> str:
+    own = next((frame for frame in error.frames if re.match(table.own, frame)), None)
+    return advice.replace(THROWING_METHOD, _class_and_method(own)) if own else advice
+
+
+def _class_and_method(frame: str) -> str:
+    return ".".join(frame.split(".")[-2:])
+
+
+def _looks_like_bug(error: _ParsedError, table: SubsystemTable) -> bool:
+    """Return whether the system's own code met a null, or failed a check that has no message."""
+    if not error.trace:
+        return False
+    deepest = error.trace[-1]
+    thrower = next((frame for frame in deepest.frames if not _JAVA_HELPER.match(frame)), "")
+    is_unexpected = re.search(r"NullPointerException|IllegalStateException(?:: null)?\s*$", deepest.text)
+    return bool(is_unexpected and re.match(table.own, thrower))
+
+
+def _match_message(error: _ParsedError, subsystems: Sequence[Subsystem], table: SubsystemTable) -> _Hit | None:
+    words = _as_lowercase_words(error, table) if table.spelled else ""
+    for subsystem in subsystems:
+        if table.spelled:
+            match = re.search(rf"\b(?:{subsystem.pattern})\b", words)
+        else:
+            match = re.search(subsystem.pattern, error.text if subsystem.outer else error.cause, re.MULTILINE)
+        if match:
+            return subsystem, ""
+    return None
+
+
+def _as_lowercase_words(error: _ParsedError, table: SubsystemTable) -> str:
+    own = [re.sub(table.own, "", frame) for frame in error.frames if re.match(table.own, frame)]
+    native = re.findall(r"\d+# +\w+::([\w:]+)", error.text_with_frames)
+    code = " ".join((error.logger, *[*own, *native][: table.depth])).replace("_", " ")
+    message = re.sub(r"(?m)^\s*\d+# .*", "", error.text)
+    return re.sub(r"(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])", " ", f"{message} {code}").lower()
+
+
+def _match_frames(
+    error: _ParsedError, subsystems: Sequence[Subsystem], table: SubsystemTable
+) -> tuple[tuple[str, ...], _Hit | None]:
+    """Return the library frames at the top of the stack, and the innermost frame that belongs to a subsystem."""
+    library_frames: list[str] = []
+    own_classes: set[str] = set()
+    for frame in error.frames:
+        is_near = len(own_classes) < table.depth
+        # The caller of a failing library says where the error arose, but not what it means.
+        eligible = [each for each in subsystems if each.outer or (is_near and not (library_frames and each.meaning))]
+        if subsystem := _subsystem_of_frame(frame, eligible, table):
+            return tuple(library_frames), (subsystem, frame)
+        if _JAVA_HELPER.match(frame) or re.match(table.helpers, frame):
             continue
-        if re.match(table.own, call):
-            asked.add(call.rpartition(".")[0].partition("$")[0])
-        elif is_foreign_call(call) and (part := next((part for part in fit if part.foreign), None)):
-            return tuple(above), (part, call)
-        elif not asked:
-            above.append(call)
-    return tuple(above), None
+        if re.match(table.own, frame):
+            own_classes.add(frame.rpartition(".")[0].partition("$")[0])
+        elif is_third_party(frame) and (subsystem := next((each for each in eligible if each.foreign), None)):
+            return tuple(library_frames), (subsystem, frame)
+        elif not own_classes:
+            library_frames.append(frame)
+    return tuple(library_frames), None
 
 
-def _by_the_rest(error: _Error, parts: Sequence[Subsystem], table: SubsystemTable) -> tuple[Subsystem, str] | None:
-    for name in (*(one.kind for one in error.trace[-1:]), error.logger):
-        if part := _by_code(name, parts, table):
-            return part, name
-    weak = ((part, found[0]) for part in parts if (found := re.search(part.weak, error.whole, re.MULTILINE)))
-    return next(((part, said if said in error.calls else "") for part, said in weak), None)
+def _match_weakly(error: _ParsedError, subsystems: Sequence[Subsystem], table: SubsystemTable) -> _Hit | None:
+    for name in (*(thrown.kind for thrown in error.trace[-1:]), error.logger):
+        if subsystem := _subsystem_of_frame(name, subsystems, table):
+            return subsystem, name
+    for subsystem in subsystems:
+        if match := re.search(subsystem.weak_pattern, error.text_with_frames, re.MULTILINE):
+            return subsystem, match[0] if match[0] in error.frames else ""
+    return None
 
 
-def _by_code(name: str, parts: Sequence[Subsystem], table: SubsystemTable) -> Subsystem | None:
-    return None if re.match(table.others, name) else next((p for p in parts if re.search(p.code, name)), None)
+def _subsystem_of_frame(frame: str, subsystems: Sequence[Subsystem], table: SubsystemTable) -> Subsystem | None:
+    if re.match(table.others, frame):
+        return None
+    return next((subsystem for subsystem in subsystems if re.search(subsystem.frames, frame)), None)
 
 
-def _is_plain(name: str, table: SubsystemTable) -> bool:
+def _is_own_or_helper(name: str, table: SubsystemTable) -> bool:
     return bool(re.match(table.helpers, name) or re.match(table.own, name))
 
 
-def _setting(error: _Error, table: SubsystemTable) -> tuple[str, ...]:
-    """Where the first setting is set that its messages name, from the deepest on."""
-    names = (name for text in error.messages for name in re.findall(table.setting, text))
+def _setting_advice(error: _ParsedError, table: SubsystemTable) -> tuple[str, ...]:
+    """Say where the first setting that the messages name is configured."""
+    names = (name for message in error.messages for name in re.findall(table.setting, message))
     for name in (name for name in names if not _HOST_OR_FILE.search(name)):
-        if where := next((where for starts, where in table.settings.items() if re.match(starts, name)), None):
-            return (f"It names `{name}`: begin with what it says of that. {where}",)
+        if where := next((where for prefix, where in table.settings.items() if re.match(prefix, name)), None):
+            return (f"The message names the setting `{name}`, so start there. {where}",)
     return ()
 
 
-def _port(text: str, table: SubsystemTable) -> Iterator[str]:
+def _port_advice(text: str, table: SubsystemTable) -> Iterator[str]:
     ports = "|".join(map(str, table.ports)) or _NEVER
-    named = re.finditer(rf"\b([\w.-]{{0,80}}\w)(?::|, ?port[:=] ?)({ports})\b", _ends(text))
-    # `be_port:9060` is a field of something that is printed, and no address.
-    if at := next((one for one in named if not re.search(r"[_.]port$|[a-z]Port$", one[1])), None):
-        step = ", try the port from the caller, and read its log at that time"
-        if re.search(r"(?i)\bread time(?:d )?out\b(?! ?[=:] ?\d+(?![\d.]))", _ends(text)):
-            step = (
-                ", and read its log at that time. The caller was connected, and its answer came too late. "
-                "Is the server well, and the answer large? Then raise the caller's timeout"
-            )
-        status = command("bdops", table.system, "status", "-v")
-        yield f"{at[1]}:{at[2]} is by default {table.ports[int(at[2])]}: see that server in `{status}`{step}"
+    candidates = re.finditer(rf"\b([\w.-]{{0,80}}\w)(?::|, ?port[:=] ?)({ports})\b", _clip(text))
+    # `be_port:9060` is a field of a printed object, and not an address.
+    address = next((match for match in candidates if not re.search(r"[_.]port$|[a-z]Port$", match[1])), None)
+    if address is None:
+        return
+    step = "Test the port from the caller's host."
+    if _READ_TIMEOUT.search(_clip(text)):
+        step = "It answered too late. If it is healthy and the response is large, raise the caller's timeout."
+    status = command("bdops", table.system, "status", "-v")
+    yield (
+        f"By default, {address[1]}:{address[2]} is {table.ports[int(address[2])]}. "
+        f"Find that server in `{status}`, and read its log at that time. {step}"
+    )
 
 
-def _notes(lists: Sequence[Sequence[Subsystem]], error: _Error, *, is_explained: bool = True) -> Iterator[str]:
-    """Of each list the first that fits. What only leads to the error is `weak`, and left out once that is there."""
-    for notes in lists:
-        for note in filter(error.allows, notes):
-            found = re.search(note.words, error.words) or (not is_explained and re.search(note.weak, error.words))
-            if found or any(re.search(note.code, call) for call in error.calls):
-                yield note.look.replace(r"\1", shorten_line(found[1])) if found and found.lastindex else note.look
-                break
+def _matching_notes(notes: Sequence[Subsystem], error: _ParsedError, *, use_weak: bool = False) -> Iterator[str]:
+    """Yield the advice of the first matching note of each tag."""
+    finished: set[str] = set()
+    for note in notes:
+        if note.tag in finished or not error.allows(note):
+            continue
+        match = re.search(note.pattern, error.text) or (use_weak and re.search(note.weak_pattern, error.text))
+        if match or any(re.search(note.frames, frame) for frame in error.frames):
+            finished.add(note.tag)
+            yield note.advice.replace(r"\1", shorten_line(match[1])) if match and match.lastindex else note.advice

@@ -1,4 +1,4 @@
-"""Counts the lines that each log rule matches since a server's last start, in constant memory. Pure.
+"""Counts the lines that each log rule matches since a server's last start, in constant memory.
 
 Lines are collected in a window. A full window is counted and then reduced to the context that later lines may need:
 its end, the last lines with each known text, and the last matches of some rules.
@@ -24,11 +24,11 @@ from bdops.logs.entries import DEEPEST, EXCEPTION, THROWN
 from bdops.logs.search import TextSearch, blocks, count_chars, line_indexes
 
 if TYPE_CHECKING:
-    from bdops.logs.matcher import LogRule, LogRules
+    from bdops.logs.rules import LogRule, LogRules
 
 WINDOW_CHARS = 4 << 20
 SMALL_WINDOW_LINES = 2000
-"""In a window of up to this many lines, a pattern is applied to all lines, and not only near the rule's marks."""
+"""In a window of up to this many lines, a pattern is applied to all lines, and not only near the rule's texts."""
 NEARBY_LINES = 250
 """The distance that a pattern can span, unless it has `[\\s\\S]`."""
 KEPT_PER_TEXT, KEPT_PER_DISTANT_RULE, KEPT_AROUND_END = 3, 20, 30
@@ -50,7 +50,7 @@ class Reach(Enum):
     DISTANT = auto()
 
 
-def reach_of(rule: LogRule) -> Reach:
+def pattern_reach(rule: LogRule) -> Reach:
     """Return how far a rule's pattern can look, judged by its source."""
     source = rule.pattern + rule.within
     rest = source.replace(THROWN, "").replace(DEEPEST, "")
@@ -61,55 +61,55 @@ def reach_of(rule: LogRule) -> Reach:
     return Reach.ENTRY
 
 
-class RuleSet:
+class RuleIndex:
     """The rules of one system, prepared for searching. Rules that match the same lines share an index."""
 
-    def __init__(self, known: LogRules) -> None:
-        self.known = known
-        self.rules = list({_identity(rule): rule for rule in (*known.ends, *known.others)}.values())
+    def __init__(self, source: LogRules) -> None:
+        self.source = source
+        self.rules = list({_identity(rule): rule for rule in (*source.fatal, *source.nonfatal)}.values())
         self._indexes = {_identity(rule): index for index, rule in enumerate(self.rules)}
-        self.ends = set(map(self.index, known.ends))
-        self.by_mark: dict[str, list[int]] = {}
+        self.fatal = set(map(self.number, source.fatal))
+        self.by_text: dict[str, list[int]] = {}
         for index, rule in enumerate(self.rules):
-            for mark in rule.marks:
-                self.by_mark.setdefault(mark, []).append(index)
-        overs = (rule.over for rule in self.rules)
-        self._texts = (known.start, known.launched, known.joined, known.stopped, *overs, *self.by_mark)
-        self.line_search = TextSearch(self._texts, known.build_matcher)
+            for phrase in rule.contains:
+                self.by_text.setdefault(phrase, []).append(index)
+        resolutions = (rule.resolved_by for rule in self.rules)
+        self._texts = (source.start, source.launched, source.joined, source.stopped, *resolutions, *self.by_text)
+        self.line_search = TextSearch(self._texts)
 
     @cached_property
     def window_search(self) -> TextSearch:
         """The search in selected lines, which also finds the texts that select no line themselves."""
         texts = chain(self._texts, *(rule.unless_followed_by for rule in self.rules))
-        return TextSearch(texts, self.known.build_matcher)
+        return TextSearch(texts)
 
-    def index(self, rule: LogRule) -> int:
+    def number(self, rule: LogRule) -> int:
         return self._indexes[_identity(rule)]
 
     def resets(self, rule: LogRule) -> tuple[str, ...]:
         """Return the texts after which the earlier matches of a rule no longer count."""
-        return (rule.over, *rule.unless_followed_by, self.known.joined if rule.others_run else "")
+        return (rule.resolved_by, *rule.unless_followed_by, self.source.joined if rule.needs_peers_up else "")
 
 
 def _identity(rule: LogRule) -> tuple[object, ...]:
-    return rule.marks, rule.pattern, rule.within, rule.over, rule.unless_followed_by, rule.others_run
+    return rule.contains, rule.pattern, rule.within, rule.resolved_by, rule.unless_followed_by, rule.needs_peers_up
 
 
 @cache
-def rule_set(known: LogRules) -> RuleSet:
+def rule_index(source: LogRules) -> RuleIndex:
     """Return the prepared rules of a system."""
-    return RuleSet(known)
+    return RuleIndex(source)
 
 
 class _Window:
     """Consecutive or retained lines, with the indexes of the lines that each rule matches."""
 
-    def __init__(self, lines: list[str], rules: RuleSet) -> None:
-        self.lines, self._rules = lines, rules
+    def __init__(self, lines: list[str], rules: RuleIndex) -> None:
+        self.lines, self._index = lines, rules
         self._by_text = rules.window_search.lines_by_text(lines)
         self.run_start = self._find_run_start()
-        marked = {index for text in self._by_text for index in rules.by_mark.get(text, ())}
-        self.matches = {index: self._match(rules.rules[index]) for index in sorted(marked)}
+        candidates = {index for text in self._by_text for index in rules.by_text.get(text, ())}
+        self.matches = {index: self._match(rules.rules[index]) for index in sorted(candidates)}
 
     def last_line_with(self, *texts: str) -> int:
         """Return the index of the last line with one of the texts, or -1."""
@@ -129,40 +129,42 @@ class _Window:
         """Return the last lines of rules whose result can depend on any later line."""
         lines: set[int] = set()
         for index, matched in self.matches.items():
-            if reach_of(rule := self._rules.rules[index]) is Reach.DISTANT:
-                lines.update(matched[-KEPT_PER_DISTANT_RULE:], self._marked(rule)[-KEPT_PER_DISTANT_RULE:])
+            if pattern_reach(rule := self._index.rules[index]) is Reach.DISTANT:
+                lines.update(matched[-KEPT_PER_DISTANT_RULE:], self._candidate_lines(rule)[-KEPT_PER_DISTANT_RULE:])
         return lines
 
     def context(self) -> list[int]:
         """Return the lines that must stay when the window is reduced."""
         kept = {*self._last_of_each_text, *self._around([len(self.lines)], 2 * NEARBY_LINES)}
         kept.update(self._around(sorted(self.undecided()), NEARBY_LINES))
-        for index in self._rules.ends & self.matches.keys():
-            needed = max(rule.times for rule in self._rules.known.ends)
+        for index in self._index.fatal & self.matches.keys():
+            needed = max(rule.min_count for rule in self._index.source.fatal)
             kept.update(self._around(self.matches[index][-needed:], KEPT_AROUND_END))
         return sorted(line for line in kept if line >= self.run_start)
 
     def _find_run_start(self) -> int:
-        known = self._rules.known
-        return with_script_output(self.lines, max(0, self.last_line_with(known.start)), known)
+        source = self._index.source
+        return with_script_output(self.lines, max(0, self.last_line_with(source.start)), source)
 
-    def _marked(self, rule: LogRule) -> list[int]:
-        return sorted(set(chain.from_iterable(self._by_text.get(mark, ()) for mark in rule.marks)))
+    def _candidate_lines(self, rule: LogRule) -> list[int]:
+        return sorted(set(chain.from_iterable(self._by_text.get(phrase, ()) for phrase in rule.contains)))
 
     def _match(self, rule: LogRule) -> list[int]:
-        resets = self._rules.resets(rule)
+        resets = self._index.resets(rule)
         first = max(self.run_start, self.last_line_with(*resets))
         first_text = self.lines[first][max((0, *map(self.lines[first].rfind, filter(None, resets)))) :]
-        marked = self._marked(rule)
-        marked = marked[bisect_left(marked, first + (not any(mark in first_text for mark in rule.marks))) :]
-        if not marked or not (rule.pattern or rule.within):
-            return marked
-        reach = reach_of(rule)
+        candidates = self._candidate_lines(rule)
+        candidates = candidates[
+            bisect_left(candidates, first + (not any(phrase in first_text for phrase in rule.contains))) :
+        ]
+        if not candidates or not (rule.pattern or rule.within):
+            return candidates
+        reach = pattern_reach(rule)
         if len(self.lines) <= SMALL_WINDOW_LINES:
             return self._match_together(rule, range(first, len(self.lines)), {first: first_text})
-        if reach is Reach.ENTRY and (marked[0] > first or first_text == self.lines[first]):
-            return self._match_apart(rule, marked, first)
-        scope = self._around(marked, NEARBY_LINES)
+        if reach is Reach.ENTRY and (candidates[0] > first or first_text == self.lines[first]):
+            return self._match_apart(rule, candidates, first)
+        scope = self._around(candidates, NEARBY_LINES)
         scope = sorted({*scope, *self._last_of_each_text}) if reach is Reach.DISTANT else scope
         return self._match_together(rule, scope[bisect_left(scope, first) :], {first: first_text})
 
@@ -171,12 +173,12 @@ class _Window:
         texts = list(map(replaced.get, scope, map(self.lines.__getitem__, scope)))
         return [scope[line] for line in _matching_lines(rule, texts)]
 
-    def _match_apart(self, rule: LogRule, marked: list[int], first: int) -> list[int]:
-        """Apply a pattern once to each distinct entry that has a mark."""
+    def _match_apart(self, rule: LogRule, candidates: list[int], first: int) -> list[int]:
+        """Apply a pattern once to each distinct entry that contains one of the rule's texts."""
         lines = self.lines if _depends_on_digits(rule) else self._lines_with_zeros
         bounds = self._entry_starts
         starts: defaultdict[tuple[str, ...], list[int]] = defaultdict(list)
-        for entry in dict.fromkeys(map(bisect_right, repeat(bounds), marked)):
+        for entry in dict.fromkeys(map(bisect_right, repeat(bounds), candidates)):
             starts[tuple(lines[bounds[entry - 1] : bounds[entry]])].append(bounds[entry - 1])
         places = [(same, offset) for text, same in starts.items() for offset in range(len(text))]
         found = (places[line] for line in _matching_lines(rule, list(chain.from_iterable(starts))))
@@ -226,7 +228,7 @@ class _Window:
 
 
 def _matching_lines(rule: LogRule, lines: Sequence[str]) -> list[int]:
-    offsets = rule.offsets_in("\n".join(lines) + "\n")
+    offsets = rule.match_offsets("\n".join(lines) + "\n")
     return sorted(set(line_indexes(map(len, lines), offsets)) - {len(lines)})
 
 
@@ -235,9 +237,9 @@ def _depends_on_digits(rule: LogRule) -> bool:
     return bool(re.search(r"\d|\(\?P=", re.sub(r"(?<!\\)\{[\d,]+\}", "", rule.pattern)))
 
 
-def with_script_output(lines: Sequence[str], start: int, known: LogRules) -> int:
+def with_script_output(lines: Sequence[str], start: int, source: LogRules) -> int:
     """Return the first line of a run that starts at `start`, including what its start script wrote before."""
-    while start and known.script and re.search(known.script, lines[start - 1]):
+    while start and source.script and re.search(source.script, lines[start - 1]):
         start -= 1
     return start
 
@@ -256,10 +258,10 @@ class Count:
 
 
 class Tally:
-    """The matches of all rules in the lines that `telling` selects from a log."""
+    """The matches of all rules in the lines that `relevant_log_lines` selects from a log."""
 
-    def __init__(self, lines: Iterable[str], known: LogRules) -> None:
-        self._rules = rule_set(known)
+    def __init__(self, lines: Iterable[str], source: LogRules) -> None:
+        self._index = rule_index(source)
         self._counts: dict[Signature, Count] = {}
         self._lines: list[str] = []
         self._positions: list[int] = []
@@ -269,13 +271,13 @@ class Tally:
 
     def has_matches(self, rule: LogRule) -> bool:
         """Return whether the rule matches a line, even one that another rule takes."""
-        return self._rules.index(rule) in self._matching
+        return self._index.number(rule) in self._matching
 
     def assign(self, rules: Iterable[LogRule]) -> Iterator[tuple[LogRule, Count]]:
         """Give each line to the first of these rules that matches it. Yield the rules that have lines."""
         remaining = dict(self._counts)
         for rule in filter(self.has_matches, rules):
-            index = self._rules.index(rule)
+            index = self._index.number(rule)
             total = sum((lines for signature, lines in remaining.items() if index in signature), Count())
             remaining = {key: lines for key, lines in remaining.items() if index not in key and ~index not in key}
             if total.lines:
@@ -304,11 +306,11 @@ class Tally:
                 free_chars = max(WINDOW_CHARS, count_chars(self._lines))
         if len(self._lines) - self._retained > SMALL_WINDOW_LINES:
             self._reduce()
-        window = self._count(_Window(self._lines, self._rules), postponed=set())
+        window = self._count(_Window(self._lines, self._index), postponed=set())
         self._lines = self._lines[window.run_start :]
 
     def _reduce(self) -> None:
-        window = _Window(self._lines, self._rules)
+        window = _Window(self._lines, self._index)
         postponed = {*window.undecided(), *range(len(self._lines))[-NEARBY_LINES:]} - self._counted
         kept = self._count(window, postponed).context()
         self._lines = [self._lines[line] for line in kept]
@@ -329,7 +331,7 @@ class Tally:
     def _forget_outdated(self, window: _Window) -> None:
         """Drop the counts that the new lines of the window have ended."""
         earlier, self._counts = self._counts, {}
-        if window.last_line_with(self._rules.known.start) >= self._retained:
+        if window.last_line_with(self._index.source.start) >= self._retained:
             return
         indexes = {max(entry, ~entry) for signature in earlier for entry in signature}
         outdated = {index for index in indexes if self._is_outdated(index, window)}
@@ -337,10 +339,10 @@ class Tally:
             self._add(tuple(entry for entry in signature if max(entry, ~entry) not in outdated), lines)
 
     def _is_outdated(self, index: int, window: _Window) -> bool:
-        rule = self._rules.rules[index]
-        if reach_of(rule) is Reach.DISTANT and not window.matches.get(index):
+        rule = self._index.rules[index]
+        if pattern_reach(rule) is Reach.DISTANT and not window.matches.get(index):
             return True
-        return window.last_line_with(*self._rules.resets(rule)) >= self._retained
+        return window.last_line_with(*self._index.resets(rule)) >= self._retained
 
     def _add(self, signature: Signature, lines: Count) -> None:
         if signature:

@@ -12,7 +12,7 @@ from bdops.checks.survey import Outage, Survey
 from bdops.core.gate import GateFacts
 from bdops.core.model import Deployment
 from bdops.diagnosis.causes import Causation, Work
-from bdops.logs.matcher import LogRules
+from bdops.logs.rules import LogRules
 from bdops.plugin.changes import ChangeTracking
 from bdops.plugin.discovery import Discoverer
 from bdops.plugin.driver import AccessFile, Driver

@@ -1,4 +1,4 @@
-"""What the messages of a log mean, as a report."""
+"""The report of `bdops SYSTEM log`: the known messages in a log, or its last error if no rule matches."""
 
 from __future__ import annotations
 
@@ -11,153 +11,166 @@ from bdops.core.report import Column, Report, Table
 from bdops.core.shell import command
 from bdops.core.units import format_duration, plural
 from bdops.errors import UsageError
-from bdops.logs.entries import FATAL, Entry, bare_error, longest_pause, parse_time
+from bdops.logs.entries import (
+    FATAL,
+    LAST_ENTRIES,
+    Entry,
+    bare_error,
+    last_error,
+    longest_pause,
+    most_relevant_entry,
+    parse_time,
+)
 from bdops.logs.matcher import (
-    LAST_WORDS,
     NOT_THE_CAUSE,
-    UNKNOWN,
-    LogRule,
-    LogRules,
-    as_written,
     entries_since_start,
     error_text,
     explain,
-    failures_in,
+    first_match,
     interpret_unknown_error,
-    is_foreign,
+    is_failed_work,
     is_known,
-    most_relevant_entry,
-    most_severe,
+    is_unstructured,
     resolve_wrapped_error,
     split_runs,
 )
-from bdops.logs.native_stacks import AGAIN, FIRST_FRAME, describe_no_stall, parse_native_threads
+from bdops.logs.native_stacks import FIRST_FRAME, TAKE_ANOTHER_DUMP, describe_no_stall, parse_native_threads
+from bdops.logs.rules import Kind, LogRule, LogRules, Match
 from bdops.logs.search import Tail, blocks
 from bdops.logs.stack_traces import parse_trace
 from bdops.logs.text import plain, searchable, shorten_line
-from bdops.logs.thread_dumps import STATE, Thread, find_thread_problems, most_frequent, parse_threads, without_margin
+from bdops.logs.thread_dumps import THREAD_STATE, Thread, describe_largest_group, find_thread_problems, parse_threads
 
-_THRIFT_MESSAGE = re.compile(r"""\berrorMessage=u?(['"])((?:\\.|(?!\1)[^\\])+)""")
-"""In a status as Python prints it. The server's whole stack is in the same line."""
 END_LINES = 2000
-"""The end of a log. Stacks are long."""
+"""How many lines at the end of a log are searched for unknown errors."""
 DUMP_LINES = 200_000
 """Enough for a thread dump of some thousand threads."""
 END_CHARS, DUMP_CHARS = 4 << 20, 32 << 20
-"""These limits apply first where the lines are very long."""
+"""These limits apply first if the lines are very long."""
 OTHER_WARNINGS = 4
 LONG_PAUSE_S = 60
-NO_ERROR = "The end of the log has no error. To check the server itself, run `bdops why`"
-NEVER_STARTED = (
-    "The log ends during the start. If the process is gone, read its exit code: 137 is most often the memory limit of "
-    "its container, and 143 is a stop, as by a liveness probe. If it runs, `jstack PID` shows where it hangs"
-)
 START_ENTRIES = 3
-"""A server that has started has logged more than this."""
-_STARTING = re.compile(r"\b(?:initializing|starting|Using config)\b")
-WARNED = (
-    "If the server runs, begin there: look at the servers and settings that it names, and run `bdops why`. "
-    "The project's issue tracker may know its words"
+"""A server that has finished starting has logged more entries than this."""
+
+NO_ERROR = "The end of the log has no error. To check the server itself, run `bdops why`."
+NEVER_STARTED = (
+    "The log ends during startup. If the process is gone, check its exit code. 137 usually means the container's "
+    "memory limit, and 143 a stop, for example by a liveness probe. If it is running, use `jstack PID` to find a hang."
+)
+WARNING_ADVICE = (
+    "If the server is running, check the servers and settings that the message names, and run `bdops why`. "
+    "Search the project's issue tracker for the message."
 )
 NO_SLOW_STEP = (
-    "It has the progress of a job, in which no wait of a minute or more stands out. Does it end before the job did? "
-    "Then see that job in YARN, and whether the process that wrote this still runs. Its last report alone shows no "
-    "waits: give `log` all of them"
+    "The log shows the progress of a job, without a wait of a minute or more. If it ends before the job did, look up "
+    "the job in YARN, and check that the client is still running. Waits show only if all progress lines are included."
 )
 EMPTY = (
-    "The file is empty. Was it just rotated? Then give `log` the one before it. A server that fails early writes only "
-    "to its .out file or to `journalctl`, and one on a full disk writes nothing. Exit code 137 means a kill"
+    "The file is empty. If it was just rotated, pass the previous file. A server that fails early writes only to its "
+    ".out file or to `journalctl`, and a server on a full disk writes nothing. Exit code 137 means that it was killed."
 )
-SAME_ERROR = "This is part of the same error as a row above, which has the cause: begin there"
-READ_AROUND = "Read the lines around it"
+SAME_ERROR = "This is part of the same error as a row above, which has the cause. Start there."
+READ_AROUND = "Read the lines around it."
 NO_LOG = (
-    "No line has a level, so this may be what a client or a script was told. Give `log` what the server wrote at that "
-    "time, and run `bdops check`. Is it all that a server wrote before it ended? Then look at its exit code"
+    "No line has a log level, so this may be the output of a client or a script. Pass the server's log from that "
+    "time, and run `bdops check`. If this is all that a server wrote before it exited, check its exit code."
 )
-NO_START = "Has it no log at all? Then run its start script in the foreground: Java may refuse one of its options"
-_FAILED = re.compile(
+NO_START = "If the server has no log at all, run its start script in the foreground. Java may reject an option."
+
+_THRIFT_MESSAGE = re.compile(r"""\berrorMessage=u?(['"])((?:\\.|(?!\1)[^\\])+)""")
+"""The message in a Thrift status as Python prints it, with the server's whole stack in the same line."""
+_STARTING = re.compile(r"\b(?:initializing|starting|Using config)\b")
+_NATIVE_FAILURE = re.compile(
     r"\[(?:[A-Z]+_[A-Z_]+|ABORTED|CANCELLED|CORRUPTION|TIMEOUT|E-?\d+)\]|^\s*(?:\d+# |@ +0x)", re.MULTILINE
 )
-"""What a server in C++ has for an exception: the code of a status, or a stack."""
-_OF_A_START = re.compile(r"(?<![a-z])(?:re)?(?:start|launch)(?!(?:ing at)? offset)", re.IGNORECASE)
-"""A guess that an error is of a start. It errs towards yes: NO_START is only a question."""
+"""A C++ server logs a status code or a native stack instead of an exception."""
+_MENTIONS_START = re.compile(r"(?<![a-z])(?:re)?(?:start|launch)(?!(?:ing at)? offset)", re.IGNORECASE)
 _COLUMNS = (
-    Column("means", "it says that"),
+    Column("means", "meaning"),
     Column("times"),
     Column("evidence", "last line"),
     Column("advice", "what to do"),
 )
 
 Row = dict[str, str | int | None]
-MessagesOf = Callable[[str], LogRules | None]
+RulesOf = Callable[[str], LogRules | None]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Log:
-    """A log that was read. `last`: its gravest entry, and how many follow that. `threads`: of a dump."""
+    """A log that has been read and matched."""
 
-    known: LogRules
-    system: str
-    told: Sequence[tuple[LogRule, int, str]]
+    rules: LogRules
+    matches: Sequence[Match]
     end: Sequence[str]
     entries: Sequence[Entry]
-    last: tuple[Entry, int] | None
+    last_error: tuple[Entry, int] | None
+    """The last error, and the number of entries after it."""
     threads: Sequence[Thread]
-    is_foreign: bool
-    has_progress: bool
+    is_unstructured: bool
     has_start: bool
     is_dump_cut: bool
 
     @property
-    def is_vague(self) -> bool:
-        messages = [one for one, _, _ in self.told if one.marks]
-        return bool(messages) and all(message in self.known.troubles().get("vague", ()) for message in messages)
+    def is_generic(self) -> bool:
+        """Whether only rules that have many possible causes matched."""
+        kinds = {match.rule.kind for match in self.matches if match.rule.contains}
+        return kinds == {Kind.GENERIC}
 
     @property
-    def only_wraps(self) -> bool:
-        return bool(self.told) and all(one.wraps for one, _, _ in self.told)
+    def has_only_wrappers(self) -> bool:
+        return bool(self.matches) and all(match.rule.is_wrapper for match in self.matches)
 
-    def has_the_cause(self, trouble: LogRule, times: int, error: str) -> bool:
-        """Whether a message that fits many causes is of an error whose cause another message tells, as often.
+    @property
+    def has_progress(self) -> bool:
+        return bool(self.rules.progress) and any(re.search(self.rules.progress, line) for line in self.end)
 
-        Not where it is itself the deepest cause, and the other message is only in what wraps that.
+    def matched_rule(self, text: str) -> LogRule | None:
+        """Return the first reported rule that matches a text."""
+        return first_match(text, (match.rule for match in self.matches))
+
+    def is_explained_elsewhere(self, match: Match, error: str) -> bool:
+        """Return whether a specific rule, with as many lines, matches the same error as a generic one.
+
+        It does not count if the generic rule matches the deepest cause, and the specific one only its wrapper.
         """
-        vague, harmless = (self.known.troubles().get(kind, ()) for kind in ("vague", "harmless"))
-        sure = (one for one, often, _ in self.told if often >= times and not one.wraps and one.key != UNKNOWN)
-        _, mark, deepest = error.rpartition("\nCaused by: ")
-        part = mark + deepest if mark and trouble.lines_in(mark + deepest) else error
-        return trouble in vague and any(one.lines_in(part) for one in sure if one not in (*vague, *harmless))
+        if match.rule.kind is not Kind.GENERIC:
+            return False
+        _, marker, deepest = error.rpartition("\nCaused by: ")
+        text = marker + deepest if marker and match.rule.matching_lines(marker + deepest) else error
+        specific = (other.rule for other in self.matches if other.times >= match.times and _names_cause(other.rule))
+        return first_match(text, specific) is not None
 
-    def reading(self, entry: Entry) -> tuple[str, ...]:
-        return interpret_unknown_error(entry.text, self.known, system=self.system).sentences
+    def interpret(self, entry: Entry) -> tuple[str, ...]:
+        return interpret_unknown_error(entry.text, self.rules.system).sentences
 
 
-def log_report(
-    lines: Iterable[str], known: LogRules | None, system: str = "", messages_of: MessagesOf = lambda system: None
-) -> Report:
-    """What a log tells since the server's last start, the gravest first. Raises UsageError where none is known."""
-    if known is None:
-        raise UsageError("bdops knows no messages of its logs")
-    log = _read(as_written(lines, known), known, system)
-    rows, instead = _rows(log), _instead(log)
-    if not rows:
-        instead = "\n".join((instead, *islice(_of_neighbours(log, messages_of), 1)))
-    unknown = _new_error(log) if rows else log.last
-    # What an empty table says is for terminals alone.
+def log_report(lines: Iterable[str], rules: LogRules | None, rules_of: RulesOf = lambda system: None) -> Report:
+    """Return the known messages since the server's last start, most important first.
+
+    `rules_of` returns the rules of another system. Raises UsageError if the system has no log rules.
+    """
+    if rules is None:
+        raise UsageError("this system has no log rules")
+    log = _read(lines, rules)
+    rows = _rows(log)
+    fallback = None if rows else "\n".join((_fallback_advice(log), *islice(_neighbour_matches(log, rules_of), 1)))
+    unknown = _unknown_final_error(log) if rows else log.last_error
+    # An empty table's text is shown only on a terminal, so JSON output has it as a fact.
     facts = {
         "_unknown_error": unknown and {"line": unknown[0].shown, "entries_after": unknown[1]},
-        "_advice": None if rows else instead,
+        "_advice": fallback,
     }
-    table = Table(name="messages", columns=_COLUMNS, rows=rows, empty=f"no message that bdops knows. {instead}")
-    summary = ". ".join((_summary(log), *islice(_of_neighbours(log, messages_of), 1 if log.only_wraps else 0)))
-    return Report(summary=summary, facts=facts, tables=(table,))
+    table = Table(name="messages", columns=_COLUMNS, rows=rows, empty=f"No log rule matches. {fallback}")
+    neighbours = islice(_neighbour_matches(log, rules_of), 1) if log.has_only_wrappers else ()
+    return Report(summary="\n".join((_summary(log, len(rows)), *neighbours)), facts=facts, tables=(table,))
 
 
 class _Recorder:
     """Keeps the end of a log, and its thread dump, while the lines pass through."""
 
-    def __init__(self, known: LogRules) -> None:
-        self._start = known.start
+    def __init__(self, rules: LogRules) -> None:
+        self._start = rules.start
         self.end = Tail(max_lines=END_LINES, max_chars=END_CHARS)
         self.dump = Tail(max_lines=DUMP_LINES, max_chars=DUMP_CHARS)
         self.has_start = False
@@ -169,205 +182,216 @@ class _Recorder:
         self.has_start = self.has_start or (bool(self._start) and self._start in text)
         if self.dump:
             self.dump.extend(block)
-        elif STATE in text or (FIRST_FRAME[0] in text and FIRST_FRAME in text):
+        elif THREAD_STATE in text or (FIRST_FRAME[0] in text and FIRST_FRAME in text):
             self._begin_dump(block)
         self.end.extend(block)
         return block
 
     def _begin_dump(self, block: list[str]) -> None:
-        first = next((n for n, line in enumerate(block) if STATE in line or line.startswith(FIRST_FRAME)), None)
+        first = next((n for n, line in enumerate(block) if THREAD_STATE in line or line.startswith(FIRST_FRAME)), None)
         if first is not None:
             above = [*self.end.lines(), *block[:first]] or [""]
-            # Above the stacks, gdb says whether they are of a crash.
-            self.dump.extend([*above[-1 if STATE in block[first] else -END_LINES :], *block[first:]])
+            # Above the stacks, gdb says whether they are from a crash.
+            self.dump.extend([*above[-1 if THREAD_STATE in block[first] else -END_LINES :], *block[first:]])
 
 
-def _read(lines: Iterable[str], known: LogRules, system: str) -> _Log:
-    recorder = _Recorder(known)
-    told = list(explain(chain.from_iterable(map(recorder.record, without_margin(blocks(lines)))), known))
+def _read(lines: Iterable[str], rules: LogRules) -> _Log:
+    recorder = _Recorder(rules)
+    matches = list(explain(chain.from_iterable(map(recorder.record, blocks(lines))), rules))
     end, dump = recorder.end.lines(), recorder.dump.lines()
-    entries, foreign = entries_since_start(end, known), is_foreign(end, known)
-    if foreign and all(one in known.troubles().get("harmless", ()) for one, _, _ in told):
-        # What does no harm must not hide the error that a client was told.
-        error = bare_error(end) if told else None
-        told = [said for said in told if not error or said[0].lines_in(error.text)]
-    # A dump that entries of a log follow is of a moment that is over.
-    threads = parse_threads(dump) if foreign and any(STATE in line for line in end) else []
-    is_native = foreign and any(line.startswith(FIRST_FRAME) for line in end)
-    told += (
-        find_thread_problems(dump if is_native else end, threads, known.troubles().get("waits", ())) if foreign else []
-    )
-    told += known.slow_steps([line for raw in end for line in plain(raw)])
+    entries, unstructured = entries_since_start(end, rules), is_unstructured(end, rules)
+    threads: list[Thread] = []
+    is_native = False
+    # A thread dump that is followed by log entries shows a moment that is over.
+    if unstructured:
+        threads = parse_threads(dump) if any(THREAD_STATE in line for line in end) else []
+        is_native = any(line.startswith(FIRST_FRAME) for line in end)
+        matches = _without_misleading_harmless(matches, end)
+        matches += find_thread_problems(dump if is_native else end, threads, rules.group("thread_waits"))
+    matches += rules.slow_steps([line for raw in end for line in plain(raw)])
     return _Log(
-        known=known,
-        system=system,
-        told=told,
+        rules=rules,
+        matches=matches,
         end=end,
         entries=entries,
-        last=most_severe(entries),
+        last_error=last_error(entries),
         threads=threads,
-        is_foreign=foreign,
+        is_unstructured=unstructured,
         has_start=recorder.has_start,
         is_dump_cut=(is_native or bool(threads)) and recorder.dump.is_cut,
-        has_progress=bool(known.progress) and any(re.search(known.progress, line) for line in end),
     )
+
+
+def _without_misleading_harmless(matches: list[Match], lines: Sequence[str]) -> list[Match]:
+    """Drop harmless matches that would hide the error in a client's output."""
+    if matches and all(match.rule.kind is Kind.HARMLESS for match in matches) and (error := bare_error(lines)):
+        return [match for match in matches if match.rule.matching_lines(error.text)]
+    return matches
+
+
+def _names_cause(rule: LogRule) -> bool:
+    return not (rule.is_wrapper or rule.is_catch_all or rule.kind in (Kind.GENERIC, Kind.HARMLESS))
 
 
 def _rows(log: _Log) -> list[Row]:
-    """Wrappers of one error, which say the same, are one row."""
+    """Return one row for each distinct meaning and advice, so that wrappers of the same error share a row."""
     rows: dict[tuple[str, str], Row] = {}
-    for trouble, times, line in log.told:
-        error = error_text(trouble, line, log.entries)
-        read = resolve_wrapped_error(trouble, error, log.known)
-        advice = ". ".join((read.advice_in_both_cases, *_of_last_error(log, trouble))).replace("\n", " ")
-        # Its own advice stays: it may warn that a write has gone through.
-        shown = f"{SAME_ERROR}. {advice}" if log.has_the_cause(trouble, times, error) else advice
-        rows.setdefault((read.means, advice), _row(read.means, times, line, shown, error))
-    if not log.last or not log.is_vague or any(one.lines_in(log.last[0].text) for one, _, _ in log.told):
+    for match in log.matches:
+        error = error_text(match.rule, match.line, log.entries)
+        rule = resolve_wrapped_error(match.rule, error, log.rules)
+        advice = " ".join((rule.full_advice, *_last_error_advice(log, match.rule))).replace("\n", " ")
+        # The rule's own advice stays, because it may warn that a write has gone through.
+        shown = f"{SAME_ERROR} {advice}" if log.is_explained_elsewhere(match, error) else advice
+        rows.setdefault((rule.meaning, advice), _row(match._replace(rule=rule), shown, error))
+    if not log.last_error or not log.is_generic or log.matched_rule(log.last_error[0].text):
         return [*rows.values()]
-    # A message that fits many causes must not hide the last error, which may name the real one.
-    advice = ". ".join(_read_on(log, log.last[0]))
-    return [
-        *rows.values(),
-        _row("this was its last error", 1, log.last[0].shown, advice, log.last[0].text),
-    ]
+    # A generic match must not hide the last error, which may name the cause.
+    entry = log.last_error[0]
+    rule = LogRule(id="log.last_error", meaning="This is the last error.", advice=" ".join(_full_error(log, entry)))
+    return [*rows.values(), _row(Match(rule, 1, entry.shown), rule.advice, entry.text)]
 
 
-def _row(means: str, times: int, line: str, advice: str, error: str) -> Row:
+def _row(match: Match, advice: str, error: str) -> Row:
     """Return a row whose evidence is the time of the entry, the matched line, and the deepest cause below that."""
+    rule, times, line = match
     first, *below = error.split("\n")
     causes = [shorten_line(thrown.text) for thrown in parse_trace(below)[-1:]]
     cause = [f"Caused by: {text}" for text in causes if text not in line]
     evidence = " ".join(filter(None, (parse_time(first), line, *cause)))
-    return {"means": means, "times": times, "line": line, "evidence": evidence, "advice": advice}
+    return {
+        "rule": rule.id,
+        "means": rule.meaning,
+        "times": times,
+        "line": line,
+        "evidence": evidence,
+        "advice": advice,
+    }
 
 
-def _of_last_error(log: _Log, trouble: LogRule) -> tuple[str, ...]:
-    """What the last error adds to a message that says little."""
-    if log.last is None or trouble.wraps:
+def _last_error_advice(log: _Log, rule: LogRule) -> tuple[str, ...]:
+    """Return what the last error adds to a catch-all or generic rule."""
+    if log.last_error is None or rule.is_wrapper:
         return ()
-    entry = log.last[0]
-    if not log.is_vague:
-        return log.reading(entry) if trouble.key == UNKNOWN and trouble is log.told[0][0] else ()
-    own = next((one for one, _, _ in log.told if one.lines_in(entry.text)), None)
+    entry = log.last_error[0]
+    if not log.is_generic:
+        return log.interpret(entry) if rule.is_catch_all and rule is log.matches[0].rule else ()
     causes = parse_trace(entry.lines[1:])
-    says_more = bool(causes) and not any(mark in causes[-1].text for mark in trouble.marks)
-    return _read_on(log, entry) if trouble is own and says_more else ()
+    has_deeper_cause = bool(causes) and not any(text in causes[-1].text for text in rule.contains)
+    return _full_error(log, entry) if has_deeper_cause and rule is log.matched_rule(entry.text) else ()
 
 
-def _read_on(log: _Log, entry: Entry) -> tuple[str, ...]:
-    return (f"Read on: {entry.shown.removesuffix('.')}", *log.reading(entry))
+def _full_error(log: _Log, entry: Entry) -> tuple[str, ...]:
+    return (f"Full error: {entry.shown.removesuffix('.')}.", *log.interpret(entry))
 
 
-def _new_error(log: _Log) -> tuple[Entry, int] | None:
-    """An unknown error at the end, beside known messages.
+def _unknown_final_error(log: _Log) -> tuple[Entry, int] | None:
+    """Return an unknown error at the end of a log that also has known messages.
 
-    Errors right after a known end are about the same. A fatal one that comes before it may be its cause.
+    Errors right after a known fatal message are its effects. A FATAL entry before that message may be its cause.
     """
-    if not log.last or not log.told or log.last[1] > LAST_WORDS:
+    if not log.last_error or not log.matches or log.last_error[1] > LAST_ENTRIES:
         return None
-    if log.told[0][0] not in log.known.ends and not is_known(log.last[0], log.known):
-        return log.last
-    ending = log.entries[-LAST_WORDS:]
-    went_on = any(log.told[0][0].lines_in(entry.text) for entry in log.entries[:-LAST_WORDS])
-    if went_on and not any(is_known(entry, log.known) for entry in ending):
-        return log.last
-    for n, entry in enumerate(takewhile(lambda one: not is_known(one, log.known), ending)):
-        if entry.level in FATAL and not log.is_vague:
-            return entry, len(ending) - n - 1
-    return None
+    first = log.matches[0].rule
+    if first.kind is not Kind.FATAL and not is_known(log.last_error[0], log.rules):
+        return log.last_error
+    ending = log.entries[-LAST_ENTRIES:]
+    unknown = list(takewhile(lambda entry: not is_known(entry, log.rules), ending))
+    kept_running = any(first.matching_lines(entry.text) for entry in log.entries[:-LAST_ENTRIES])
+    if kept_running and len(unknown) == len(ending):
+        return log.last_error
+    fatal = ((entry, len(ending) - n - 1) for n, entry in enumerate(unknown) if entry.level in FATAL)
+    return None if log.is_generic else next(fatal, None)
 
 
-def _is_below_a_known_line(log: _Log, entry: Entry) -> bool:
-    """A message that was pasted without its level is no entry, and its exception then looks like one."""
+def _follows_known_line(log: _Log, entry: Entry) -> bool:
+    """Return whether an entry is only the exception below a known message that has no log level."""
     above = (line for line, below in pairwise(log.end) if below.strip() == entry.lines[0].strip())
-    return log.is_foreign and any(one.lines_in(line) for line in above for one, _, _ in log.told)
+    return log.is_unstructured and any(map(log.matched_rule, above))
 
 
-def _summary(log: _Log) -> str:
-    summary = plural(min(len(log.told), len(_rows(log))), "known message")
+def _summary(log: _Log, rows: int) -> str:
+    summary = plural(min(len(log.matches), rows), "known message")
     summary += " since the last start" if log.has_start else ""
     summary += f", in the last {DUMP_LINES:,} lines of a longer dump" if log.is_dump_cut else ""
-    if new := _new_error(log):
-        is_in_a_row = log.is_vague and new == log.last
-        said = ". ".join((new[0].shown, *(() if is_in_a_row else log.reading(new[0]))))
-        what = (
-            "below it this exception"
-            if _is_below_a_known_line(log, new[0])
-            else "at the end an error that bdops does not know"
-        )
-        return f"{summary}, and {what}: {said}"
-    if log.is_vague:
-        words = _last_words(log.last[0]) if log.last else log.told[0][2]
-        own = re.split(log.known.preface, words)[-1] if log.known.preface else words
-        return f"{summary}. {NOT_THE_CAUSE}: {searchable(own or words)}"
+    if unknown := _unknown_final_error(log):
+        entry = unknown[0]
+        what = "followed by this exception" if _follows_known_line(log, entry) else "and an unknown error at the end"
+        has_row = log.is_generic and unknown == log.last_error
+        return "\n".join((f"{summary}, {what}: {entry.shown}", *(() if has_row else log.interpret(entry))))
+    if log.is_generic:
+        message = _deepest_message(log.last_error[0]) if log.last_error else log.matches[0].line
+        own = re.split(log.rules.preface, message)[-1] if log.rules.preface else message
+        return f"{summary}. {NOT_THE_CAUSE} Search for: {searchable(own or message)}"
     return summary
 
 
-def _last_words(entry: Entry) -> str:
-    """Its deepest cause, unless that says nothing without what wraps it."""
-    if told := _THRIFT_MESSAGE.search(entry.lines[0]):
-        return shorten_line(told[2].replace("\\'", "'"))
+def _deepest_message(entry: Entry) -> str:
+    """Return the deepest cause of an entry, or the entry itself if that cause has no message."""
+    if thrift := _THRIFT_MESSAGE.search(entry.lines[0]):
+        return shorten_line(thrift[2].replace("\\'", "'"))
     trace = entry.trace
     return shorten_line(trace[-1].text) if trace and not trace[-1].is_bare else entry.shown
 
 
-def _instead(log: _Log) -> str:
-    """What to say where no message is known."""
+def _fallback_advice(log: _Log) -> str:
+    """Return the advice for a log in which no rule matches."""
     if len(log.end) < END_LINES and not any(map(str.strip, log.end)):
         return EMPTY
-    if log.last:
-        return _of_error(log, *log.last)
+    if log.last_error:
+        return _describe_last_error(log, *log.last_error)
     if log.threads:
         return (
             f"This is a thread dump of {plural(len(log.threads), 'thread')}, and none is blocked on a monitor. "
-            f"{most_frequent(log.threads)}Look for many with the same stack, and for "
-            f"`Found one Java-level deadlock`. {AGAIN}"
+            f"{describe_largest_group(log.threads)}Look for many threads with the same stack, and for "
+            f"`Found one Java-level deadlock`. {TAKE_ANOTHER_DUMP}"
         )
-    if log.is_foreign and (native := parse_native_threads(log.end)):
+    if log.is_unstructured and (native := parse_native_threads(log.end)):
         return describe_no_stall(native)
     if log.has_progress and not any(entry.trace for entry in log.entries):
         return NO_SLOW_STEP
-    if not log.is_foreign:
-        return "\n".join((*_of_the_run_before(log), _without_error(log)))
+    if log.is_unstructured:
+        return _describe_unstructured(log)
+    return "\n".join((*_describe_previous_run(log), _describe_without_error(log)))
+
+
+def _describe_unstructured(log: _Log) -> str:
     error = bare_error(log.end)
-    last = f"{NO_LOG}. {NO_START}" if not error or _OF_A_START.search(error.text) else NO_LOG
-    return "\n".join(("It has this error:", error.shown, *log.reading(error), last)) if error else last
+    advice = f"{NO_LOG} {NO_START}" if not error or _MENTIONS_START.search(error.text) else NO_LOG
+    return "\n".join(("The text has this error:", error.shown, *log.interpret(error), advice)) if error else advice
 
 
-def _of_the_run_before(log: _Log) -> Iterator[str]:
-    """A service manager starts a server again before anybody reads why it ended."""
-    before = [[], *split_runs(log.end, log.known)][-2]
-    last_words = [line for entry in entries_since_start(before, log.known)[-LAST_WORDS:] for line in entry.lines]
-    told = next(explain(last_words, log.known), None)
-    if told and told[0] not in log.known.troubles().get("harmless", ()):
-        yield f"Before its last start it said that {told[0].means}: {told[2]}"
-        yield "That may be over. If it is not, give `log` the lines before that start"
+def _describe_previous_run(log: _Log) -> Iterator[str]:
+    """Report why the previous run ended, because a service manager restarts a server before anybody reads its log."""
+    previous = [[], *split_runs(log.end, log.rules)][-2]
+    last_lines = [line for entry in entries_since_start(previous, log.rules)[-LAST_ENTRIES:] for line in entry.lines]
+    match = next(explain(last_lines, log.rules), None)
+    if match and match.rule.kind is not Kind.HARMLESS:
+        yield f"Before the last start: {match.rule.meaning} Log: {match.line}"
+        yield "If that problem persists, pass only the lines before the last start."
 
 
-def _of_neighbours(log: _Log, messages_of: MessagesOf) -> Iterator[str]:
-    """Without their advice: that is written for their own servers."""
-    lines = log.last[0].lines if log.last else log.end[-LAST_WORDS:]
-    for system in log.known.neighbours:
-        theirs = messages_of(system)
-        for trouble, _, _ in explain(lines, theirs) if theirs else ():
-            if trouble.marks and not trouble.wraps and trouble.key != UNKNOWN:
-                their_log = command("bdops", system, "log")
-                yield f"`{their_log}` knows these words, and has steps. There they mean that {trouble.means}"
+def _neighbour_matches(log: _Log, rules_of: RulesOf) -> Iterator[str]:
+    """Yield the meanings that other systems' rules give the error. Their advice is for their own servers."""
+    lines = log.last_error[0].lines if log.last_error else log.end[-LAST_ENTRIES:]
+    for system in log.rules.neighbours:
+        rules = rules_of(system)
+        for rule, _, _ in explain(lines, rules) if rules else ():
+            if not rule.is_wrapper and not rule.is_catch_all:
+                yield f"`{command('bdops', system, 'log')}` has advice for this message: {rule.meaning}"
 
 
-def _of_error(log: _Log, entry: Entry, later: int) -> str:
-    read = log.reading(entry)
-    others = _other_errors(log.entries, entry, later)
-    if later <= LAST_WORDS:
-        return "\n".join((f"The log has this error at its end. {READ_AROUND}:", entry.shown, *read, *others))
-    rest = read or (READ_AROUND,)
-    return "\n".join((f"{later} entries follow this error, so it may be over:", entry.shown, *rest, *others))
+def _describe_last_error(log: _Log, entry: Entry, entries_after: int) -> str:
+    advice = log.interpret(entry)
+    others = _other_errors(log.entries, entry, entries_after)
+    if entries_after <= LAST_ENTRIES:
+        return "\n".join(("The log ends with this error. Read the lines around it:", entry.shown, *advice, *others))
+    heading = f"{entries_after} entries follow this error, so it may be over:"
+    return "\n".join((heading, entry.shown, *(advice or (READ_AROUND,)), *others))
 
 
-def _other_errors(entries: Sequence[Entry], shown: Entry, later: int) -> Iterator[str]:
+def _other_errors(entries: Sequence[Entry], shown: Entry, entries_after: int) -> Iterator[str]:
     """Name an earlier FATAL entry and the last later error, so that neither level hides the other."""
-    end = len(entries) - later
+    end = len(entries) - entries_after
     fatal = next((entry for entry in reversed(entries[:end]) if entry.level in FATAL), None)
     if fatal and fatal.gist != shown.gist:
         yield f"The log also has this fatal error: {fatal.shown}"
@@ -375,32 +399,49 @@ def _other_errors(entries: Sequence[Entry], shown: Entry, later: int) -> Iterato
         yield f"It is followed by {plural(len(errors), 'error')}. The last is: {errors[-1].shown}"
 
 
-def _ends_during_start(log: _Log) -> bool:
-    return len(log.entries) <= START_ENTRIES and (log.has_start or any(map(_STARTING.search, log.end)))
-
-
-def _without_error(log: _Log) -> str:
-    """Flink and Hadoop log the exception of work that fails as a warning, or as mere news."""
+def _describe_without_error(log: _Log) -> str:
+    """Describe the most relevant failure or warning. Flink and Hadoop log failed work below the level ERROR."""
     warnings = [entry for entry in log.entries if entry.is_warning]
-    thrown = [warning for warning in warnings if warning.trace or _FAILED.search(warning.text)]
-    thrown = thrown or [entry for entry in log.entries if entry.trace] or failures_in(log.entries, log.known)
-    chief = most_relevant_entry(thrown or warnings)
-    ending = [NEVER_STARTED] if _ends_during_start(log) else []
-    if chief is None:
-        seconds, before = longest_pause(log.entries) or (0, None)
-        if before and seconds >= LONG_PAUSE_S:
-            pause = f"It has a pause of {format_duration(seconds)}. If it was slow, look at what follows this line:"
-            return "\n".join((f"The log has no error. {pause}", before.shown, *ending))
-        return ending[0] if ending else NO_ERROR
-    entry, times = chief
+    if failures := _logged_failures(log, warnings):
+        entry, times = most_relevant_entry(failures)
+        advice = (*_preceding_warning(log, entry, failures), *(log.interpret(entry) or (WARNING_ADVICE,)))
+    elif warnings:
+        entry, times = most_relevant_entry(warnings)
+        advice = (*log.interpret(entry), WARNING_ADVICE, *_startup_note(log), *_other_warnings(warnings, entry))
+    else:
+        return _describe_quiet_log(log)
     what = "warning" if entry.is_warning else "exception" if entry.trace else "failure"
-    rest = log.reading(entry) or (WARNED,) if thrown else (*log.reading(entry), WARNED, *ending)
-    # Without a stack, the reason is often in a warning of its own.
-    before = next((one for one, after in pairwise(log.entries) if after is entry and one.is_warning), None)
-    if before and thrown and before not in thrown and not entry.trace:
-        rest = (f"The warning before it may have the reason: {before.shown}", *rest)
-    if not thrown and (
-        others := [*{warning.gist: warning.shown for warning in warnings if warning.gist != entry.gist}.values()]
-    ):
-        rest = (*rest, "Its last warnings of other kinds:", *others[-OTHER_WARNINGS:])
-    return "\n".join((f"The log has no error, but this {what} ({plural(times, 'time')}):", entry.shown, *rest))
+    return "\n".join((f"The log has no error, but this {what} ({plural(times, 'time')}):", entry.shown, *advice))
+
+
+def _logged_failures(log: _Log, warnings: Sequence[Entry]) -> list[Entry]:
+    return (
+        [entry for entry in warnings if entry.trace or _NATIVE_FAILURE.search(entry.text)]
+        or [entry for entry in log.entries if entry.trace]
+        or [entry for entry in log.entries if is_failed_work(entry, log.rules)]
+    )
+
+
+def _preceding_warning(log: _Log, failure: Entry, failures: Sequence[Entry]) -> Iterator[str]:
+    """Name the warning before a failure without a stack, which often has the reason."""
+    for before, entry in pairwise(log.entries):
+        if entry is failure and before.is_warning and before not in failures and not failure.trace:
+            yield f"The preceding warning may have the reason: {before.shown}"
+
+
+def _other_warnings(warnings: Sequence[Entry], shown: Entry) -> tuple[str, ...]:
+    others = [*{entry.gist: entry.shown for entry in warnings if entry.gist != shown.gist}.values()]
+    return ("The last other warnings:", *others[-OTHER_WARNINGS:]) if others else ()
+
+
+def _startup_note(log: _Log) -> tuple[str, ...]:
+    is_starting = log.has_start or any(map(_STARTING.search, log.end))
+    return (NEVER_STARTED,) if is_starting and len(log.entries) <= START_ENTRIES else ()
+
+
+def _describe_quiet_log(log: _Log) -> str:
+    seconds, before = longest_pause(log.entries) or (0, None)
+    if before and seconds >= LONG_PAUSE_S:
+        heading = f"The log has no error, but a pause of {format_duration(seconds)} after this line:"
+        return "\n".join((heading, before.shown, *_startup_note(log)))
+    return "\n".join(_startup_note(log)) or NO_ERROR

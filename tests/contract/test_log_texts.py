@@ -22,7 +22,7 @@ VARIABLES = ("_PROPERTIES", "_HEAPSIZE", "_OPTS", "_HOME", "_TMPDIR", "_USER", "
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.parent.name)
 def test_every_entry_is_told_for_something_of_its_own(page: Path) -> None:
     for troubles in load_rules(page.parent.name).values():
-        told = [(trouble.marks, re.compile(trouble.pattern), trouble.times) for trouble in troubles]
+        told = [(trouble.contains, re.compile(trouble.pattern), trouble.min_count) for trouble in troubles]
         assert len(told) == len(set(told))
 
 
@@ -52,7 +52,7 @@ def test_an_advice_names_checks_and_commands_that_there_are(page: Path) -> None:
     name = page.parent.name
     codes = {check.code for check in component(name).checks}
     troubles = [trouble for found in load_rules(name).values() for trouble in found]
-    advice = " ".join(trouble.advice_in_both_cases for trouble in troubles)
+    advice = " ".join(trouble.full_advice for trouble in troubles)
     named = re.findall(rf"\b{name.upper()}_[A-Z_]+", advice)
     assert [code for code in named if code not in codes and not code.endswith(VARIABLES)] == []
     assert [found for line in re.findall("`(bdops [^`]*)`", advice) if (found := complaint(line))] == []
@@ -62,7 +62,7 @@ def test_an_advice_names_checks_and_commands_that_there_are(page: Path) -> None:
 def test_no_pattern_is_slow_in_a_long_line_that_is_nearly_its_own(page: Path) -> None:
     """One took half a minute for an exception of 4 kB."""
     for trouble in (trouble for found in load_rules(page.parent.name).values() for trouble in found):
-        words = " ".join(re.findall(r"[\w/ ]{5,}", trouble.pattern)) or trouble.marks[0]
+        words = " ".join(re.findall(r"[\w/ ]{5,}", trouble.pattern)) or trouble.contains[0]
         began = time.process_time()
-        trouble.lines_in(f"{' '.join(trouble.marks)} {f'{words} ' * (3000 // len(words) + 1)}")
-        assert time.process_time() - began < 2, trouble.means
+        trouble.matching_lines(f"{' '.join(trouble.contains)} {f'{words} ' * (3000 // len(words) + 1)}")
+        assert time.process_time() - began < 2, trouble.meaning

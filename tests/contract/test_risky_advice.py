@@ -42,6 +42,6 @@ WARNINGS = {
 @pytest.mark.parametrize(("step", "warning"), WARNINGS.items())
 def test_a_risky_step_comes_with_its_warning(step: str, warning: str) -> None:
     troubles = (one for system in SYSTEMS for kind in load_rules(system).values() for one in kind)
-    risky = [trouble.advice_in_both_cases for trouble in troubles if re.search(step, trouble.advice_in_both_cases)]
+    risky = [trouble.full_advice for trouble in troubles if re.search(step, trouble.full_advice)]
     assert risky, "no advice names this step any more"
     assert not (bare := [advice for advice in risky if not re.search(warning, advice)]), "\n".join(bare)

@@ -1,16 +1,12 @@
-"""How logs of Elasticsearch and OpenSearch are read. The messages that bdops knows are in `logs.yaml`."""
+"""The landmarks of Elasticsearch and OpenSearch logs. The rules are in `data/log_rules.yaml`."""
 
 from __future__ import annotations
 
-from functools import partial
-
-from bdops.logs.loader import build_matcher, load_rules
-from bdops.logs.matcher import LogRules
+from bdops.logs.rules import LogRules
 
 LOG_RULES = LogRules(
-    troubles=partial(load_rules, "es"),
-    build_matcher=build_matcher,
+    system="es",
     start="], pid[",
     joined="node changed {previous [], current [",
-    place="did not exit normally - check the logs at ",
+    log_path_prefix="did not exit normally - check the logs at ",
 )

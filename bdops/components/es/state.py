@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, ClassVar, Literal
 
-from bdops.logs.matcher import ServerLog
+from bdops.logs.rules import ServerLog
 
 _STRICT: dict[str, Any] = {"extra": "forbid"}
 

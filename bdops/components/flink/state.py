@@ -12,7 +12,7 @@ from datetime import datetime
 from typing import ClassVar, Literal
 
 from bdops.components.flink.settings import RESTART_WINDOW_S
-from bdops.logs.matcher import ServerLog
+from bdops.logs.rules import ServerLog
 from bdops.snapshots.status import SnapshotStatus
 
 FORBID = {"extra": "forbid"}

@@ -1,15 +1,11 @@
-"""How logs of HDFS are read. The messages that bdops knows are in `logs.yaml`."""
+"""The landmarks of HDFS logs. The rules are in `data/log_rules.yaml`."""
 
 from __future__ import annotations
 
-from functools import partial
-
-from bdops.logs.loader import build_matcher, load_rules
-from bdops.logs.matcher import LogRules
+from bdops.logs.rules import LogRules
 
 LOG_RULES = LogRules(
-    troubles=partial(load_rules, "hdfs"),
-    build_matcher=build_matcher,
+    system="hdfs",
     start="STARTUP_MSG: Starting",
     joined="successfully registered with NN",
     stopped="RECEIVED SIGNAL 15",

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import ClassVar, Literal
 
-from bdops.logs.matcher import ServerLog
+from bdops.logs.rules import ServerLog
 from bdops.snapshots.status import SnapshotStatus
 
 HaState = Literal["initializing", "active", "standby", "observer"]

@@ -1,15 +1,11 @@
-"""How logs of Kafka are read. The messages that bdops knows are in `logs.yaml`."""
+"""The landmarks of Kafka logs. The rules are in `data/log_rules.yaml`."""
 
 from __future__ import annotations
 
-from functools import partial
-
-from bdops.logs.loader import build_matcher, load_rules
-from bdops.logs.matcher import LogRules
+from bdops.logs.rules import LogRules
 
 LOG_RULES = LogRules(
-    troubles=partial(load_rules, "kafka"),
-    build_matcher=build_matcher,
+    system="kafka",
     start="kafka:type=kafka.Log4jController",  # with ZooKeeper and without
     joined="started (kafka.server.Kafka",
 )

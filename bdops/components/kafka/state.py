@@ -16,7 +16,7 @@ from typing import ClassVar, Literal, TypeVar
 
 from bdops.components.kafka.facts.replicas import CONSTRAINTS, observers_of
 from bdops.errors import ConfigError
-from bdops.logs.matcher import ServerLog
+from bdops.logs.rules import ServerLog
 from bdops.snapshots.status import SnapshotStatus
 
 T = TypeVar("T")

@@ -1,15 +1,10 @@
-"""How logs of Trino are read. The messages that bdops knows are in `logs.yaml`."""
+"""The landmarks of Trino logs. The rules are in `data/log_rules.yaml`."""
 
 from __future__ import annotations
 
-from functools import partial
-
-from bdops.logs.loader import build_matcher, load_rules, load_subsystems
-from bdops.logs.matcher import LogRules
+from bdops.logs.rules import LogRules
 
 LOG_RULES = LogRules(
-    troubles=partial(load_rules, "trino"),
-    build_matcher=build_matcher,
+    system="trino",
     start="Java version: ",
-    parts=partial(load_subsystems, "trino"),
 )

@@ -11,7 +11,7 @@ from datetime import datetime
 from typing import ClassVar, Literal
 
 from bdops.components.trino.settings import FAILURE_WINDOW_S, GRACE_PERIOD_S, KEEP_PERCENT
-from bdops.logs.matcher import ServerLog
+from bdops.logs.rules import ServerLog
 
 FORBID = {"extra": "forbid"}
 WAITING = ("QUEUED", "WAITING_FOR_RESOURCES")

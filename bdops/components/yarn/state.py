@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import ClassVar, Literal
 
-from bdops.logs.matcher import ServerLog
+from bdops.logs.rules import ServerLog
 
 ErrorKind = Literal["not_running", "silent", "refused"]
 """Nothing listens on its port; no answer in time; an answer of no use (a login, TLS, another server), or no name."""

@@ -1,15 +1,11 @@
-"""How logs of ZooKeeper are read. The messages that bdops knows are in `logs.yaml`."""
+"""The landmarks of ZooKeeper logs. The rules are in `data/log_rules.yaml`."""
 
 from __future__ import annotations
 
-from functools import partial
-
-from bdops.logs.loader import build_matcher, load_rules
-from bdops.logs.matcher import LogRules
+from bdops.logs.rules import LogRules
 
 LOG_RULES = LogRules(
-    troubles=partial(load_rules, "zk"),
-    build_matcher=build_matcher,
+    system="zk",
     start="Reading configuration from",
     script=r": line \d+: |^(mkdir|chown|cat|rm|grep): ",
     joined="LEADER ELECTION TOOK",
@@ -21,6 +17,6 @@ FEW = 3
 
 def marks() -> tuple[str, ...]:
     """What a host looks for in the logs."""
-    known = LOG_RULES.troubles()
-    troubles = (*known["ends"], *known["not_joining"], *known["refusing"])
-    return tuple(dict.fromkeys(mark for t in troubles if t.times <= FEW for mark in t.marks))
+    known = LOG_RULES.groups
+    troubles = (*known["fatal"], *known["not_joining"], *known["rejecting"])
+    return tuple(dict.fromkeys(mark for t in troubles if t.min_count <= FEW for mark in t.contains))

@@ -12,7 +12,6 @@ from random import Random
 import pytest
 
 from bdops.logs import search, tally
-from bdops.logs.loader import build_matcher
 from bdops.logs.matcher import explain
 from bdops.logs.search import Tail, TextSearch
 from bdops.registry import component
@@ -37,7 +36,7 @@ def small_windows(monkeypatch: pytest.MonkeyPatch) -> None:
 def findings(lines: Iterable[str], system: str = "kafka") -> list[tuple[str, int, str]]:
     known = component(system).messages
     assert known
-    return [(trouble.means, times, line) for trouble, times, line in explain(lines, known)]
+    return [(trouble.meaning, times, line) for trouble, times, line in explain(lines, known)]
 
 
 def in_one_window(lines: list[str], system: str = "kafka") -> list[tuple[str, int, str]]:
@@ -101,7 +100,7 @@ def test_memory_does_not_grow_with_the_matches() -> None:
 
 def test_a_search_counts_lines_with_any_characters() -> None:
     lines = ["größer " * 20, "", "\ud800 非法指令", "disk full", "full"]
-    found = TextSearch(["disk full", "full", "非法"], build_matcher).lines_by_text(lines)
+    found = TextSearch(["disk full", "full", "非法"]).lines_by_text(lines)
     assert found == {"disk full": [3], "full": [3, 4], "非法": [2]}
 
 

@@ -33,16 +33,16 @@ CANCELLED_AS = {"schema change": "COLUMN", "rollup": "ROLLUP"}
 def for_error(error: str | None) -> str | None:
     """The advice for an error that bdops knows. For a vague one a check knows the next step better."""
     known = match_error(error or "", LOG_RULES)
-    return f"{known.hint}." if known and not known.wraps else None
+    return known.full_advice if known and not known.is_wrapper else None
 
 
 def for_failure(*errors: str | None, otherwise: str) -> str:
     """The advice for the first of these errors that bdops knows. Else what their words tell, and the usual look."""
     told = [(error, match_error(error, LOG_RULES)) for error in errors if error]
-    vague = LOG_RULES.troubles()["vague"] if told else ()
+    vague = LOG_RULES.group("generic") if told else ()
     if sure := next((known for _, known in told if known and known not in vague), None):
-        return f"{sure.hint}."
-    clues = next(filter(None, (interpret_unknown_error(error, LOG_RULES).sentences for error, _ in told)), ())
+        return sure.full_advice
+    clues = next(filter(None, (interpret_unknown_error(error, LOG_RULES.system).sentences for error, _ in told)), ())
     family = next(filter(None, map(for_error, errors)), otherwise)
     return "\n".join((*clues, family))
 

@@ -229,8 +229,8 @@ def _of_dead(state: DorisState, members: Sequence[Member]) -> str | None:
 def _of_one_dead(state: DorisState, member: Member) -> str | None:
     error = member.error or ""
     # These errors are the server's own answer to the heartbeat.
-    if known := next((one for one in LOG_RULES.troubles()["not_joining"] if one.lines_in(error)), None):
-        return known.hint
+    if known := next((one for one in LOG_RULES.group("not_joining") if one.matching_lines(error)), None):
+        return known.full_advice
     known_way = next((hint for words, hint in HEARTBEAT_ERRORS.items() if re.search(words, error)), None)
     if status.answers(state, member):
         return known_way if re.search("Read timed out|nknown ?[Hh]ost", error) else RUNS_UNHEARD

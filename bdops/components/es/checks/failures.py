@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import Shard
-from bdops.logs.matcher import HOST_FILES, MORE_FILES, find_rule
+from bdops.logs.matcher import find_rule
 
 _FILES = "files of the shard are gone from its disk"
 _CAUSES: tuple[tuple[str, str], ...] = (
@@ -62,10 +62,10 @@ _CAUSES: tuple[tuple[str, str], ...] = (
         "its disk was full at that time: make room if ES_DISK says that it still is",
     ),
     (r"Data too large|CircuitBreaking|OutOfMemory", "the node that was to take it is short of heap (ES_HEAP)"),
-    (HOST_FILES.marks[0], f"the host of the node that was to take it has too many files open: {HOST_FILES.advice}"),
+    ("Too many open files in system", "the target node's host is at its limit of open files: raise `fs.file-max`"),
     (
         r"Too many open files",
-        f"the process may not open enough files: {MORE_FILES}",
+        "the process is at its limit of open files: double `LimitNOFILE` of its service, and restart it",
     ),
     (
         r"Read-only file system|Input/output error|Structure needs cleaning|Remote I/O error",
@@ -169,8 +169,8 @@ def mended_by(shards: Iterable[Shard]) -> str | None:
 
 def known_from_logs(shards: Iterable[Shard]) -> str | None:
     """What `bdops es log` says of the failures of these copies, with all steps: the master quotes the node's words."""
-    found = find_rule(map(_details, shards), LOG_RULES.troubles()["shards"])
-    return f"{found[0].means}. {found[0].advice}" if found else None
+    found = find_rule(map(_details, shards), LOG_RULES.group("shards"))
+    return f"{found[0].meaning} {found[0].advice}" if found else None
 
 
 def _details(shard: Shard) -> str:

@@ -10,15 +10,16 @@ from bdops.components.es.checks.elections import lacks_votes
 from bdops.components.es.facts.nodes import may_lead, not_joined, roles
 from bdops.components.es.log_lines import LOG_RULES
 from bdops.components.es.state import EsState
-from bdops.logs.matcher import LogRule, find_rule, lines_since, split_runs
+from bdops.logs.matcher import find_rule, split_runs
+from bdops.logs.rules import LogRule, text_since
 
 JOINS_WITHIN = timedelta(minutes=2)
 """A node that has just been started answers before it is in the cluster."""
-UNHEALTHY = "unhealthy"
+UNHEALTHY = "es.unhealthy"
 """The key in `logs.yaml` of the message that keeps a node out, though it is not in the list `not_joining`."""
-NO_REASON = frozenset({"port_scan", "waits_for_election", "no_master", "waits_for_master", "no_users"})
+NO_REASON = frozenset({"es.port_scan", "es.waits_for_election", "es.no_master", "es.waits_for_master", "es.no_users"})
 """The keys of the messages that tell of a scan of ports, or only that the node is out."""
-DEPOSED = "deposed"
+DEPOSED = "es.deposed"
 """The key of the message of a master that is elected, and is none any more when it tells the others."""
 _WAITING = re.compile(r"(?:master|cluster-manager) not discovered (?:yet|or elected yet).*")
 
@@ -38,8 +39,8 @@ def kept_out(state: EsState) -> dict[str, tuple[LogRule, str] | None]:
         found[server.instance] = None
         if lines := logs.get(server.instance):
             young = server.started_at is not None and state.taken_at - server.started_at < JOINS_WITHIN
-            text = lines_since("\n".join(split_runs(lines, LOG_RULES)[-1]), LOG_RULES.joined)
-            reasons = [t for t in _reasons() if not (t.others_run and (master_down or young))]
+            text = text_since("\n".join(split_runs(lines, LOG_RULES)[-1]), LOG_RULES.joined)
+            reasons = [t for t in _reasons() if not (t.needs_peers_up and (master_down or young))]
             found[server.instance] = find_rule(text.split("\n"), reasons)
     return found
 
@@ -52,7 +53,7 @@ def waited_for(state: EsState) -> str:
     """
     if state.stability and state.stability.waits_for:
         return state.stability.waits_for
-    newest = (_WAITING.findall(lines_since(log, LOG_RULES.joined))[-1:] for log in _logs_of_masters(state))
+    newest = (_WAITING.findall(text_since(log, LOG_RULES.joined))[-1:] for log in _logs_of_masters(state))
     told = [line for lines in newest for line in lines]
     return min(told, key=lambda line: ("quorum" not in line, lacks_votes(line)), default="")
 
@@ -64,10 +65,10 @@ def deposed(state: EsState) -> LogRule | None:
     """
     if lacks_votes(waited_for(state)):
         return None
-    trouble = next(t for t in LOG_RULES.others if t.key == DEPOSED)
+    trouble = next(t for t in LOG_RULES.nonfatal if t.id == DEPOSED)
     logs = list(_logs_of_masters(state))
-    often = sum(len(trouble.lines_in(log)) for log in logs) >= trouble.times
-    return trouble if often and any(trouble.lines_in(lines_since(log, LOG_RULES.joined)) for log in logs) else None
+    often = sum(len(trouble.matching_lines(log)) for log in logs) >= trouble.min_count
+    return trouble if often and any(trouble.matching_lines(text_since(log, LOG_RULES.joined)) for log in logs) else None
 
 
 def _logs_of_masters(state: EsState) -> Iterator[str]:
@@ -79,5 +80,5 @@ def _logs_of_masters(state: EsState) -> Iterator[str]:
 
 def _reasons() -> list[LogRule]:
     """What can keep a node out; its own faults before those of finding others, which follow from them."""
-    told = (*LOG_RULES.troubles()["not_joining"], *(t for t in LOG_RULES.others if t.key == UNHEALTHY))
-    return sorted((t for t in told if t.key not in NO_REASON), key=lambda t: t.others_run)
+    told = (*LOG_RULES.group("not_joining"), *(t for t in LOG_RULES.nonfatal if t.id == UNHEALTHY))
+    return sorted((t for t in told if t.id not in NO_REASON), key=lambda t: t.needs_peers_up)

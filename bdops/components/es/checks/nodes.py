@@ -229,7 +229,7 @@ def _master(state: EsState, limits: Limits) -> Verdict:
             if before_7(state):
                 hint = why_none_before_7([s.name for s in voters if s.error_kind == "unreachable"], len(voters))
             elif undone := deposed(state):
-                why, hint = undone.means, undone.advice
+                why, hint = undone.meaning, undone.advice
             else:
                 forgotten = _forgotten(state)
                 hint = why_none(

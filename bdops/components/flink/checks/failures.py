@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from bdops.components.flink.log_lines import LOG_RULES
 from bdops.components.flink.state import Failure
-from bdops.logs.matcher import LogRule, interpret_unknown_error, match_entry
+from bdops.logs.matcher import interpret_unknown_error, match_job_error
+from bdops.logs.rules import LogRule
 from bdops.logs.stack_traces import ThrownException
 
 NOT_KNOWN = "bdops does not know this error"
-OF_ANY_PART = "any part"
+OF_ANY_PART = "any_subsystem"
 """The key of a family whose errors do not say who met them."""
 
 
@@ -18,14 +19,14 @@ def reason(failure: Failure) -> str:
 
     `Connection reset` does not say to whom, nor `EOFException` in what.
     """
-    if match_entry(failure.cause, LOG_RULES):
+    if match_job_error(failure.cause, LOG_RULES):
         return failure.cause
     at = f", thrown at {failure.thrown_at}" if failure.thrown_at else ""
     if not failure.outer:
         return failure.cause + at
     nearest = failure.outer[::-1]
-    known = [text for text in nearest if match_entry(text, LOG_RULES)] or [
-        text for family in LOG_RULES.troubles()["vague"] for text in nearest if family.lines_in(text)
+    known = [text for text in nearest if match_job_error(text, LOG_RULES)] or [
+        text for family in LOG_RULES.group("generic") for text in nearest if family.matching_lines(text)
     ]
     return f"{failure.cause} (in {(known or failure.outer)[0]}){at}"
 
@@ -36,21 +37,21 @@ def advice(error: str, failure: Failure | None = None) -> str | None:
     Where the deepest cause is not known, the messages around it count, and what the stack of its `failure` tells.
     """
     cause = failure.cause if failure else error.partition(" (in ")[0]
-    if known := match_entry(cause, LOG_RULES):
-        return known.hint
-    around = (match_entry(error, LOG_RULES), family := _family_of(cause), _family_of(error.replace(cause, "")))
-    hints = [*dict.fromkeys(one.hint for one in around if one)]
-    told = _read(failure) if failure and (not family or family.key == OF_ANY_PART) else ()
+    if known := match_job_error(cause, LOG_RULES):
+        return known.full_advice
+    around = (match_job_error(error, LOG_RULES), family := _family_of(cause), _family_of(error.replace(cause, "")))
+    hints = [*dict.fromkeys(one.full_advice for one in around if one)]
+    told = _read(failure) if failure and (not family or family.tag == OF_ANY_PART) else ()
     if told and not hints:
-        return LogRule(marks=(), means="", advice=f"{NOT_KNOWN}. {'. '.join(told)}").hint
+        return " ".join((f"{NOT_KNOWN}.", *told))
     return "\n".join((*hints, *told)) or None
 
 
 def _read(failure: Failure) -> tuple[str, ...]:
     calls = failure.calls or ((failure.thrown_at.partition("(")[0],) if failure.thrown_at else ())
     trace = [*map(ThrownException, failure.outer or ()), ThrownException(failure.cause, calls)]
-    return interpret_unknown_error("\n".join(one.text for one in trace), LOG_RULES, trace=trace).said
+    return interpret_unknown_error("\n".join(one.text for one in trace), LOG_RULES.system, trace=trace).advice
 
 
 def _family_of(error: str) -> LogRule | None:
-    return next((family for family in LOG_RULES.troubles()["vague"] if family.lines_in(error)), None)
+    return next((family for family in LOG_RULES.group("generic") if family.matching_lines(error)), None)

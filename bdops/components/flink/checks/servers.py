@@ -12,7 +12,8 @@ from bdops.components.flink.settings import JOBMANAGER, TASKMANAGER
 from bdops.components.flink.state import NO_LEADER, FlinkState, JobManager
 from bdops.core.units import format_duration, format_list, plural
 from bdops.logs.check import advice_from_logs, hint_from_logs, log_check
-from bdops.logs.matcher import LogRule, find_exit_cause, find_rule, split_runs
+from bdops.logs.matcher import find_exit_cause, find_rule, split_runs
+from bdops.logs.rules import LogRule
 
 LOST = Threshold("lost", "%", 0, 50)
 FREE = Threshold("free", "", 0, None, bad="below")
@@ -140,7 +141,7 @@ def why_left_out(state: FlinkState) -> dict[str, tuple[LogRule, str]]:
     for log in state.logs or ():
         run = split_runs(log.lines or (), LOG_RULES)[-1]
         ended = find_exit_cause(run, LOG_RULES) or any(LOG_RULES.stopped in line for line in run)
-        if not ended and (found := find_rule(run, LOG_RULES.troubles()["not_serving"])):
+        if not ended and (found := find_rule(run, LOG_RULES.group("not_serving"))):
             told[log.name] = found
     return told
 

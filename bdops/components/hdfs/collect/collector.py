@@ -41,7 +41,7 @@ from bdops.core.model import Deployment, Instance, is_ip
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, StateUnknown
-from bdops.logs.matcher import ServerLog
+from bdops.logs.rules import ServerLog
 from bdops.transport.hadoop import connections
 from bdops.transport.hadoop.http import HttpServer
 from bdops.transport.hadoop.rpc import Connection, NotListening, RemoteError

@@ -14,7 +14,7 @@ from datetime import datetime
 from itertools import pairwise
 
 from bdops.core.units import format_duration, plural
-from bdops.logs.matcher import LogRule
+from bdops.logs.rules import LogRule, Match
 
 LONG_S, LARGE_SHARE = 60, 0.25
 """A wait is told from so long on, if it is this much of the time that the progress covers."""
@@ -121,8 +121,6 @@ _PHASES = (
     ),
 )
 
-Told = tuple[LogRule, int, str]
-
 
 @dataclass(frozen=True, slots=True)
 class Vertex:
@@ -159,7 +157,7 @@ class Moment:
     is_done: bool = False
 
 
-def slow_steps(lines: Sequence[str]) -> list[Told]:
+def slow_steps(lines: Sequence[str]) -> list[Match]:
     """What took a minute or more: each kind with how often, and with its newest line."""
     lines = [line for line in lines if not _NO_NUMBER.search(line)]
     found = [*_phases(lines), *_vertices(lines), *(one for run in _runs(lines) for one in _of_run(run))]
@@ -168,7 +166,8 @@ def slow_steps(lines: Sequence[str]) -> list[Told]:
     for wait, line in found:
         by_advice[wait.advice].append((wait, line.strip()))
     return [
-        (LogRule(marks=(), means=some[-1][0].what, advice=a), len(some), some[-1][1]) for a, some in by_advice.items()
+        Match(LogRule(id="hive.slow_step", meaning=some[-1][0].what, advice=a), len(some), some[-1][1])
+        for a, some in by_advice.items()
     ]
 
 

@@ -19,7 +19,8 @@ from bdops.components.hive.settings import METASTORE
 from bdops.components.hive.state import Compaction, HiveState
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list, plural
-from bdops.logs.matcher import LogRule, describe_error
+from bdops.logs.matcher import describe_error
+from bdops.logs.rules import LogRule
 
 HOUR_S, DAY_S = 3600, 24 * 3600
 TXN_AGE = Threshold("age", "s", 24 * HOUR_S, 72 * HOUR_S)
@@ -196,7 +197,7 @@ def _has_no_cleaner(state: HiveState) -> bool:
 
 def what_holds_the_cleaner(state: HiveState, one: Compaction) -> str | None:
     if one.error and (known := describe_error(one.error, LOG_RULES)):
-        return known.hint
+        return known.full_advice
     if _has_no_cleaner(state):
         return f"No metastore runs the cleaner: set `{servers.CLEANER}` on one (HIVE_COMPACTOR)"
     if servers.compacts_without_transactions(state):
@@ -286,7 +287,7 @@ def _lasting_refusal(one: Compaction) -> LogRule | None:
     """Why Hive will refuse it the next time too."""
     if one.state != "refused" or not one.error:
         return None
-    return next((known for known in LOG_RULES.troubles()["never_compacted"] if known.lines_in(one.error)), None)
+    return next((known for known in LOG_RULES.group("never_compacted") if known.matching_lines(one.error)), None)
 
 
 def judge_failed(state: HiveState, limits: Limits) -> Verdict:
@@ -319,7 +320,7 @@ def judge_failed(state: HiveState, limits: Limits) -> Verdict:
     odd = (c for c in every if c.state == "refused" and c.error and not _NOTHING_TO_DO.search(c.error))
     named += [f"the compaction of {one.name} was refused: {one.error}" for one in islice(odd, 1)]
     found = verdict(findings, remarked(good, named), [limit.metric(round(share, 1))])
-    if advice := [known.hint for one, known in refused if one.name == found.findings[0].object]:
+    if advice := [known.full_advice for one, known in refused if one.name == found.findings[0].object]:
         return replace(found, hint=advice[0])
     worst = next((one for one in failed if found.findings and one.name == found.findings[0].object), None)
     said = hint_for(worst.error) if worst and worst.error else None

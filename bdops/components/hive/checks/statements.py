@@ -234,7 +234,7 @@ def _with_what(errors: Sequence[str]) -> str:
 def with_advice(error: str) -> str:
     """For the summary of a check that is ok, which has no hint."""
     known = describe_error(error, LOG_RULES)
-    return f"{error} ({known.means}. {known.advice})" if known else error
+    return f"{error} ({known.meaning}. {known.advice})" if known else error
 
 
 def _lesser_failures(state: HiveState) -> Iterator[str]:

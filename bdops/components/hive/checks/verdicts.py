@@ -9,7 +9,7 @@ from bdops.checks.engine import NOT_REPORTED, WORTH_A_LOOK
 from bdops.checks.model import Finding, Metric, Severity, Verdict
 from bdops.components.hive.log_lines import LOG_RULES, NO_SESSION
 from bdops.components.hive.state import Server
-from bdops.logs.matcher import NOT_THE_CAUSE, READ, describe_error, match_error
+from bdops.logs.matcher import NOT_THE_CAUSE, describe_error, match_error
 
 NO_METRICS = ": is `hive.server2.metrics.enabled` on?"
 
@@ -36,9 +36,9 @@ def verdict(findings: Iterable[Finding], good: str, metrics: Iterable[Metric] = 
 def advised(found: Verdict | None) -> Verdict | None:
     """With the advice for the error in its summary, where that is a known one and says more than the state does."""
     known = match_error(found.summary, LOG_RULES) if found and found.findings else None
-    if not found or not known or (found.hint and known.key == NO_SESSION):
+    if not found or not known or (found.hint and known.tag == NO_SESSION):
         return found
-    return replace(found, hint=known.hint)
+    return replace(found, hint=known.full_advice)
 
 
 def hint_for(error: str) -> str | None:
@@ -46,7 +46,7 @@ def hint_for(error: str) -> str | None:
     known = describe_error(error, LOG_RULES)
     if known is None:
         return None
-    return f"{known.hint}.\n{NOT_THE_CAUSE}" if known.key == READ else known.hint
+    return f"{known.full_advice}\n{NOT_THE_CAUSE}" if known.is_inferred else known.full_advice
 
 
 def remarked(summary: str, remarks: Iterable[str]) -> str:

@@ -66,11 +66,11 @@ def _last_cause(text: str) -> str:
 
 def _known_message(text: str, *, kept: str) -> str:
     known = match_error(text[:SEARCHED_CHARS], LOG_RULES)
-    if not known or known.lines_in(kept):
+    if not known or known.matching_lines(kept):
         return ""
-    lines = (*known.lines_in(text[:SEARCHED_CHARS]), *text[:SEARCHED_CHARS].splitlines())
-    line = redact(next((line for line in lines if any(mark in line for mark in known.marks)), ""))
-    at = max(line.find(mark) for mark in known.marks)
+    lines = (*known.matching_lines(text[:SEARCHED_CHARS]), *text[:SEARCHED_CHARS].splitlines())
+    line = redact(next((line for line in lines if any(mark in line for mark in known.contains)), ""))
+    at = max(line.find(mark) for mark in known.contains)
     # From the start of a word, with a few before it: they often name the file or the container.
     before = line[max(at - 80, 0) : at].partition(" ")[2] if at > 80 else line[:at]
     return one_line(before + _FRAME.split(line[at:], maxsplit=1)[0])[:KNOWN_CHARS]

@@ -54,7 +54,7 @@ from bdops.errors import BdopsError, Unreachable
 if TYPE_CHECKING:
     from bdops.components.kafka.settings import Security
     from bdops.core.model import Deployment, Instance
-    from bdops.logs.matcher import ServerLog
+    from bdops.logs.rules import ServerLog
 
 T = TypeVar("T")
 

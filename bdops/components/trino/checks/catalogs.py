@@ -56,7 +56,7 @@ def catalogs_answer(state: TrinoState, limits: Limits) -> Verdict:
         + ("" if findings else _odd(answering)),
         tuple(findings),
         (limits["probe"].metric(max(c.seconds or 0 for c in answering)),) if answering else (),
-        hint=next((f"{name}: {known.hint}" for name, known in errors if known), None),
+        hint=next((f"{name}: {known.full_advice}" for name, known in errors if known), None),
     )
 
 

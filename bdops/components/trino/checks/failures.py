@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from bdops.components.trino.log_lines import LOG_RULES
 from bdops.components.trino.state import Failure
-from bdops.logs.matcher import LogRule, interpret_unknown_error
+from bdops.logs.matcher import interpret_unknown_error
+from bdops.logs.rules import LogRule
 from bdops.logs.stack_traces import ThrownException
 
 INSIDE = (
@@ -23,7 +24,7 @@ NOT_ONLY_USERS = ("PERMISSION_DENIED", "CATALOG_NOT_FOUND", "QUERY_REJECTED", "A
 """Trino counts these as errors of users. When most queries get one, a change of the cluster is as likely."""
 OF_SETTINGS = ("TABLE_REDIRECTION_ERROR", "INVALID_COLUMN_MASK", "INVALID_ROW_FILTER")
 """Errors of users too, which no user can mend."""
-BY_CODE = "by code"
+BY_CODE = "by_error_code"
 """The key of a family that is told by a code which errors of many causes have."""
 OF_USERS = {
     **dict.fromkeys(
@@ -47,8 +48,8 @@ OF_USERS = {
 
 def known_error(error: str) -> LogRule | None:
     """What an error means by itself, else by its family; None where it has none."""
-    lists = LOG_RULES.troubles()
-    return next((t for kind in ("of_work", "running", "vague") for t in lists[kind] if t.lines_in(error)), None)
+    lists = LOG_RULES.groups
+    return next((t for kind in ("jobs", "running", "generic") for t in lists[kind] if t.matching_lines(error)), None)
 
 
 def known_failure(failure: Failure) -> LogRule | None:
@@ -58,21 +59,24 @@ def known_failure(failure: Failure) -> LogRule | None:
 
 def next_step(failure: Failure) -> str:
     """What to do, as far as the failure alone tells it."""
-    from bdops.logs.subsystems import DO_AS_TOLD, says_what_to_do  # Checks of a healthy cluster need none of it.
+    from bdops.logs.subsystems import (  # Checks of a healthy cluster need none of it.
+        FOLLOW_THE_MESSAGE,
+        has_instructions,
+    )
 
     if failure.name in OF_USERS:
         return OF_USERS[failure.name]
     known = known_failure(failure)
-    if known and says_what_to_do(failure.message or "") and not known_error(failure.message or ""):
-        return f"{DO_AS_TOLD}\n{known.hint}"
-    if known and known.key != BY_CODE:
-        return known.hint
+    if known and has_instructions(failure.message or "") and not known_error(failure.message or ""):
+        return f"{FOLLOW_THE_MESSAGE}\n{known.full_advice}"
+    if known and known.tag != BY_CODE:
+        return known.full_advice
     # Most errors of users come from the planner, and say themselves what is wrong.
     is_of_query = failure.type == "USER_ERROR" and (failure.name not in OF_SETTINGS or known)
     read = () if is_of_query else _read(failure)
     # Glue and files have this code too, and no server to look at.
     if known and not (failure.name == "HIVE_METASTORE_ERROR" and failure.calls and read):
-        return "\n".join((known.hint, *(read if failure.calls else ())))
+        return "\n".join((known.full_advice, *(read if failure.calls else ())))
     if read:
         return "\n".join(("bdops does not know this error", *read))
     return BY_TYPE.get(failure.type, INSIDE)
@@ -80,5 +84,5 @@ def next_step(failure: Failure) -> str:
 
 def _read(failure: Failure) -> tuple[str, ...]:
     text = f"{failure.name} {failure.message or ''}"
-    read = interpret_unknown_error(text, LOG_RULES, trace=[ThrownException(text, failure.calls)])
-    return read.said if read.is_placed else ()
+    read = interpret_unknown_error(text, LOG_RULES.system, trace=[ThrownException(text, failure.calls)])
+    return read.advice if read.is_attributed else ()

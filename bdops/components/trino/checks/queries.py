@@ -437,7 +437,7 @@ def _advice(failures: list[Failure], everybody: tuple[Member, ...], window_s: fl
     """What to do about the first failure, and below it about the others."""
     most, known = failures[0], known_failure(failures[0])
     first = usual = next_step(most)
-    if known and known.key == "no answer":
+    if known and known.id == "trino.no_answer":
         first = _by_uptime(most, everybody, window_s) or first
         first += _announced(most, everybody)
     elif first == INSIDE:

@@ -11,7 +11,8 @@ from bdops.components.yarn.checks.app_running import NOBODY, STRANGER
 from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.state import App
 from bdops.core.shell import quote
-from bdops.logs.matcher import LogRule, interpret_unknown_error, match_entry
+from bdops.logs.matcher import interpret_unknown_error, match_job_error
+from bdops.logs.rules import LogRule
 
 LOGS = "`yarn logs -applicationId ID`"
 QUOTE_CHARS = 300
@@ -82,8 +83,8 @@ _NO_LOGS = {
 
 def advice_for(app: App) -> str:
     """The next step for an application that failed or was killed."""
-    known = match_entry(app.diagnostics, LOG_RULES)
-    advice = known.hint if known and not known.wraps else _by_evidence(app, known)
+    known = match_job_error(app.diagnostics, LOG_RULES)
+    advice = known.full_advice if known and not known.is_wrapper else _by_evidence(app, known)
     if app.user == NOBODY:
         advice = f"{STRANGER}\nIf it is yours: {advice}"
     if "yarn logs" in advice and (lack := _NO_LOGS.get(app.logs or "")):
@@ -94,11 +95,11 @@ def advice_for(app: App) -> str:
 def _by_evidence(app: App, wrapper: LogRule | None) -> str:
     if not app.diagnostics:
         return f"YARN was told no reason. {LOGS} has what its master wrote"
-    read = interpret_unknown_error(_NOISE.sub("", app.diagnostics), LOG_RULES)
+    read = interpret_unknown_error(_NOISE.sub("", app.diagnostics), LOG_RULES.system)
     if wrapper:
-        return "\n".join((wrapper.hint, *read.said))
+        return "\n".join((wrapper.full_advice, *read.advice))
     if read.has_lead:
-        return "\n".join(read.said).replace(". ", ".\n", 1)
+        return "\n".join(read.advice).replace(". ", ".\n", 1)
     rest = f"{LOGS} has what its master wrote. If it never had one, look for its id in the ResourceManager's log"
     if "submitted by user" in app.diagnostics:
         rest = "It was refused, and has no log: look for its id in the ResourceManager's"
@@ -106,4 +107,4 @@ def _by_evidence(app: App, wrapper: LogRule | None) -> str:
         rest = (
             f"Its master never ran, and has no log: the NodeManager's on {app.node or 'its node'} has the whole error"
         )
-    return "\n".join(("bdops does not know this error", *read.said, rest))
+    return "\n".join(("bdops does not know this error", *read.advice, rest))

@@ -31,7 +31,7 @@ from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.state import App, Queue, YarnState
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list, plural
-from bdops.logs.matcher import match_entry
+from bdops.logs.matcher import match_job_error
 
 HELD_S = 30.0
 """An application counts as pending after so long: a burst that is served at once does not."""
@@ -211,7 +211,7 @@ def apps_failing(state: YarnState, limits: Limits) -> Verdict:
         findings = tuple(_failure(state, severity, cause, apps, by_age) for cause, apps in most)
         return Verdict(summary, findings, metrics, hint=_advice([apps[-1] for _, apps in most]))
     # Who has killed an application knows why.
-    killed = [a for a in state.ended.killed or () if match_entry(a.diagnostics, LOG_RULES)]
+    killed = [a for a in state.ended.killed or () if match_job_error(a.diagnostics, LOG_RULES)]
     single = {failure_of(a).rstrip("."): a for a in (*failed, *killed)}
     looks = [look(a.id, cause, advice_for(a)) for cause, a in reversed(single.items())]
     looks += of_killed(state.ended.killed or ())
@@ -226,7 +226,7 @@ def apps_failing(state: YarnState, limits: Limits) -> Verdict:
 def _are_many(failed: Sequence[App]) -> bool:
     if len(failed) >= FEWEST_FAILED:
         return True
-    known = Counter(filter(None, (match_entry(app.diagnostics, LOG_RULES) for app in failed)))
+    known = Counter(filter(None, (match_job_error(app.diagnostics, LOG_RULES) for app in failed)))
     users: dict[str, set[str]] = defaultdict(set)
     for app in failed:
         # An exit code alone is what any mistake in a program ends with.

@@ -31,7 +31,7 @@ from bdops.core.model import is_ip
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list, plural
 from bdops.logs.check import advice_from_logs, hint_from_logs
-from bdops.logs.matcher import with_advice
+from bdops.logs.matcher import match_job_error
 
 SHARE = Threshold("share", "%", 0, 30)
 FEWEST_ENDED = 10
@@ -353,7 +353,9 @@ def node_fails_all(state: YarnState, limits: Limits) -> Verdict | None:
         f"most containers fail on {plural(bad, 'node')}" if bad else "no node fails far more containers than others"
     )
     step = _NO_BETTER_NODE if bad and bad == len(shares) else _DRAIN
-    hint = with_advice(step, errors, LOG_RULES) if errors or step != _DRAIN else None
+    named = {rule.advice: name for name, error in reversed([*errors]) if (rule := match_job_error(error, LOG_RULES))}
+    hint = "\n".join((step, *(f"{name}: {advice}" for advice, name in reversed(named.items()) if advice != step)))
+    hint = hint if errors or step != _DRAIN else None
     return Verdict(summary + ("" if findings else worth_a_look(_kills(answering, ended))), tuple(findings), hint=hint)
 
 

@@ -14,7 +14,8 @@ from bdops.components.zk.log_lines import LOG_RULES
 from bdops.components.zk.state import Server, ZkState, Zxid
 from bdops.core.units import plural
 from bdops.logs.check import LogCause, advice_for_each, advice_from_logs, log_finding
-from bdops.logs.matcher import LogRule, find_rule
+from bdops.logs.matcher import find_rule
+from bdops.logs.rules import LogRule
 
 
 def told_by_logs(state: ZkState, *, causes_only: bool = False) -> LogCause:
@@ -28,9 +29,9 @@ def told_by_logs(state: ZkState, *, causes_only: bool = False) -> LogCause:
     one_is_down = any(s.serving is False and s.error_code != "ZK_NOT_SERVING" for s in state.servers or ())
     found = {}
     for server in state.servers or ():
-        troubles = [t for t in _expected(server, where[server.name]) if not (t.others_run and one_is_down)]
+        troubles = [t for t in _expected(server, where[server.name]) if not (t.needs_peers_up and one_is_down)]
         if not causes_only and not server.serving and where[server.name] is Standing.UNKNOWN:
-            troubles += LOG_RULES.troubles()["refusing"]
+            troubles += LOG_RULES.group("rejecting")
         lines = [line for line in logs.get(server.name, ()) if not _caught_up(server, line)]
         if known := find_rule(lines, troubles):
             trouble, line = known
@@ -47,34 +48,35 @@ def hint_by_logs(state: ZkState, names: Iterable[str]) -> str | None:
 
 def _expected(server: Server, where: Standing) -> Sequence[LogRule]:
     """What may be wrong with a server in this state: what a log says of a fault that is over is no news."""
-    known = LOG_RULES.troubles()
+    known = LOG_RULES.groups
     if server.serving and where in (Standing.IN_STEP, Standing.BEHIND):
-        return known["refusing"]
+        return known["rejecting"]
     if where is Standing.DOWN:
-        return known["ends"]
+        return known["fatal"]
     if server.serving is False and where is Standing.UNKNOWN:  # silent: its port may be somebody else's
-        return (*known["ends"], *known["not_joining"])
+        return (*known["fatal"], *known["not_joining"])
     return known["not_joining"] if server.serving is False or where is Standing.JOINING else ()
 
 
 def _advice(state: ZkState, name: str, trouble: LogRule) -> str:
     where, first = standings(state), ensemble.leader(state)
-    if trouble.alone is None:
+    if trouble.advice_without_quorum is None:
         return trouble.advice
     if len(where) == 1:
-        return trouble.alone
+        return trouble.advice_without_quorum
     if first and first.mode == "standalone":
-        return f"The others stand alone, with data of their own. {trouble.alone}"
+        return f"The others stand alone, with data of their own. {trouble.advice_without_quorum}"
     up = {n for n, standing in where.items() if standing is Standing.IN_STEP} - {name}
     unread = {n for n, standing in where.items() if standing is Standing.UNKNOWN} - {name}
     votes = ensemble.votes(state)
     if votes and votes.quorum(up):
         if first and first.znodes is not None and first.znodes <= NEW_TREE:
-            return f"The others are a quorum with no data in it: this server may have the only copy. {trouble.alone}"
+            warning = "The others are a quorum with no data in it: this server may have the only copy."
+            return f"{warning} {trouble.advice_without_quorum}"
         return f"The others are a quorum without it. {trouble.advice}"
     if unread and (votes is None or votes.quorum(up | unread)):
-        return trouble.advice_in_both_cases
-    return f"The others are no quorum without it. {trouble.alone}"
+        return trouble.full_advice
+    return f"The others are no quorum without it. {trouble.advice_without_quorum}"
 
 
 def _caught_up(server: Server, line: str) -> bool:

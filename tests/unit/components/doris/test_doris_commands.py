@@ -113,5 +113,5 @@ def test_host_maintain_refuses_beside_doris_and_host_restart_says_that_it_is_lef
 )  # fmt: skip
 def test_a_line_of_a_log_is_explained(line: str, means: str | None) -> None:
     assert COMPONENT.messages
-    told = [trouble.means for trouble, _, _ in explain([line], COMPONENT.messages)]
+    told = [trouble.meaning for trouble, _, _ in explain([line], COMPONENT.messages)]
     assert [means in text for text in told] == [True] if means else told == []

@@ -21,7 +21,7 @@ def lasting(progress: str, until: str = "10:20:00", thread: str = "") -> list[st
 
 
 def told(lines: list[str]) -> str:
-    return "; ".join(trouble.means for trouble, _, _ in slow_steps(lines))
+    return "; ".join(trouble.meaning for trouble, _, _ in slow_steps(lines))
 
 
 @pytest.mark.parametrize(
@@ -81,5 +81,5 @@ def test_the_table_of_a_terminal_is_read() -> None:
     ],
 )
 def test_the_summary_is_read(line: str, words: str) -> None:
-    (row,) = log_report([line], LOG_RULES, "hive").tables[0].rows
+    (row,) = log_report([line], LOG_RULES).tables[0].rows
     assert words in row["means"]

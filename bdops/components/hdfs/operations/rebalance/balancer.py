@@ -43,7 +43,7 @@ MAIN = "org.apache.hadoop.hdfs.server.balancer.Balancer"
 NOTHING_MOVED = (253, 254)
 """NO_MOVE_PROGRESS (-3), NO_MOVE_BLOCK (-2)."""
 ANOTHER = "Another Balancer is running"
-OWN_LOCK = "own_lock"
+OWN_LOCK = "hdfs.own_lock"
 """The key in `logs.yaml`. It takes one lock for each name of a NameNode, also where two names mean one."""
 RECOVERING = "RecoveryInProgressException"
 """The first balancer that comes after the lease has ended has the NameNode close the file, and fails all the same."""
@@ -272,8 +272,8 @@ def failure(state: HdfsState, aim: Aim, ended: DetachedState) -> OperationFailed
     lines = [line for line in ended.output.splitlines() if line.strip() and not line.lstrip().startswith("at ")]
     why = next((line for line in reversed(lines) if "Exception" in line), " | ".join(lines[-3:])) or "no words"
     hint = None
-    if own := find_rule(lines, [t for t in LOG_RULES.others if t.key == OWN_LOCK]):
-        why, hint = own[0].means, own[0].advice
+    if own := find_rule(lines, [t for t in LOG_RULES.nonfatal if t.id == OWN_LOCK]):
+        why, hint = own[0].meaning, own[0].advice
     elif ANOTHER in ended.output:
         why = "another balancer is running, or somebody's mover"
         hint = f"`hdfs dfs -cat {LOCK}` names its host; let it finish"
