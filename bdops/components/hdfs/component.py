@@ -1,15 +1,17 @@
-"""What HDFS tells the rest of bdops about itself."""
+"""The HDFS component: the one object through which the rest of bdops uses HDFS."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
+from bdops.checks.advice import Advice
 from bdops.checks.pages import with_texts
 from bdops.components.hdfs.checks import CHECKS
-from bdops.components.hdfs.checks.causation import CAUSATION, silence
+from bdops.components.hdfs.checks.causation import CAUSATION, find_outage
 from bdops.components.hdfs.collect.collector import candidate_readings, read_state
 from bdops.components.hdfs.collect.endpoints import DOORS
+from bdops.components.hdfs.facts.nodes import active_namenodes
 from bdops.components.hdfs.facts.status import unresponsive_datanodes
 from bdops.components.hdfs.gates.stop import READINGS, RULES, gate_facts
 from bdops.components.hdfs.log_lines import LOG_RULES
@@ -29,44 +31,50 @@ if TYPE_CHECKING:
 
 
 def serving(state: HdfsState) -> Mapping[str, bool | None]:
-    """Whether each instance serves: NameNodes in a state to, DataNodes by what the active NameNode hears."""
-    answers: dict[str, bool | None] = {expected.name: None for expected in state.expected or ()}
+    """Return whether each instance serves, or None if that is unknown. The active NameNode decides for DataNodes."""
+    result: dict[str, bool | None] = {expected.name: None for expected in state.expected or ()}
     for namenode in state.namenodes or ():
         serves = namenode.state in ("active", "standby", "observer")
-        answers[namenode.instance] = None if namenode.error_kind == "refused" else serves
+        result[namenode.instance] = None if namenode.error_kind == "refused" else serves
     servers: list[ZkfcState | JournalNodeState] = [*(state.zkfcs or ()), *(state.journalnodes or ())]
     for server in servers:
-        # One that answers with an error runs; what it does for others is not known.
-        answers[server.instance] = None if server.error_kind in ("answered", "refused") else server.error is None
+        # A server that returns an error runs, but may not serve others.
+        result[server.instance] = None if server.error_kind in ("answered", "refused") else server.error is None
     if state.datanodes is not None:
         for expected in state.expected_of("datanode"):
-            answers[expected.name] = False
-        hanging = unresponsive_datanodes(state)
+            result[expected.name] = False
+        unresponsive = unresponsive_datanodes(state)
         for datanode in state.datanodes:
-            if expected_one := instance_of(state, datanode):
-                answers[expected_one.name] = None if datanode.live and expected_one.name in hanging else datanode.live
-    return answers
+            if known := instance_of(state, datanode):
+                result[known.name] = None if datanode.live and known.name in unresponsive else datanode.live
+    return result
 
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[HdfsState]:
-    """The side of a job; imported when there is one."""
+    """Return the job driver, which is imported only when a job needs it."""
     from bdops.components.hdfs.operations.driver import HdfsActor
 
     return HdfsActor(deployment, pool)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
-    """The cluster of one server. Its client is loaded here."""
-    from bdops.components.hdfs.collect.discovery import discover as ask
+    from bdops.components.hdfs.collect import discovery
 
-    return ask(instance, timeout_s)
+    return discovery.discover(instance, timeout_s)
+
+
+def advise_unknown(state: HdfsState, code: str, missing: Sequence[str]) -> Advice | None:
+    """Point to the election when fields are missing only because no NameNode is active."""
+    if missing and any(n.state for n in state.namenodes or ()) and not active_namenodes(state):
+        return Advice("hdfs.unknown.no_active_namenode")
+    return None
 
 
 def kept_files(deployment: Deployment, timeout_s: float) -> list[AccessFile]:
-    """The NameNodes' hosts files."""
-    from bdops.components.hdfs.operations.decommission.hosts_files import kept_files as ask
+    """Return the NameNodes' hosts files."""
+    from bdops.components.hdfs.operations.decommission import hosts_files
 
-    return ask(deployment, timeout_s)
+    return hosts_files.kept_files(deployment, timeout_s)
 
 
 def file_sizes(deployment: Deployment, directory: str, timeout_s: float) -> dict[str, int]:
@@ -88,7 +96,8 @@ COMPONENT = Component(
     state=HdfsState,
     checks=with_texts(CHECKS),
     causation=CAUSATION,
-    silence=silence,
+    silence=find_outage,
+    advise_unknown=advise_unknown,
     depends_on=("zk",),
     read_state=read_state,
     serving=serving,

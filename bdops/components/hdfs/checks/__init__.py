@@ -1,4 +1,4 @@
-"""The HDFS checks, in the order in which an operator looks: who serves, is data lost, who holds it, is it safe."""
+"""The HDFS checks, in the order in which an operator looks: NameNodes, blocks, DataNodes, capacity, backups."""
 
 from __future__ import annotations
 
@@ -13,11 +13,13 @@ from bdops.components.hdfs.checks import (
     journals,
     logs,
     missing,
+    namenode_resources,
     namenodes,
     quotas,
     racks,
     routers,
     snapshots,
+    standby,
     transfers,
     upgrades,
 )
@@ -25,6 +27,8 @@ from bdops.components.hdfs.state import HdfsState
 
 CHECKS: tuple[Check[HdfsState], ...] = (
     *namenodes.CHECKS,
+    *standby.CHECKS,
+    *namenode_resources.CHECKS,
     *logs.CHECKS,
     *upgrades.CHECKS,
     *journals.CHECKS,

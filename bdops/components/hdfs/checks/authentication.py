@@ -1,30 +1,24 @@
-"""The check of who is let in beside Kerberos."""
+"""The check that WebHDFS requires Kerberos where RPC does."""
 
 from __future__ import annotations
 
-from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
-from bdops.components.hdfs.state import HdfsState
+from bdops.checks.model import Check, Limits, Severity, Verdict
+from bdops.components.hdfs.checks.common import (
+    instance_finding,
+)
+from bdops.components.hdfs.state import (
+    HdfsState,
+)
 
 
-def _open_web(state: HdfsState, limits: Limits) -> Verdict | None:
-    """By one question without a ticket, which a NameNode must refuse."""
-    told = [n for n in state.namenodes or () if n.open_web is not None]
-    if not told:
-        return None  # without Kerberos everybody states a name, everywhere
-    findings = tuple(
-        Finding(
-            n.instance,
-            Severity.CRITICAL,
-            "WebHDFS takes the name that a caller states, without a ticket",
-            (n.instance,),
-        )
-        for n in told
-        if n.open_web
-    )
-    return Verdict(
-        "whoever reaches a NameNode's web port is the superuser" if findings else "nobody is let in without a ticket",
-        findings,
-    )
+def check_open_web(state: HdfsState, limits: Limits) -> Verdict | None:
+    probed = [n for n in state.namenodes or () if n.open_web is not None]
+    if not probed:
+        return None  # Without Kerberos, every port trusts the user name that a client states.
+    detail = "WebHDFS accepts any user name without a Kerberos ticket"
+    findings = tuple(instance_finding(n.instance, Severity.CRITICAL, detail) for n in probed if n.open_web)
+    summary = "anyone who reaches a NameNode's web port is the superuser" if findings else "WebHDFS requires Kerberos"
+    return Verdict(summary, findings)
 
 
-CHECKS: tuple[Check[HdfsState], ...] = (Check("HDFS_WEB_OPEN", _open_web, needs=("namenodes",)),)
+CHECKS: tuple[Check[HdfsState], ...] = (Check("HDFS_WEB_OPEN", check_open_web, needs=("namenodes",)),)

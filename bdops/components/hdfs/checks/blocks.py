@@ -1,311 +1,246 @@
-"""Checks of the data: corrupt, under-replicated, erasure-coded, waiting. Missing blocks are in `missing`."""
+"""Checks of corrupt replicas, under-replicated blocks, erasure-coded groups and pending work."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict, worst
-from bdops.components.hdfs.facts.placement import at_other_ports, emptied, half_reported, kept_corrupt, places
-from bdops.components.hdfs.facts.safe_mode import uncounted
-from bdops.components.hdfs.state import BlockState, HdfsState, datanode_at, instance_of, name_of, unreported
-from bdops.core.shell import command
-from bdops.core.units import format_list, plural
-
-MOST_BLAMED = 50
-
-
-def blamed_per_file(datanodes: tuple[str, ...]) -> tuple[str, ...]:
-    """Return the DataNodes that each file's finding repeats. Many are reported once, by their own checks."""
-    return datanodes if len(datanodes) <= MOST_BLAMED else ()
-
-
-def where_counted(judge: Callable[[HdfsState, Limits], Verdict]) -> Callable[[HdfsState, Limits], Verdict]:
-    """A judge of the NameNode's counts: no trouble is UNKNOWN while the NameNode does not count."""
-
-    def judged(state: HdfsState, limits: Limits) -> Verdict:
-        verdict = judge(state, limits)
-        found = verdict.severity or worst(f.severity for f in verdict.findings)
-        why = uncounted(state) if found is Severity.OK else None
-        if why is None:
-            return verdict
-        return Verdict(f"not known: {why}", severity=Severity.UNKNOWN, hint="see HDFS_SAFE_MODE for how it ends")
-
-    return judged
+from bdops.components.hdfs.checks.common import (
+    blamed_per_file,
+    unknown_in_safe_mode,
+)
+from bdops.components.hdfs.checks.missing import diagnose_failed_volumes
+from bdops.components.hdfs.facts.nodes import (
+    live_datanodes,
+)
+from bdops.components.hdfs.facts.placement import (
+    absent_datanodes,
+    degraded_blocks,
+    emptied,
+    half_reported,
+    kept_corrupt,
+    places,
+    suspect_datanodes,
+)
+from bdops.components.hdfs.state import (
+    BlockState,
+    HdfsState,
+    datanode_at,
+)
+from bdops.core.units import plural
 
 
-def lost_datanodes(state: HdfsState) -> tuple[str, ...]:
-    """The instances that explain lost copies: those that are absent, else those that lost or leave a part."""
-    if names := absent(state):
-        return names
-    partly = [
-        d
-        for d in state.datanodes or ()
-        if (d.live and (d.failed_volume_count or d.admin_state != "normal")) or d.admin_state == "in_maintenance"
-    ]
-    return tuple(sorted(name_of(state, d) for d in partly))
-
-
-def absent(state: HdfsState) -> tuple[str, ...]:
-    """DataNodes with copies that the NameNode does not know: dead ones, those that it never saw, and those that are
-    live and have not told of their blocks."""
-    datanodes = state.datanodes or ()
-    seen = {e.name for d in datanodes if (e := instance_of(state, d))} | at_other_ports(state).keys()
-    names = [e.name for e in state.expected_of("datanode") if e.name not in seen] if state.datanodes is not None else []
-    for d in datanodes:
-        if not d.live and d.admin_state in ("normal", "decommissioning"):
-            expected = instance_of(state, d)
-            names.append(expected.name if expected else d.name)
-    return tuple(sorted((*names, *unreported(state))))
-
-
-def _asked_for(state: HdfsState, *, striped: bool) -> tuple[str, str | None]:
-    """That blocks want more copies, or units, than there are DataNodes, and what to do; else nothing."""
-    most, there = max((b.wanted for b in degraded(state, striped=striped)), default=0), places(state)
-    if state.datanodes is None or most <= there:
-        return "", None
-    what = "units" if striped else "copies"
-    text = f"; {most} {what} are asked for, and there are {plural(there, 'DataNode')} for them"
-    if absent(state):
-        return text, None
-    if striped:
-        return text, "add DataNodes, or copy the files to a directory whose policy has fewer units"
-    return text, (
-        f"add DataNodes, or lower what the files ask for: `{command('hdfs dfs -setrep', there, 'PATH')}`; "
-        "new files ask for "
-        "dfs.replication, those of jobs for mapreduce.client.submit.file.replication"
+def check_corrupt(state: HdfsState, limits: Limits) -> Verdict:
+    assert state.replicated_blocks is not None
+    count = state.replicated_blocks.corrupt
+    severity = limits["corrupt"].severity(count)
+    stuck = kept_corrupt(state)
+    return Verdict(
+        f"{plural(count, 'block')} with a corrupt replica",
+        find_corrupt_files(state, severity) if count else (),
+        (limits["corrupt"].metric(count),),
+        severity=severity,
+        advice=[Advice("hdfs.corrupt.no_target", files=stuck) if stuck else None],
     )
 
 
-def only_leaving(state: HdfsState, *, striped: bool) -> bool:
-    """Whether every block in trouble still has all its copies, some on DataNodes that leave: nothing is lost."""
-    if state.degraded_blocks is None or not state.degraded_blocks.complete:
-        return False
-    mine = degraded(state, striped=striped)
-    return bool(mine) and all(b.live + b.leaving >= b.wanted for b in mine)
+def find_corrupt_files(state: HdfsState, severity: Severity) -> tuple[Finding, ...]:
+    findings = []
+    for block in degraded_blocks(state, striped=False):
+        if holders := tuple(datanode_at(state, address) or address for address in block.corrupt_on):
+            detail = f"{block.block}: corrupt on {', '.join(holders)}, {block.live} of {block.wanted} replicas good"
+            findings.append(Finding(block.file, severity, detail, holders))
+    named = {f.object for f in findings}
+    paths = state.corrupt_files.paths if state.corrupt_files else ()
+    findings += [Finding(path, severity, "a block has no good replica") for path in paths if path not in named]
+    # If the NameNode does not report which replicas are corrupt, name the files that lack replicas.
+    return tuple(findings) or _findings_by_file(state, _under_replicated_blocks(state), severity, ())
 
 
-def _named(
-    state: HdfsState, blocks: Iterable[BlockState], severity: Severity, blames: tuple[str, ...]
+def check_under_replicated(state: HdfsState, limits: Limits) -> Verdict:
+    assert state.replicated_blocks is not None
+    count = state.replicated_blocks.low_redundancy
+    low, last = limits["low_redundancy"], limits["one_copy_left"]
+    at_risk = _count_at_risk(state, state.replicated_blocks.highest_priority, striped=False)
+    severity = worst((low.severity(count), last.severity(at_risk)))
+    if severity is Severity.CRITICAL and _is_only_leaving(state, striped=False):
+        severity = Severity.WARNING
+    findings = (
+        _findings_by_file(state, _under_replicated_blocks(state), severity, suspect_datanodes(state)) if count else ()
+    )
+    return Verdict(
+        summarize_under_replicated(state, count, at_risk),
+        findings,
+        (low.metric(count), last.metric(at_risk)),
+        severity=severity,
+        advice=[diagnose_under_replicated(state) if count else None],
+    )
+
+
+def summarize_under_replicated(state: HdfsState, count: int, at_risk: int) -> str:
+    blocks = plural(count, "block")
+    if count and _is_only_misplaced(state) and not _excess_replication(state, striped=False):
+        return f"{blocks} fully replicated, but on too few racks"
+    if _is_only_leaving(state, striped=False):
+        return f"{blocks} under-replicated only because DataNodes are leaving service"
+    return f"{blocks} under-replicated, {at_risk} with one replica left" if at_risk else f"{blocks} under-replicated"
+
+
+def diagnose_under_replicated(state: HdfsState) -> Advice | None:
+    assert state.replicated_blocks is not None
+    if wanted := _excess_replication(state, striped=False):
+        return Advice("hdfs.under_replicated.too_few_datanodes", wanted=wanted, datanodes=places(state))
+    if _is_only_misplaced(state):
+        return Advice("hdfs.under_replicated.misplaced")
+    if state.replicated_blocks.corrupt >= state.replicated_blocks.low_redundancy:
+        return Advice("hdfs.under_replicated.corrupt_replicas")
+    if _is_explained_by_leaving(state):
+        return Advice("hdfs.under_replicated.decommissioning")
+    if not state.datanodes or suspect_datanodes(state):
+        return None
+    if partial := half_reported(state):
+        return Advice("hdfs.under_replicated.partial_block_report", nodes=partial)
+    if empty := emptied(state):
+        return Advice("hdfs.under_replicated.empty_datanodes", nodes=empty)
+    return Advice("hdfs.under_replicated.no_datanode_down")
+
+
+def check_ec_groups(state: HdfsState, limits: Limits) -> Verdict:
+    assert state.ec_groups is not None
+    groups = state.ec_groups
+    counts = {
+        "missing": groups.missing,
+        "low_redundancy": groups.low_redundancy,
+        "no_parity_left": _count_at_risk(state, groups.highest_priority, striped=True),
+        "corrupt": groups.corrupt,
+    }
+    severity = worst(limits[name].severity(count) for name, count in counts.items())
+    if severity is Severity.CRITICAL and not groups.missing and _is_only_leaving(state, striped=True):
+        severity = Severity.WARNING
+    damaged = degraded_blocks(state, striped=True) if groups.missing or groups.low_redundancy or groups.corrupt else []
+    return Verdict(
+        f"erasure-coded groups: {groups.missing} lost, {groups.low_redundancy} with too few units, "
+        f"{groups.corrupt} with a corrupt unit",
+        _findings_by_file(state, damaged, severity, suspect_datanodes(state)),
+        tuple(limits[name].metric(count, f"ec_{name}") for name, count in counts.items()),
+        severity=severity,
+        advice=[diagnose_ec_groups(state)],
+    )
+
+
+def diagnose_ec_groups(state: HdfsState) -> Advice | None:
+    assert state.ec_groups is not None
+    if state.ec_groups.missing and (failed := diagnose_failed_volumes(state)):
+        return failed
+    if wanted := _excess_replication(state, striped=True):
+        return Advice("hdfs.ec_groups.too_few_datanodes", wanted=wanted, datanodes=places(state))
+    only_degraded = state.ec_groups.low_redundancy and not state.ec_groups.missing
+    if _is_only_leaving(state, striped=True) or (only_degraded and _is_explained_by_leaving(state)):
+        return Advice("hdfs.under_replicated.decommissioning")
+    if only_degraded and state.datanodes and not suspect_datanodes(state):
+        return Advice("hdfs.ec_groups.no_datanode_down")
+    return None
+
+
+def check_pending(state: HdfsState, limits: Limits) -> Verdict:
+    assert state.pending is not None
+    pending, reconstruction, deletion = state.pending, limits["reconstruction"], limits["deletion"]
+    reconstruction_severity = reconstruction.severity(pending.reconstruction)
+    return Verdict(
+        f"{plural(pending.reconstruction, 'block')} pending replication, {pending.deletion} pending deletion",
+        (),
+        (reconstruction.metric(pending.reconstruction), deletion.metric(pending.deletion)),
+        severity=worst((reconstruction_severity, deletion.severity(pending.deletion))),
+        advice=[Advice("hdfs.pending.deletions") if reconstruction_severity is Severity.OK else None],
+    )
+
+
+def _under_replicated_blocks(state: HdfsState) -> list[BlockState]:
+    return [b for b in degraded_blocks(state, striped=False) if b.under_replicated and not b.missing]
+
+
+def _findings_by_file(
+    state: HdfsState, blocks: Iterable[BlockState], severity: Severity, suspects: tuple[str, ...]
 ) -> tuple[Finding, ...]:
-    """One finding a file, with its worst block. To blame are the holders of corrupt copies, else `blames`."""
+    """Return one finding per file. It blames the holders of corrupt replicas, or else the `suspects`."""
     by_file: dict[str, list[BlockState]] = {}
     for block in blocks:
         by_file.setdefault(block.file, []).append(block)
     findings = []
-    for file, mine in by_file.items():
-        worst = min(mine, key=lambda b: b.live)
-        what = "units" if worst.striped else "copies"
-        detail = f"{plural(len(mine), 'block')}, worst {worst.block}: {worst.live} of {worst.wanted} {what}"
-        if worst.leaving:
-            detail += f" and {worst.leaving} on DataNodes that leave"
-        holders = dict.fromkeys(datanode_at(state, address) or address for b in mine for address in b.corrupt_on)
-        findings.append(Finding(file, severity, detail, tuple(holders) or blamed_per_file(blames)))
+    for file, file_blocks in by_file.items():
+        weakest = min(file_blocks, key=lambda b: b.live)
+        noun = "units" if weakest.striped else "replicas"
+        detail = (
+            f"{plural(len(file_blocks), 'block')}, worst {weakest.block}: {weakest.live} of {weakest.wanted} {noun}"
+        )
+        if weakest.leaving:
+            detail += f" and {weakest.leaving} on leaving DataNodes"
+        holders = dict.fromkeys(datanode_at(state, address) or address for b in file_blocks for address in b.corrupt_on)
+        findings.append(Finding(file, severity, detail, tuple(holders) or blamed_per_file(suspects)))
     return tuple(findings)
 
 
-def degraded(state: HdfsState, *, striped: bool) -> list[BlockState]:
-    return [b for b in (state.degraded_blocks.blocks if state.degraded_blocks else ()) if b.striped == striped]
+def _count_at_risk(state: HdfsState, reported: int | None, *, striped: bool) -> int:
+    """Count the blocks that the next failure may destroy. NameNodes report that only since Hadoop 3.2."""
+    if reported is not None:
+        return reported
+    return sum(1 for b in degraded_blocks(state, striped=striped) if not b.missing and b.live + b.leaving <= b.needed)
 
 
-def _none_to_spare(state: HdfsState, told: int | None, *, striped: bool) -> int:
-    """How many blocks the next failure may cost. Before Hadoop 3.2 nobody counts them: then those that are named."""
-    if told is not None:
-        return told
-    return sum(1 for b in degraded(state, striped=striped) if not b.missing and b.live + b.leaving <= b.needed)
+def _excess_replication(state: HdfsState, *, striped: bool) -> int | None:
+    """Return the highest replication factor or group width if it exceeds the DataNodes although none is absent."""
+    wanted = max((b.wanted for b in degraded_blocks(state, striped=striped)), default=0)
+    return wanted if state.datanodes is not None and wanted > places(state) and not absent_datanodes(state) else None
 
 
-def of_failed_volumes(state: HdfsState) -> str | None:
-    """What to do where data are missing, and no DataNode is away, but disks are."""
-    failed = sorted(name_of(state, d) for d in state.datanodes or () if d.live and d.failed_volume_count)
-    if not failed or absent(state):
-        return None
-    return (
-        f"see whether the failed volumes of {format_list(failed)} can be read again (`dmesg`, `mount`), then restart "
-        f"{'that DataNode' if len(failed) == 1 else 'these DataNodes, one after the other'}: the last copies may be "
-        "there. Replace no such disk, and delete no files before that"
-    )
+def _is_only_leaving(state: HdfsState, *, striped: bool) -> bool:
+    """Return whether every degraded block has all its replicas if those on leaving DataNodes count."""
+    if state.degraded_blocks is None or not state.degraded_blocks.complete:
+        return False
+    blocks = degraded_blocks(state, striped=striped)
+    return bool(blocks) and all(b.live + b.leaving >= b.wanted for b in blocks)
 
 
-def _corrupt(state: HdfsState, limits: Limits) -> Verdict:
-    assert state.replicated_blocks is not None
-    count = state.replicated_blocks.corrupt
-    severity = limits["corrupt"].severity(count)
-    findings: list[Finding] = []
-    if count:
-        blocks = degraded(state, striped=False)
-        for block in (b for b in blocks if b.corrupt_on):
-            holders = tuple(datanode_at(state, address) or address for address in block.corrupt_on)
-            detail = f"{block.block}: corrupt on {', '.join(holders)}, {block.live} of {block.wanted} copies good"
-            findings.append(Finding(block.file, severity, detail, holders))
-        named = {f.object for f in findings}
-        paths = state.corrupt_files.paths if state.corrupt_files else ()
-        findings += [Finding(p, severity, "no copy of a block is good") for p in paths if p not in named]
-        if not findings:  # where it could not be told which copies are corrupt: the files that lack some
-            findings += _named(state, [b for b in blocks if b.under_replicated and not b.missing], severity, ())
-    summary, hint = f"{plural(count, 'block')} with a corrupt copy", None
-    if stuck := kept_corrupt(state):
-        hint = (
-            "every DataNode has a copy already, so that there is no place for a good one: add a DataNode, or write the "
-            f"files anew (`hdfs dfs -cp`, then `-mv`): {format_list(stuck)}"
-        )
-    return Verdict(summary, tuple(findings), (limits["corrupt"].metric(count),), severity=severity, hint=hint)
+def _is_explained_by_leaving(state: HdfsState) -> bool:
+    """Return whether some DataNodes are leaving service, and no DataNode or disk has failed."""
+    live = live_datanodes(state)
+    leaving = any(d.admin_state in ("decommissioning", "entering_maintenance") for d in live)
+    return leaving and not absent_datanodes(state) and not any(d.failed_volume_count for d in live)
 
 
-def _under_replicated(state: HdfsState, limits: Limits) -> Verdict:
-    assert state.replicated_blocks is not None
-    counts = state.replicated_blocks
-    low, last = limits["low_redundancy"], limits["one_copy_left"]
-    one_left = _none_to_spare(state, counts.highest_priority, striped=False)
-    severity = max(low.severity(counts.low_redundancy), last.severity(one_left), key=lambda s: s.rank)
-    summary = f"{plural(counts.low_redundancy, 'block')} under-replicated"
-    if severity is Severity.CRITICAL and only_leaving(state, striped=False):
-        severity = Severity.WARNING
-    if only_leaving(state, striped=False):
-        summary += ", all copies being there while DataNodes leave"
-    elif one_left:
-        summary += f", {one_left} of them with one copy left"
-    findings: tuple[Finding, ...] = ()
-    if counts.low_redundancy:
-        blames = lost_datanodes(state)
-        blocks = [b for b in degraded(state, striped=False) if b.under_replicated and not b.missing]
-        findings = _named(state, blocks, severity, blames)
-        if blames:
-            summary += f"; look at {format_list(blames)}"
-    too_many, hint = _asked_for(state, striped=False)
-    if counts.low_redundancy and not hint and _only_badly_placed(state):
-        summary = f"{plural(counts.low_redundancy, 'block')} with all copies, on too few racks"
-        hint = (
-            "nothing is lost: the NameNode moves copies to other racks by itself, as after a change of the racks. If "
-            "the count stays: one rack alone has room, or few DataNodes"
-        )
-    if counts.low_redundancy and not hint and counts.corrupt >= counts.low_redundancy:
-        then = "has no place" if kept_corrupt(state) else "is made by itself"
-        hint = f"see HDFS_CORRUPT_REPLICAS: a corrupt copy does not count, and a new one {then}"
-    if counts.low_redundancy and not hint and _all_for_those_that_leave(state):
-        hint = "see HDFS_DATANODE_LEAVING: what is on those DataNodes is copied to others. See that the count falls"
-    if counts.low_redundancy and not hint and state.datanodes and not lost_datanodes(state):
-        back = f"{format_list(empty)} may have come" if (empty := emptied(state)) else "one came"
-        hint = (
-            f"no DataNode is away: {back} back with less than before, or more copies are asked for "
-            "(`hdfs dfs -setrep`). They are made by themselves: see that the count falls"
-        )
-        if half := half_reported(state):
-            hint = (
-                f"ask {format_list(half)} for a new list of blocks: the NameNode knows of few there for what is on the "
-                "disks. `hdfs dfsadmin -triggerBlockReport HOST:PORT`, with the port of dfs.datanode.ipc.address"
-            )
-    return Verdict(
-        summary + too_many,
-        findings,
-        (low.metric(counts.low_redundancy), last.metric(one_left)),
-        severity=severity,
-        hint=hint,
-    )
+def _is_only_misplaced(state: HdfsState) -> bool:
+    """Return whether all under-replicated blocks have their replicas, but on too few racks.
 
-
-def _all_for_those_that_leave(state: HdfsState) -> bool:
-    """Whether no DataNode and no disk is gone, and some DataNodes leave."""
-    live = [d for d in state.datanodes or () if d.live]
-    leave = any(d.admin_state in ("decommissioning", "entering_maintenance") for d in live)
-    return leave and not absent(state) and not any(d.failed_volume_count for d in live)
-
-
-def _only_badly_placed(state: HdfsState) -> bool:
-    """Whether all that counts as under-replicated has its copies, and only their racks are wrong.
-
-    Before Hadoop 3.4 nobody counts them apart: then a look at all files must have found no other.
+    Before Hadoop 3.4 the NameNode does not count these separately, so a complete scan must have found no others.
     """
-    counts, named = state.replicated_blocks, state.degraded_blocks
-    if counts is None or lost_datanodes(state):
+    counts, scan = state.replicated_blocks, state.degraded_blocks
+    if counts is None or suspect_datanodes(state):
         return False
     if counts.badly_distributed is not None:
         return counts.badly_distributed >= counts.low_redundancy
-    racks = {d.rack for d in state.datanodes or () if d.live}
-    return bool(len(racks) > 1 and named and named.complete and named.scanned_files and not named.blocks)
-
-
-def _pending(state: HdfsState, limits: Limits) -> Verdict:
-    assert state.pending is not None
-    rebuild, delete = limits["reconstruction"], limits["deletion"]
-    p = state.pending
-    severity = max(rebuild.severity(p.reconstruction), delete.severity(p.deletion), key=lambda s: s.rank)
-    hint = None
-    if rebuild.severity(p.reconstruction) is Severity.OK:
-        hint = (
-            "wait, and see that it falls: deleted files give room only then. The speed is dfs.block.invalidate.limit; "
-            "after a start the NameNode may wait first (dfs.namenode.startup.delay.block.deletion.sec). Delete no "
-            "block files by hand"
-        )
-    return Verdict(
-        f"{plural(p.reconstruction, 'copy', 'copies')} being made, {plural(p.deletion, 'block')} to be deleted",
-        (),
-        (rebuild.metric(p.reconstruction), delete.metric(p.deletion)),
-        severity=severity,
-        hint=hint,
-    )
-
-
-def _ec_groups(state: HdfsState, limits: Limits) -> Verdict:
-    assert state.ec_groups is not None
-    counts = state.ec_groups
-    none_to_spare = _none_to_spare(state, counts.highest_priority, striped=True)
-    parts = (
-        limits["missing"].severity(counts.missing),
-        limits["low_redundancy"].severity(counts.low_redundancy),
-        limits["no_parity_left"].severity(none_to_spare),
-        limits["corrupt"].severity(counts.corrupt),
-    )
-    severity = max(parts, key=lambda s: s.rank)
-    if severity is Severity.CRITICAL and not counts.missing and only_leaving(state, striped=True):
-        severity = Severity.WARNING
-    bad = counts.missing or counts.low_redundancy or counts.corrupt
-    findings = _named(state, degraded(state, striped=True), severity, lost_datanodes(state)) if bad else ()
-    too_many, hint = _asked_for(state, striped=True)
-    if bad and only_leaving(state, striped=True):
-        too_many += "; all units are there while DataNodes leave"
-        hint = hint or "see HDFS_DATANODE_LEAVING for what the DataNodes that leave wait for"
-    if counts.missing:
-        hint = of_failed_volumes(state) or hint
-    elif counts.low_redundancy and not hint and _all_for_those_that_leave(state):
-        hint = "see HDFS_DATANODE_LEAVING: the units on those DataNodes are copied to others. See that the count falls"
-    elif counts.low_redundancy and not hint and state.datanodes and not lost_datanodes(state):
-        hint = (
-            "no DataNode is away: units are rebuilt by themselves, see that the count falls. If it stays: `Failed to "
-            "reconstruct` in the logs of the DataNodes says why"
-        )
-    return Verdict(
-        f"erasure-coded groups: {counts.missing} lost, {counts.low_redundancy} with too few units, "
-        f"{counts.corrupt} with a corrupt unit{too_many}",
-        findings,
-        (
-            limits["missing"].metric(counts.missing, "ec_missing"),
-            limits["low_redundancy"].metric(counts.low_redundancy, "ec_low_redundancy"),
-            limits["no_parity_left"].metric(none_to_spare, "ec_no_parity_left"),
-            limits["corrupt"].metric(counts.corrupt, "ec_corrupt"),
-        ),
-        severity=severity,
-        hint=hint,
-    )
+    racks = {d.rack for d in live_datanodes(state)}
+    return bool(len(racks) > 1 and scan and scan.complete and scan.scanned_files and not scan.blocks)
 
 
 CHECKS: tuple[Check[HdfsState], ...] = (
     Check(
         "HDFS_CORRUPT_REPLICAS",
-        where_counted(_corrupt),
+        unknown_in_safe_mode(check_corrupt),
         needs=("replicated_blocks",),
         uses=("datanodes", "degraded_blocks", "corrupt_files"),
         thresholds=(Threshold("corrupt", "", 1, None),),
     ),
     Check(
         "HDFS_UNDER_REPLICATED",
-        where_counted(_under_replicated),
+        unknown_in_safe_mode(check_under_replicated),
         needs=("replicated_blocks",),
         uses=("datanodes", "degraded_blocks"),
         thresholds=(Threshold("low_redundancy", "", 1, None), Threshold("one_copy_left", "", None, 1)),
     ),
     Check(
         "HDFS_EC_GROUPS",
-        where_counted(_ec_groups),
+        unknown_in_safe_mode(check_ec_groups),
         needs=("ec_groups",),
         uses=("datanodes", "degraded_blocks"),
         thresholds=(
@@ -317,7 +252,7 @@ CHECKS: tuple[Check[HdfsState], ...] = (
     ),
     Check(
         "HDFS_PENDING",
-        _pending,
+        check_pending,
         needs=("pending",),
         thresholds=(Threshold("reconstruction", "", 10_000, None), Threshold("deletion", "", 1_000_000, None)),
     ),

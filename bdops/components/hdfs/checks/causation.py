@@ -1,4 +1,4 @@
-"""What the checks of HDFS can explain, and what explains them."""
+"""How the HDFS checks relate as causes and effects, for `bdops why`."""
 
 from __future__ import annotations
 
@@ -57,14 +57,15 @@ CAUSATION = Causation(
         "HDFS_SAFE_MODE": ("HDFS_MISSING_BLOCKS", "HDFS_DATANODE_DEAD", "HDFS_DATANODE_MISSING"),
     },
     unseen={
-        "hdfs": "not looked at in HDFS: single files and their rights (`hdfs fsck PATH -files -blocks`, `hdfs dfs "
-        "-ls`), what clients are told (their own logs), and whether they reach the DataNodes"
+        "hdfs": "Not checked in HDFS: individual files and their permissions (`hdfs fsck PATH -files -blocks`, "
+        "`hdfs dfs "
+        "-ls`), errors in client logs, and whether clients reach the DataNodes"
     },
 )
 
 
-def silence(state: HdfsState) -> Outage | None:
-    """That no server is reached, which explains all else; None when one is. Of DataNodes only a NameNode tells."""
+def find_outage(state: HdfsState) -> Outage | None:
+    """Return the outage if no server responds. DataNodes are known only through a NameNode."""
     servers: list[NameNodeState | ZkfcState | JournalNodeState] = [*(state.namenodes or ()), *(state.zkfcs or ())]
     servers += state.journalnodes or ()
     errors = {s.instance: s.error if s.error_kind in ("not_running", "silent") else None for s in servers}

@@ -1,63 +1,53 @@
-"""Checks of the DataNodes: gone, silent, unknown, leaving. Failed disks are in `disks`, full ones in `room`."""
+"""Checks of DataNodes that are dead, stale, leaving service, or late with their block reports."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import timedelta
 from math import ceil
 
-from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.hdfs.checks.logs import by_logs, of_stopped
+from bdops.checks.advice import Advice, Hint
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
+from bdops.components.hdfs.checks.common import (
+    datanode_finding,
+)
+from bdops.components.hdfs.checks.logs import diagnose_from_logs, diagnose_sigterm
+from bdops.components.hdfs.facts.nodes import (
+    live_datanodes,
+)
 from bdops.components.hdfs.facts.placement import finds_no_place
 from bdops.components.hdfs.facts.status import STALE_S, unresponsive_datanodes
 from bdops.components.hdfs.operations.decommission.agreement import conflicts
 from bdops.components.hdfs.operations.decommission.feasibility import address
-from bdops.components.hdfs.operations.decommission.stalls import held_up_by_writers, how_to_go_on
+from bdops.components.hdfs.operations.decommission.stalls import IN_PROGRESS, diagnose_leaving, is_blocked_by_open_files
 from bdops.components.hdfs.state import (
-    RUNS,
     DataNodeState,
     HdfsState,
     instance_of,
     name_of,
 )
-from bdops.core.units import format_duration, format_list, plural
+from bdops.core.units import format_duration, plural
 
-LEAVING_WORDS = {
-    "decommissioning": "is being decommissioned",
-    "decommissioned": "is decommissioned and still runs",
-    "entering_maintenance": "is entering maintenance",
-    "in_maintenance": "is in maintenance",
+ADMIN_STATE_LABELS = {
+    "decommissioning": "decommissioning",
+    "decommissioned": "decommissioned and still running",
+    "entering_maintenance": "entering maintenance",
+    "in_maintenance": "in maintenance",
 }
-
-UNHEARD = (
-    "a DataNode that runs and is not heard of may look for the NameNode where it was before, have failed to register "
-    "once, or hang on a disk (`dmesg`, `iostat -x`). If that does not help: its log, and the network to the NameNode"
-)
-ENDS_SOON = (
-    "start the DataNode, or give it more time: `bdops hdfs maintenance DATANODE --for 2h`. If it is still down at the "
-    "end, HDFS copies all its blocks anew"
-)
-DISPUTED = (
-    "Do not switch the DataNode off. Repeat `bdops hdfs decommission` or `maintenance` for it, or end that with "
-    "`bdops hdfs recommission`."
-)
-LONG_DELETED = 100_000
-"""Blocks that a DataNode is to delete: minutes of work, as it is told of 1000 with a heartbeat."""
+MANY_DELETIONS_PER_DATANODE = 100_000
+"""This many deletions take minutes, because a DataNode receives 1,000 per heartbeat."""
 MANY_BLOCKS = 500_000
-"""With more a DataNode may want more heap than it has: 1 GB for each million, and half of one for itself."""
+"""A DataNode with more blocks may need more than the default heap."""
 
 
-def _all(state: HdfsState) -> tuple[DataNodeState, ...]:
-    return state.datanodes or ()
-
-
-def live_datanodes(state: HdfsState) -> list[DataNodeState]:
-    return [d for d in _all(state) if d.live]
+def _stopped_datanodes(state: HdfsState) -> set[str]:
+    return {p.instance for p in state.datanode_probes or () if p.error_kind == "not_running"}
 
 
 def _expected_to_run(state: HdfsState) -> list[DataNodeState]:
     """Leave out the decommissioned DataNodes that were stopped. The NameNode lists them as live for ten minutes."""
-    stopped = {p.instance for p in state.datanode_probes or () if p.error_kind == "not_running"}
+    stopped = _stopped_datanodes(state)
 
     def is_removed(d: DataNodeState) -> bool:
         return d.admin_state == "decommissioned" and (name_of(state, d) in stopped or (d.contact_age_s or 0) >= STALE_S)
@@ -65,281 +55,243 @@ def _expected_to_run(state: HdfsState) -> list[DataNodeState]:
     return [d for d in live_datanodes(state) if not is_removed(d)]
 
 
-def finding_of(state: HdfsState, datanode: DataNodeState, severity: Severity, detail: str) -> Finding:
-    name = name_of(state, datanode)
-    return Finding(name, severity, detail, (name,))
+def _last_heartbeat(datanode: DataNodeState) -> str:
+    age_s = datanode.contact_age_s
+    return "no heartbeat received" if age_s is None else f"last heartbeat {format_duration(age_s)} ago"
 
 
-def _silence(state: HdfsState, datanode: DataNodeState, severity: Severity, detail: str) -> Finding:
-    """Return a finding that began with the DataNode's last heartbeat."""
+def _finding_since_heartbeat(state: HdfsState, datanode: DataNodeState, severity: Severity, detail: str) -> Finding:
     age_s = datanode.contact_age_s
     since = None if age_s is None else state.taken_at - timedelta(seconds=age_s)
-    return replace(finding_of(state, datanode, severity, detail), since=since)
+    return replace(datanode_finding(state, datanode, severity, detail), since=since)
 
 
-def _dead(state: HdfsState, limits: Limits) -> Verdict:
-    # A decommissioned one that is stopped was meant to go. Who has lost its disks has come back under another
-    # identity, and the old one stays listed until the NameNode is restarted.
+def find_dead(state: HdfsState) -> list[DataNodeState]:
+    """Return the dead DataNodes that should be in service.
+
+    A DataNode that lost its disks registers under a new identity. The old one stays listed until the NameNode restarts.
+    """
     alive = {e.name for d in live_datanodes(state) if (e := instance_of(state, d))}
-    counted = [d for d in _all(state) if d.live or d.admin_state in ("normal", "decommissioning")]
-    gone = [d for d in counted if not d.live]
-    dead = [d for d in gone if name_of(state, d) not in alive]
-    counted = [d for d in counted if d.live or name_of(state, d) not in alive]
-    share = 100 * len(dead) / len(counted) if counted else 0.0
-    severity = max(limits["dead"].severity(len(dead)), limits["dead_share"].severity(share), key=lambda s: s.rank)
-    taken_out = _taken_out(state, dead)
-    if taken_out and severity is Severity.CRITICAL:
+    return [
+        d
+        for d in state.datanodes or ()
+        if not d.live and d.admin_state in ("normal", "decommissioning") and name_of(state, d) not in alive
+    ]
+
+
+def check_dead(state: HdfsState, limits: Limits) -> Verdict:
+    dead = find_dead(state)
+    total = len(dead) + len(live_datanodes(state))
+    percent = 100 * len(dead) / total if total else 0.0
+    severity = worst((limits["dead"].severity(len(dead)), limits["dead_share"].severity(percent)))
+    if severity is Severity.CRITICAL and _were_removed(state, dead):
         severity = Severity.WARNING
-    findings = []
-    for d in dead:
-        age = (
-            f"last heard of {format_duration(d.contact_age_s)} ago" if d.contact_age_s is not None else "never heard of"
+    findings = tuple(
+        _finding_since_heartbeat(
+            state, d, severity, f"dead, {_last_heartbeat(d)}" + (f"; {d.probe}" if d.probe else "")
         )
-        findings.append(_silence(state, d, severity, f"dead, {age}" + (f"; {d.probe}" if d.probe else "")))
-    former = len(gone) - len(dead)
-    running = [name_of(state, d) for d in dead if (d.probe or "").startswith(RUNS)]
+        for d in dead
+    )
     return Verdict(
-        f"{len(dead)} of {plural(len(counted), 'DataNode')} dead"
-        + (f"; {plural(former, 'entry', 'entries')} of former identities of live ones" if former else ""),
-        tuple(findings),
-        (limits["dead"].metric(len(dead)), limits["dead_share"].metric(round(share, 1))),
+        f"{len(dead)} of {plural(total, 'DataNode')} dead",
+        findings,
+        (limits["dead"].metric(len(dead)), limits["dead_share"].metric(round(percent, 1))),
         severity=severity,
-        hint=taken_out
-        or by_logs(state, (name_of(state, d) for d in dead))
-        or of_stopped(state, [name_of(state, d) for d in dead])
-        or (f"restart {format_list(running)}: {UNHEARD}{_again(state)}" if running else _of_rack(state, dead)),
+        advice=diagnose_dead(state, dead),
     )
 
 
-def _taken_out(state: HdfsState, dead: list[DataNodeState]) -> str | None:
-    """That the inventory has none of the dead, and all that live: somebody has taken them away for good."""
+def _were_removed(state: HdfsState, dead: Sequence[DataNodeState]) -> bool:
+    """Return whether the inventory has all live DataNodes and none of the dead ones."""
     live = live_datanodes(state)
-    # Without any that lives, it is the inventory that is wrong.
-    if not (dead and live) or any(instance_of(state, d) for d in dead) or not all(instance_of(state, d) for d in live):
-        return None
+    # Without any live DataNode, the inventory itself is probably wrong.
     return (
-        "the inventory does not have them. Are they gone for good? See that HDFS_MISSING_BLOCKS is OK. Then put them "
-        "into the file of `dfs.hosts.exclude`, and `hdfs dfsadmin -refreshNodes`: they count as decommissioned. "
-        "Without such a file the NameNodes forget them when they are restarted. Decommission the next one first"
+        bool(dead and live)
+        and all(instance_of(state, d) for d in live)
+        and not any(instance_of(state, d) for d in dead)
     )
 
 
-def _of_rack(state: HdfsState, dead: list[DataNodeState]) -> str | None:
-    """That all of a rack are dead, and nobody else: that is its switch or its power."""
+def diagnose_dead(state: HdfsState, dead: Sequence[DataNodeState]) -> list[Advice | Hint | None]:
+    if _were_removed(state, dead):
+        return [Advice("hdfs.datanode.removed")]
+    names, live = [name_of(state, d) for d in dead], live_datanodes(state)
+    if logged := diagnose_from_logs(state, names) or diagnose_sigterm(state, names):
+        return [logged]
+    if running := [p.instance for p in state.datanode_probes or () if not p.error and p.instance in names]:
+        # The NameNode reports no block count for a dead DataNode, so the others serve as an estimate.
+        return [
+            Advice("hdfs.datanode.running_but_dead", nodes=running),
+            diagnose_heap(max((d.blocks for d in live), default=0)),
+        ]
+    return [diagnose_dead_rack(dead, live)]
+
+
+def diagnose_dead_rack(dead: Sequence[DataNodeState], live: Sequence[DataNodeState]) -> Advice | None:
     racks = {d.rack for d in dead}
-    live = live_datanodes(state)
     if len(dead) < 2 or len(racks) != 1 or None in racks or not live or any(d.rack in racks for d in live):
         return None
-    return (
-        f"look at the switch and the power of rack {dead[0].rack} first: all its DataNodes are dead, and no other. "
-        "Their blocks count again when they are back"
-    )
+    return Advice("hdfs.datanode.rack_down", rack=dead[0].rack)
 
 
-def _stale(state: HdfsState, limits: Limits) -> Verdict:
-    findings, ages, silent = [], [], []
-    hanging = unresponsive_datanodes(state)
+def diagnose_heap(blocks: int) -> Advice | None:
+    """Suggest 1 GB of heap per million blocks, plus half a GB."""
+    if blocks < MANY_BLOCKS:
+        return None
+    return Advice("hdfs.datanode.many_blocks", blocks=blocks, heap_gb=ceil(blocks / 1_000_000 + 0.5))
+
+
+def check_stale(state: HdfsState, limits: Limits) -> Verdict:
+    findings, stale, oldest = [], [], 0.0
+    unresponsive = unresponsive_datanodes(state)
     for d in _expected_to_run(state):
         if d.contact_age_s is None:
-            findings.append(finding_of(state, d, Severity.UNKNOWN, "when it was last heard of is not known"))
+            findings.append(datanode_finding(state, d, Severity.UNKNOWN, "the time of its last heartbeat is unknown"))
             continue
-        ages.append(d.contact_age_s)
-        severity = limits["contact_age"].severity(d.contact_age_s)
-        if severity is not Severity.OK:
-            detail = f"last heard of {format_duration(d.contact_age_s)} ago"
-            findings.append(_silence(state, d, severity, detail))
-            silent.append(d)
-        elif d.admin_state == "normal" and (error := hanging.get(name_of(state, d))):
-            findings.append(finding_of(state, d, Severity.UNKNOWN, f"its last heartbeat is recent, but: {error}"))
-    oldest = max(ages, default=0.0)
+        oldest = max(oldest, d.contact_age_s)
+        if (severity := limits["contact_age"].severity(d.contact_age_s)) is not Severity.OK:
+            findings.append(_finding_since_heartbeat(state, d, severity, _last_heartbeat(d)))
+            stale.append(d)
+        elif d.admin_state == "normal" and (error := unresponsive.get(name_of(state, d))):
+            findings.append(datanode_finding(state, d, Severity.UNKNOWN, f"its last heartbeat is recent, but: {error}"))
     return Verdict(
-        f"{plural(len(silent), 'stale DataNode')}; oldest heartbeat {format_duration(oldest)} ago",
+        f"{plural(len(stale), 'stale DataNode')}; oldest heartbeat {format_duration(oldest)} ago",
         tuple(findings),
-        (limits["contact_age"].metric(oldest), Metric("stale", len(silent))),
-        hint=_of_ended(state, silent)
-        or _of_namenode(state, silent)
-        or _of_network(state, silent)
-        or _of_deletions(state, silent)
-        or _of_many_blocks(silent),
+        (limits["contact_age"].metric(oldest), Metric("stale", len(stale))),
+        advice=[diagnose_stale(state, stale) if stale else None],
     )
 
 
-def _of_ended(state: HdfsState, stale: list[DataNodeState]) -> str | None:
-    """That they do not run any more: the NameNode takes ten minutes to call them dead."""
-    refused = {p.instance for p in state.datanode_probes or () if p.error_kind == "not_running"}
-    ended = [name for d in stale if (name := name_of(state, d)) in refused]
-    # A few that ended do not explain why many are late.
-    if len(ended) * 2 <= len(stale):
-        return None
-    return (
-        by_logs(state, ended)
-        or of_stopped(state, ended)
-        or (
-            f"nothing listens on {format_list(ended, 2)}: read the end of its log, and `dmesg -T` for a "
-            f"kill for want of "
-            "memory. Then start it"
+def diagnose_stale(state: HdfsState, stale: Sequence[DataNodeState]) -> Advice | Hint | None:
+    stopped, live_count = _stopped_datanodes(state), len(live_datanodes(state))
+    exited = [name for d in stale if (name := name_of(state, d)) in stopped]
+    if len(exited) * 2 > len(stale):  # A few exits do not explain many late heartbeats.
+        return (
+            diagnose_from_logs(state, exited)
+            or diagnose_sigterm(state, exited)
+            or Advice("hdfs.datanode.exited", nodes=exited)
         )
-    )
+    if len(stale) >= 3 and len(stale) * 2 > live_count:
+        return Advice("hdfs.datanode.namenode_overloaded")
+    if network := diagnose_rack_network(state, stale):
+        return network
+    if state.pending and state.pending.deletion >= MANY_DELETIONS_PER_DATANODE * live_count:
+        return Advice("hdfs.datanode.deleting", blocks=state.pending.deletion)
+    return diagnose_heap(max(d.blocks for d in stale)) if all(d.blocks >= MANY_BLOCKS for d in stale) else None
 
 
-def _of_namenode(state: HdfsState, stale: list[DataNodeState]) -> str | None:
-    """That most of all DataNodes are heard of late: the one who hears them does not keep up."""
-    if len(stale) < 3 or len(stale) * 2 <= len(live_datanodes(state)):
-        return None
-    return (
-        "no DataNode is to blame where most are late at once: restart none. The active NameNode does not keep up, or "
-        "its network: see HDFS_RPC_QUEUE, HDFS_NAMENODE_PAUSES and HDFS_NAMENODE_HEAP"
-    )
-
-
-def _of_network(state: HdfsState, stale: list[DataNodeState]) -> str | None:
-    """That most DataNodes of one rack are silent, and nobody else: that is its network, and none of its hosts."""
-    silent = [*stale, *(d for d in _all(state) if not d.live and d.admin_state == "normal")]
+def diagnose_rack_network(state: HdfsState, stale: Sequence[DataNodeState]) -> Advice | None:
+    """Recognize that most DataNodes of one rack are not responding, and no others."""
+    datanodes = state.datanodes or ()
+    silent = [*stale, *(d for d in datanodes if not d.live and d.admin_state == "normal")]
     racks = {d.rack for d in silent}
-    here = [d for d in _all(state) if d.rack in racks]
-    if not stale or len(silent) < 2 or len(racks) != 1 or len(silent) * 2 < len(here) or len(here) == len(_all(state)):
+    in_rack = sum(d.rack in racks for d in datanodes)
+    if len(silent) < 2 or len(racks) != 1 or len(silent) * 2 < in_rack or in_rack == len(datanodes):
         return None
-    return (
-        f"look at the network of rack {silent[0].rack} first: {len(silent)} of its {len(here)} DataNodes are silent, "
-        "and no other. `mtr` from a NameNode's host shows lost packets"
-    )
+    return Advice("hdfs.datanode.rack_network", rack=silent[0].rack, silent=len(silent), total=in_rack)
 
 
-def _of_deletions(state: HdfsState, silent: list[DataNodeState]) -> str | None:
-    """That they may be busy with deleting: before Hadoop 3.4 heartbeats wait for that (HDFS-16898)."""
-    if not silent or not state.pending or state.pending.deletion < LONG_DELETED * len(live_datanodes(state)):
-        return None
-    return (
-        f"wait, and do not restart them: {state.pending.deletion} blocks are to be deleted, and heartbeats may come "
-        "late for that. To ease it lower dfs.block.invalidate.limit on the NameNodes. Does the number not fall? Then "
-        "look for hung disk I/O, and at the network"
-    )
-
-
-def _heap_for(blocks: int) -> str:
-    return (
-        f"with {blocks} blocks a DataNode wants about {ceil(blocks / 1_000_000 + 0.5)} GB of heap at least (-Xmx in "
-        "HDFS_DATANODE_OPTS; Hadoop 2: HADOOP_...). Fewer and larger files help for good"
-    )
-
-
-def _again(state: HdfsState) -> str:
-    """What a DataNode may lack that runs and was given up. How many blocks it has, only the others tell."""
-    blocks = max((d.blocks for d in live_datanodes(state)), default=0)
-    return f". If it was garbage collection: {_heap_for(blocks)}" if blocks >= MANY_BLOCKS else ""
-
-
-def _of_many_blocks(silent: list[DataNodeState]) -> str | None:
-    """That DataNodes may stand still for want of memory, where all that are silent have very many blocks."""
-    if not silent or any(d.blocks < MANY_BLOCKS for d in silent):
-        return None
-    return (
-        f"see in its garbage collection log whether it stands still: {_heap_for(max(d.blocks for d in silent))}. If it "
-        "does not stand still: hung disk I/O, or the network"
-    )
-
-
-def _leaving(state: HdfsState, limits: Limits) -> Verdict:
-    away = [d for d in _all(state) if not d.live and d.admin_state.endswith("maintenance")]  # stopped, to come back
+def check_leaving(state: HdfsState, limits: Limits) -> Verdict:
     running, conflicting = _expected_to_run(state), conflicts(state)
-    disputed = [d for d in running if address(d) in conflicting]
-    leaving = [d for d in running if d.admin_state != "normal" and address(d) not in conflicting] + away
-    leaving += [d for d in _all(state) if not d.live and d.admin_state == "decommissioning"]
-    left = limits["maintenance_left"]
-    late = {
-        d for d in away if d.maintenance_left_s is not None and left.severity(d.maintenance_left_s) is not Severity.OK
-    }
-    findings = tuple(
-        finding_of(state, d, Severity.CRITICAL if d in late else Severity.WARNING, _how_far(state, d) + _its_end(d))
-        for d in leaving
-    ) + tuple(finding_of(state, d, Severity.WARNING, conflicting[address(d)]) for d in disputed)
-    return Verdict(
-        f"{plural(len(findings), 'DataNode')} decommissioned, in maintenance, or on the way",
-        findings,
-        hint=ENDS_SOON if late else DISPUTED if disputed else how_to_go_on(state, leaving),
-    )
+    down = [d for d in state.datanodes or () if not d.live]
+    leaving = [d for d in running if d.admin_state != "normal" and address(d) not in conflicting]
+    leaving += [d for d in down if d.admin_state.endswith("maintenance")]
+    leaving += [d for d in down if d.admin_state == "decommissioning"]
+    findings = [evaluate_leaving(state, d, limits["maintenance_left"]) for d in leaving]
+    disputed = [
+        datanode_finding(state, d, Severity.WARNING, conflicting[address(d)])
+        for d in running
+        if address(d) in conflicting
+    ]
+    if any(f.severity is Severity.CRITICAL for f in findings):
+        advice = [Advice("hdfs.leaving.maintenance_ending")]
+    else:
+        advice = [Advice("hdfs.leaving.namenodes_disagree")] if disputed else diagnose_leaving(state, leaving)
+    summary = f"{plural(len(findings) + len(disputed), 'DataNode')} out of service or leaving service"
+    return Verdict(summary, (*findings, *disputed), advice=advice)
 
 
-def _its_end(datanode: DataNodeState) -> str:
-    if not datanode.admin_state.endswith("maintenance"):
-        return ""
-    if datanode.maintenance_left_s is None:
-        return "" if datanode.live else "; when it ends is not known"
-    return f"; it ends in {format_duration(datanode.maintenance_left_s)}"
+def evaluate_leaving(state: HdfsState, datanode: DataNodeState, time_left: Threshold) -> Finding:
+    """Return a warning, or a critical finding if the DataNode is still down shortly before its maintenance ends."""
+    severity, detail, left_s = Severity.WARNING, describe_progress(state, datanode), datanode.maintenance_left_s
+    if datanode.admin_state.endswith("maintenance"):
+        if left_s is not None:
+            detail += f"; maintenance ends in {format_duration(left_s)}"
+            if not datanode.live and time_left.severity(left_s) is not Severity.OK:
+                severity = Severity.CRITICAL
+        elif not datanode.live:
+            detail += "; the end of the maintenance is unknown"
+    return datanode_finding(state, datanode, severity, detail)
 
 
-def _how_far(state: HdfsState, datanode: DataNodeState) -> str:
-    """What is left to do, and what it waits for. The blocks on it stay there: their number says nothing."""
-    word, left = LEAVING_WORDS[datanode.admin_state], datanode.leaving
+def describe_progress(state: HdfsState, datanode: DataNodeState) -> str:
+    label, left = ADMIN_STATE_LABELS[datanode.admin_state], datanode.leaving
     if not datanode.live:
-        age = datanode.contact_age_s
-        return f"{word}, and down" + (f" for {format_duration(age)}" if age is not None else "")
-    if (
-        left is None
-        or left.low_redundancy is None
-        or datanode.admin_state not in ("decommissioning", "entering_maintenance")
-    ):
-        return word
-    since = f" for {format_duration(left.for_s)}" if left.for_s else ""
+        return f"{label} and down, {_last_heartbeat(datanode)}"
+    if left is None or left.low_redundancy is None or datanode.admin_state not in IN_PROGRESS:
+        return label
+    if left.for_s:
+        label += f" for {format_duration(left.for_s)}"
     if not left.low_redundancy:
         if datanode.block_report_age_s is None:
-            return f"{word}{since}: it does not end before the DataNode has sent its first block report"
-        # The count is zero as well while the NameNode has not looked at its blocks (DatanodeAdminManager.pendingNodes).
-        return f"{word}{since}: nothing is known to be left to copy; it is about to end, or has not begun"
-    text = f"{word}{since}: {plural(left.low_redundancy, 'block')} still to be copied"
-    if left.only_copies:
-        text += f", {left.only_copies} with no copy on a DataNode that stays"
-    if left.open_files:
-        text += f", {left.open_files} of open files"
-    if held_up_by_writers(datanode):
-        return f"{text}: it waits for their writers"
-    if finds_no_place(state, datanode):
-        return f"{text}, and no copies are being made: too few DataNodes, racks or room for that many copies"
-    return text
+            return f"{label}: waiting for its first block report"
+        # The count is also zero until the NameNode has scanned its blocks (DatanodeAdminManager.pendingNodes).
+        return f"{label}: no blocks known to be left, so it is nearly done or has not begun"
+    facts = (
+        f"{plural(left.low_redundancy, 'block')} left to replicate",
+        f"{left.only_copies} with no replica in service" if left.only_copies else None,
+        f"{left.open_files} in open files" if left.open_files else None,
+        "no replication in progress"
+        if finds_no_place(state, datanode) and not is_blocked_by_open_files(datanode)
+        else None,
+    )
+    return f"{label}: {', '.join(filter(None, facts))}"
 
 
-def _block_reports(state: HdfsState, limits: Limits) -> Verdict:
-    findings, ages = [], []
+def check_block_reports(state: HdfsState, limits: Limits) -> Verdict:
+    findings, oldest = [], 0.0
     for d in _expected_to_run(state):
         if d.block_report_age_s is None:
-            findings.append(finding_of(state, d, Severity.WARNING, "has not sent a block report yet"))
+            findings.append(datanode_finding(state, d, Severity.WARNING, "has not sent a block report yet"))
             continue
-        ages.append(d.block_report_age_s)
-        severity = limits["age"].severity(d.block_report_age_s)
-        if severity is not Severity.OK:
-            detail = f"last block report {format_duration(d.block_report_age_s)} ago"
-            findings.append(finding_of(state, d, severity, detail))
-    oldest = max(ages, default=0.0)
-    return Verdict(
-        f"oldest block report {format_duration(oldest)} ago", tuple(findings), (limits["age"].metric(round(oldest)),)
+        oldest = max(oldest, d.block_report_age_s)
+        if (severity := limits["age"].severity(d.block_report_age_s)) is not Severity.OK:
+            findings.append(
+                datanode_finding(state, d, severity, f"last block report {format_duration(d.block_report_age_s)} ago")
+            )
+    summary = (
+        f"{plural(len(findings), 'DataNode')} without a recent block report"
+        if findings
+        else f"oldest block report {format_duration(oldest)} ago"
     )
+    return Verdict(summary, tuple(findings), (limits["age"].metric(round(oldest)),))
 
 
 CHECKS: tuple[Check[HdfsState], ...] = (
     Check(
         "HDFS_DATANODE_DEAD",
-        _dead,
+        check_dead,
         needs=("datanodes",),
         uses=("logs",),
         thresholds=(Threshold("dead", "", 1, None), Threshold("dead_share", "%", None, 10)),
     ),
     Check(
         "HDFS_DATANODE_STALE",
-        _stale,
+        check_stale,
         needs=("datanodes",),
         uses=("pending", "logs"),
         thresholds=(Threshold("contact_age", "s", STALE_S, None),),
     ),
     Check(
         "HDFS_DATANODE_LEAVING",
-        _leaving,
+        check_leaving,
         needs=("datanodes",),
         uses=("pending", "degraded_blocks", "ec_groups", "namenodes", "logs"),
         thresholds=(Threshold("maintenance_left", "s", None, 900, bad="below"),),
     ),
     Check(
         "HDFS_BLOCK_REPORT_AGE",
-        _block_reports,
+        check_block_reports,
         needs=("datanodes",),
         # dfs.blockreport.intervalMsec is six hours.
         thresholds=(Threshold("age", "s", 13 * 3600, 25 * 3600),),

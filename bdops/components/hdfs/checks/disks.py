@@ -1,70 +1,73 @@
-"""The check of the DataNodes' disks: failed, not mounted, or counted several times."""
+"""The check of DataNode volumes that have failed, are not mounted, or share a disk."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Limits, Metric, Severity, Verdict
-from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
+from bdops.components.hdfs.checks.common import (
+    datanode_finding,
+)
+from bdops.components.hdfs.facts.nodes import (
+    live_datanodes,
+)
 from bdops.components.hdfs.facts.placement import not_mounted
 from bdops.components.hdfs.facts.safe_mode import uncounted
 from bdops.components.hdfs.facts.volumes import on_one_disk
-from bdops.components.hdfs.state import HdfsState
+from bdops.components.hdfs.state import (
+    DataNodeState,
+    HdfsState,
+)
 from bdops.core.units import format_size, plural
 
-ONE_DISK = (
-    "run no balancer before this is mended: it takes that DataNode for nearly empty, and fills it. Decommission it, "
-    "leave one folder of each disk in dfs.datanode.data.dir, then take it back. Are there several? One after another"
-)
-ON_HADOOP_2 = "replace the disk, then restart the DataNode: `bdops hdfs restart`. (`bdops hdfs disks` needs Hadoop 3)"
 
-
-def _keep_disks(state: HdfsState) -> str | None:
-    """Why no disk that failed is to be replaced yet; None where all blocks are known to have copies elsewhere."""
-    replicated, striped = state.replicated_blocks, state.ec_groups
-    why = None
-    if replicated and replicated.missing:
-        why = "see HDFS_MISSING_BLOCKS first"
-    elif striped and striped.missing:
-        why = "see HDFS_EC_GROUPS first"
-    elif replicated is None or uncounted(state):
-        why = "whether blocks are missing is not known yet"
-    return f"keep the disk: {why}, for the last copy of a block may be on it" if why else None
-
-
-def _volumes(state: HdfsState, limits: Limits) -> Verdict:
-    findings = []
-    failed = 0
-    for d in live_datanodes(state):
-        failed += d.failed_volume_count
-        findings += [finding_of(state, d, Severity.WARNING, f"failed volume {path}") for path in d.failed_volumes]
-        unnamed = d.failed_volume_count - len(d.failed_volumes)
-        if unnamed > 0:
-            findings.append(finding_of(state, d, Severity.WARNING, plural(unnamed, "failed volume")))
-    small = not_mounted(state)
-    findings += [
-        finding_of(state, d, Severity.WARNING, f"volume {v.mount or v.uuid} has only {format_size(v.capacity_bytes)}")
-        for d, v in small
+def check_volumes(state: HdfsState, limits: Limits) -> Verdict:
+    live = live_datanodes(state)
+    failed_count = sum(d.failed_volume_count for d in live)
+    failed = [(d, detail) for d in live for detail in describe_failed_volumes(d)]
+    small = [(d, f"volume {v.mount or v.uuid} has only {format_size(v.capacity_bytes)}") for d, v in not_mounted(state)]
+    shared = [
+        (d, f"{len(group)} data directories share one disk, so HDFS counts its capacity {len(group)} times")
+        for d in live
+        for group in on_one_disk(d)
     ]
-    shared = [(d, len(group)) for d in live_datanodes(state) for group in on_one_disk(d)]
-    findings += [
-        finding_of(
-            state, d, Severity.WARNING, f"{count} data folders are on one disk: HDFS counts its room {count} times"
-        )
-        for d, count in shared
-    ]
-    hint = ONE_DISK if shared else None
-    if small and not failed:
-        hint = (
-            "see with `df` on that host whether a data disk is not mounted: the DataNode then fills the system's disk. "
-            "Stop it, mount the disk, start it. If the volume is meant to be so small: mute this"
-        )
-    if failed:
-        old = any(d.failed_volume_count and (d.version or "").startswith("2.") for d in live_datanodes(state))
-        hint = _keep_disks(state) or hint or (ON_HADOOP_2 if old else None)
-    summary = plural(failed, "failed volume") + (f", {len(small)} perhaps not mounted" if small else "")
-    summary += f", {plural(len(shared), 'disk')} counted several times" if shared else ""
-    return Verdict(summary, tuple(findings), (Metric("failed_volumes", failed, "", 1),), hint=hint)
+    counts = (
+        plural(failed_count, "failed volume") if failed_count or not (small or shared) else None,
+        f"{plural(len(small), 'volume')} possibly not mounted" if small else None,
+        f"{plural(len(shared), 'disk')} counted several times" if shared else None,
+    )
+    return Verdict(
+        ", ".join(filter(None, counts)),
+        tuple(datanode_finding(state, d, Severity.WARNING, detail) for d, detail in (*failed, *small, *shared)),
+        (Metric("failed_volumes", failed_count, "", 1),),
+        advice=[
+            diagnose_failed(state) if failed_count else None,
+            Advice("hdfs.volume.not_mounted") if small and not failed_count else None,
+            Advice("hdfs.volume.shared_disk") if shared else None,
+        ],
+    )
+
+
+def describe_failed_volumes(datanode: DataNodeState) -> Iterator[str]:
+    yield from (f"failed volume {path}" for path in datanode.failed_volumes)
+    if (unnamed := datanode.failed_volume_count - len(datanode.failed_volumes)) > 0:
+        yield plural(unnamed, "failed volume")
+
+
+def diagnose_failed(state: HdfsState) -> Advice | None:
+    """Warn against replacing a failed disk unless every block is known to have a replica elsewhere."""
+    if any(counts and counts.missing for counts in (state.replicated_blocks, state.ec_groups)):
+        return Advice("hdfs.volume.missing_blocks")
+    if state.replicated_blocks is None or uncounted(state):
+        return Advice("hdfs.volume.blocks_unknown")
+    if any(d.failed_volume_count and (d.version or "").startswith("2.") for d in live_datanodes(state)):
+        return Advice("hdfs.volume.hadoop2")
+    return None
 
 
 CHECKS: tuple[Check[HdfsState], ...] = (
-    Check("HDFS_VOLUME_FAILED", _volumes, needs=("datanodes",), uses=("replicated_blocks", "ec_groups", "namenodes")),
+    Check(
+        "HDFS_VOLUME_FAILED", check_volumes, needs=("datanodes",), uses=("replicated_blocks", "ec_groups", "namenodes")
+    ),
 )

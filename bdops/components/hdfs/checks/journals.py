@@ -1,204 +1,204 @@
-"""Checks of the JournalNodes: a majority of them must take every edit, or the active NameNode stops itself."""
+"""Checks of the JournalNodes. The active NameNode exits unless a majority of them accepts every edit."""
 
 from __future__ import annotations
 
-from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.hdfs.checks.logs import by_logs
-from bdops.components.hdfs.checks.namenode_advice import fewer_edits
-from bdops.components.hdfs.facts.status import HdfsView, severity_of
-from bdops.components.hdfs.state import ExpectedInstance, HdfsState, JournalNodeState, JournalStream, instance_at
-from bdops.core.quorum import Quorum
-from bdops.core.units import format_duration, format_list, plural
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
 
-_UNKNOWN = (
-    "add it to the inventory, or name there the address under which the NameNodes know it. Was a JournalNode moved? "
-    "See HDFS_JOURNAL_QUORUM first"
+from bdops.checks.advice import Advice
+from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
+from bdops.components.hdfs.checks.common import (
+    instance_finding,
 )
+from bdops.components.hdfs.checks.logs import diagnose_from_logs
+from bdops.components.hdfs.facts.nodes import (
+    active_namenodes,
+    lagging_journalnodes,
+)
+from bdops.components.hdfs.facts.status import HdfsView, severity_of
+from bdops.components.hdfs.state import (
+    HdfsState,
+    JournalStream,
+    instance_at,
+)
+from bdops.core.quorum import Quorum
+from bdops.core.units import format_duration, plural
 
 
-def _quorum(state: HdfsState, limits: Limits) -> Verdict:
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Journal:
+    """The JournalNodes of a nameservice. Inventory members are named by instance, others by address.
+
+    `members` count toward the quorum. `unused` are in the inventory, but not in the active NameNode's configuration.
+    `foreign` receive edits, but are not in the inventory. `errors` has the error of each one that did not respond.
+    """
+
+    members: list[str]
+    unused: frozenset[str]
+    foreign: tuple[JournalStream, ...]
+    errors: dict[str, str]
+    refused: set[str]
+    out_of_sync: set[str]
+
+    def quorum(self, unavailable: Collection[str]) -> Quorum:
+        return Quorum.of(self.members, (m for m in self.members if m not in unavailable and m not in self.out_of_sync))
+
+
+def measure_journal(state: HdfsState) -> Journal:
+    nodes, view = state.journalnodes or (), HdfsView(state)
+    used = [n.instance for n in nodes if n.instance not in view.unwritten]
+    # An unknown address may be an inventory member under another name, as long as one is unaccounted for.
+    foreign = view.unknown_streams[sum(name not in view.streams for name in used) :]
+    out_of_sync = {name for s in state.journal_streams or () if s.out_of_sync and (name := _instance_name(state, s))}
+    return Journal(
+        members=[*used, *(s.address for s in foreign)],
+        unused=view.unwritten,
+        foreign=foreign,
+        errors={n.instance: n.error for n in nodes if n.error},
+        refused={n.instance for n in nodes if n.error_kind == "refused"},
+        out_of_sync=out_of_sync | {s.address for s in foreign if s.out_of_sync},
+    )
+
+
+def _instance_name(state: HdfsState, stream: JournalStream) -> str | None:
+    host, _, port = stream.address.rpartition(":")
+    expected = instance_at(state, host, port, "journalnode")
+    return expected.name if expected else None
+
+
+def check_quorum(state: HdfsState, limits: Limits) -> Verdict:
     nodes = state.journalnodes or ()
     if not nodes:
         return Verdict("no JournalNodes in the inventory")
-    down = {n.instance: n.error for n in nodes if n.error}
-    lost = {e.name for e, s in _streams(state) if s.out_of_sync}
-    view = HdfsView(state)
-    unwritten = view.unwritten
-    used = [n.instance for n in nodes if n.instance not in unwritten]
-    # An address that the inventory does not know may be one of its own under another name, as long as there is one.
-    foreign = view.unknown_streams[sum(name not in view.streams for name in used) :]
-    used += [s.address for s in foreign]
-    lost |= {s.address for s in foreign if s.out_of_sync}
-    refused = {n.instance for n in nodes if n.error_kind == "refused"}
-    at_best = Quorum.of(used, (name for name in used if name not in (down.keys() - refused) | lost))
-    if refused and at_best.has_majority:
+    journal = measure_journal(state)
+    if journal.refused and journal.quorum(journal.errors.keys() - journal.refused).has_majority:
         findings = tuple(
-            Finding(n.instance, severity_of(n, Severity.WARNING), n.error, (n.instance,)) for n in nodes if n.error
+            instance_finding(n.instance, severity_of(n, Severity.WARNING), n.error) for n in nodes if n.error
         )
-        return Verdict(f"{plural(len(refused), 'JournalNode')} not known", findings, severity=Severity.UNKNOWN)
-    quorum = Quorum.of(used, (name for name in used if name not in down.keys() | lost))
-    severity = Severity.WARNING if quorum.has_majority else Severity.CRITICAL
-    findings = tuple(
-        Finding(
-            name,
-            Severity.UNKNOWN if name in refused else severity,
-            down.get(name) or "answers, but takes no edits until the next segment",
-            (name,),
-        )
-        for name in sorted((down.keys() | lost) - {s.address for s in foreign})
-    )
-    findings += tuple(
-        Finding(s.address, severity, "takes no edits any more, and the active NameNode counts on it")
-        for s in foreign
-        if s.out_of_sync
-    )
-    detail = "the active NameNode does not write to it, and has it not in its settings"
-    findings += tuple(Finding(name, Severity.WARNING, detail, (name,)) for name in sorted(unwritten - down.keys()))
-    tail = (
-        f"{quorum.spare} more may fail"
-        if quorum.spare > 0
-        else "the next failure stops the NameNodes"
-        if quorum.has_majority
-        else f"{quorum.needed} are needed: no edit can be written"
-    )
-    takes, hint = "take edits", None
-    if unwritten and not lost:
-        hint = (
-            "put all JournalNodes into dfs.namenode.shared.edits.dir of the NameNodes and restart these, the standby "
-            "first (ask `bdops hdfs can-stop`); or take those that are not used out of the inventory"
-        )
-    if state.namenodes is not None and not any(n.state == "active" for n in state.namenodes):
-        takes = "answer, and no active NameNode writes to them"
-        if apart := _apart(nodes):
-            findings += apart
-            hint = (
-                "the next active NameNode brings them together, with a majority; if the NameNodes do not start: the "
-                "JournalNodes' logs say why they do not copy from each other. Empty none of them"
-            )
-    if unwritten and foreign:
-        old = format_list(s.address for s in foreign)
-        hint = (
-            f"the NameNodes still write to {old}, and not to {format_list(sorted(unwritten))}: keep the "
-            f"old one running, "
-            "or start it. Put all JournalNodes of the inventory into dfs.namenode.shared.edits.dir of the NameNodes, "
-            "and restart these, the standby first (ask `bdops hdfs can-stop`)"
-        )
-    elif lost and not lost & down.keys():
-        hint = (
-            "it runs, and was left behind: `hdfs dfsadmin -rollEdits` lets it take part again. If it is left behind "
-            "again: its disk is full or slow, or it stood still (its log)"
-        )
-    if any("No space left" in (error or "") for error in down.values()):
-        hint = (
-            "make room on the disk of its edits directory. Delete no edits by hand: old ones go after a checkpoint, "
-            "see HDFS_CHECKPOINT_AGE"
-        )
-    if empty := [name for name, error in down.items() if "JournalNotFormatted" in (error or "")]:
-        hint = _of_empty(empty, _whole(state, quorum), nodes)
+        summary = f"{plural(len(journal.refused), 'JournalNode')} could not be queried"
+        return Verdict(summary, findings, severity=Severity.UNKNOWN)
+    quorum = journal.quorum(journal.errors)
+    diverged = tuple(find_diverged(state))
     return Verdict(
-        f"{len(quorum.caught_up)} of {plural(len(used), 'JournalNode')} {takes}; {tail}",
-        findings,
+        summarize_quorum(quorum, len(journal.members)),
+        (*evaluate_members(journal, Severity.WARNING if quorum.has_majority else Severity.CRITICAL), *diverged),
         (Metric("journalnodes_in_sync", len(quorum.caught_up)), Metric("journalnodes_spare", quorum.spare)),
-        hint=hint or by_logs(state, down),
+        advice=[diagnose_quorum(state, journal, diverged) or diagnose_from_logs(state, journal.errors)],
     )
 
 
-def _whole(state: HdfsState, quorum: Quorum) -> frozenset[str]:
-    """The JournalNodes that surely have the last edits. Without an active NameNode some may have fewer than others."""
-    if any(n.state == "active" for n in state.namenodes or ()):
+def summarize_quorum(quorum: Quorum, total: int) -> str:
+    unavailable = total - len(quorum.caught_up)
+    status = (
+        f"{unavailable or total} of {plural(total, 'JournalNode')} {'down or out of sync' if unavailable else 'up'}"
+    )
+    if not quorum.has_majority:
+        return f"{status}; no edit can be written without {quorum.needed}"
+    return (
+        f"{status}; {quorum.spare} more may fail"
+        if quorum.spare > 0
+        else f"{status}; the next failure stops the NameNodes"
+    )
+
+
+def evaluate_members(journal: Journal, severity: Severity) -> Iterator[Finding]:
+    foreign = [s.address for s in journal.foreign]
+    for name in sorted((journal.errors.keys() | journal.out_of_sync).difference(foreign)):
+        detail = journal.errors.get(name) or "responds, but receives no edits until the next segment"
+        yield instance_finding(name, Severity.UNKNOWN if name in journal.refused else severity, detail)
+    for stream in journal.foreign:
+        if stream.out_of_sync:
+            yield Finding(stream.address, severity, "receives no edits, but counts toward the quorum")
+    for name in sorted(journal.unused - journal.errors.keys()):
+        yield instance_finding(name, Severity.WARNING, "missing from the configuration of the active NameNode")
+
+
+def find_diverged(state: HdfsState) -> Iterator[Finding]:
+    """Find JournalNodes with fewer edits than others. That matters only while no NameNode writes."""
+    if state.namenodes is not None and not active_namenodes(state):
+        for name, (txid, newest) in lagging_journalnodes(state.journalnodes or ()).items():
+            yield instance_finding(name, Severity.WARNING, f"ends at transaction {txid}, and another at {newest}")
+
+
+def diagnose_quorum(state: HdfsState, journal: Journal, diverged: Sequence[Finding]) -> Advice | None:
+    if empty := [name for name, error in journal.errors.items() if "JournalNotFormatted" in error]:
+        return diagnose_empty(state, journal, empty)
+    if any("No space left" in error for error in journal.errors.values()):
+        return Advice("hdfs.journal.disk_full")
+    if journal.unused and journal.foreign:
+        return Advice("hdfs.journal.moved", old=[s.address for s in journal.foreign], new=sorted(journal.unused))
+    if journal.out_of_sync and journal.out_of_sync.isdisjoint(journal.errors):
+        return Advice("hdfs.journal.out_of_sync")
+    if diverged:
+        return Advice("hdfs.journal.diverged")
+    return Advice("hdfs.journal.not_configured") if journal.unused and not journal.out_of_sync else None
+
+
+def diagnose_empty(state: HdfsState, journal: Journal, empty: Sequence[str]) -> Advice:
+    """Choose a safe way to initialize empty JournalNodes.
+
+    A JournalNode that has only `VERSION` votes as if there were no edits. That is safe only if a majority has the last
+    edits without it, because every other majority then includes one of those.
+    """
+    names = [n.instance for n in state.journalnodes or ()]
+    if len(empty) == len(names):
+        return Advice("hdfs.journal.all_empty")
+    current = _nodes_with_last_edits(state, journal.quorum(journal.errors))
+    if Quorum.of(names, current).has_majority:
+        return Advice("hdfs.journal.one_empty", nodes=empty)
+    if down := [name for name in journal.errors if name not in empty]:
+        return Advice("hdfs.journal.start_others_first", nodes=down)
+    if current:
+        return Advice("hdfs.journal.majority_empty", nodes=empty, source=min(current))
+    return Advice("hdfs.journal.majority_empty_source_unknown", nodes=empty)
+
+
+def _nodes_with_last_edits(state: HdfsState, quorum: Quorum) -> frozenset[str]:
+    if active_namenodes(state):
         return quorum.caught_up
     last = {n.instance: n.last_txid for n in state.journalnodes or () if n.last_txid is not None}
-    return frozenset(n for n in quorum.caught_up if n in last and last[n] == max(last.values()))
+    return frozenset(name for name in quorum.caught_up if name in last and last[name] == max(last.values()))
 
 
-def _of_empty(empty: list[str], whole: frozenset[str], nodes: tuple[JournalNodeState, ...]) -> str:
-    """What fills JournalNodes without edits. One that is given `VERSION` alone votes as if there were none.
-
-    A majority must have the last edits without it: any other majority then has one of these.
-    """
-    others = [n.instance for n in nodes if n.instance not in empty]
-    if not others:
-        return (
-            "no JournalNode has any edits. See first that their disks are mounted. If they are new, stop the "
-            "NameNodes, and run `hdfs namenode -initializeSharedEdits` where the last active one is. Format no NameNode"
-        )
-    has_majority = Quorum.of([n.instance for n in nodes], whole).has_majority
-    if not has_majority and (away := [n.instance for n in nodes if n.error and n.instance not in empty]):
-        return (
-            f"start {format_list(away)} first: it may have the last edits. Fill the empty ones "
-            f"({format_list(empty)}) after that"
-        )
-    if has_majority:
-        return (
-            "its edits directory is empty: copy `current/VERSION` there from another JournalNode, restart it, then "
-            "`hdfs dfsadmin -rollEdits`"
-        )
-    source = sorted(whole)[0] if whole else f"{' or '.join(others)}, whichever has the newest edits,"
-    return (
-        f"JournalNodes are empty: {format_list(empty)}. See whether a disk is not mounted there. If it is "
-        f"lost, stop the "
-        f"NameNodes and all JournalNodes, copy the whole edits directory of {source} to the "
-        "empty ones, and start them again. `VERSION` alone is not enough: a majority without the last edits would "
-        "forget them"
-    )
-
-
-def _apart(nodes: tuple[JournalNodeState, ...]) -> tuple[Finding, ...]:
-    return tuple(
-        Finding(name, Severity.WARNING, f"ends at transaction {txid}, and another at {newest}", (name,))
-        for name, (txid, newest) in fewer_edits(nodes).items()
-    )
-
-
-def _lag(state: HdfsState, limits: Limits) -> Verdict:
-    transactions, seconds = limits["transactions"], limits["delay"]
-    findings = []
-    named = {s.address: e for e, s in _streams(state)}
+def check_lag(state: HdfsState, limits: Limits) -> Verdict:
     streams = state.journal_streams or ()
-    down = {n.instance for n in state.journalnodes or () if n.error}
-    for stream in streams:
-        instance = named.get(stream.address)
-        name = instance.name if instance else stream.address
-        if stream.out_of_sync:
-            severity = Severity.WARNING
-            detail = f"left behind at transaction {stream.written_txid}; takes edits again with the next segment"
-        else:
-            severity = max(
-                transactions.severity(stream.behind_txns), seconds.severity(stream.behind_s), key=lambda s: s.rank
-            )
-            detail = f"{stream.behind_txns} transactions, {format_duration(stream.behind_s)} behind"
-        if severity is not Severity.OK and name not in down:  # one that is down is HDFS_JOURNAL_QUORUM's
-            findings.append(Finding(name, severity, detail, (name,)))
-    unknown = [s.address for s in streams if s.address not in named and state.expected is not None]
-    findings += [
-        Finding(address, Severity.WARNING, "takes edits and is unknown to the inventory", ()) for address in unknown
-    ]
-    behind = max((s.behind_txns for s in streams), default=0)
     if not streams:
         return Verdict("the active NameNode writes to no JournalNode")
+    down = {n.instance for n in state.journalnodes or () if n.error}  # HDFS_JOURNAL_QUORUM reports these.
+    findings = []
+    for stream in streams:
+        name = _instance_name(state, stream) or stream.address
+        severity, detail = evaluate_stream(stream, limits)
+        if severity is not Severity.OK and name not in down:
+            findings.append(instance_finding(name, severity, detail))
+    unknown = [s.address for s in streams if state.expected is not None and not _instance_name(state, s)]
+    only_unknown = bool(unknown) and all(f.object in unknown for f in findings)
+    findings += [
+        Finding(address, Severity.WARNING, "receives edits, but is not in the inventory") for address in unknown
+    ]
+    behind = max(s.behind_txns for s in streams)
     return Verdict(
-        f"JournalNodes are {plural(behind, 'transaction')} behind at most",
+        f"{findings[0].object}: {findings[0].detail}"
+        if findings
+        else f"JournalNodes lag by up to {plural(behind, 'transaction')}",
         tuple(findings),
-        (transactions.metric(behind),),
-        hint=_UNKNOWN if unknown and {f.object for f in findings} <= set(unknown) else None,
+        (limits["transactions"].metric(behind),),
+        advice=[Advice("hdfs.journal.not_in_inventory") if only_unknown else None],
     )
 
 
-def _streams(state: HdfsState) -> list[tuple[ExpectedInstance, JournalStream]]:
-    """The active's streams, each with the inventory's JournalNode that it goes to."""
-    pairs = []
-    for stream in state.journal_streams or ():
-        address, _, port = stream.address.rpartition(":")
-        if expected := instance_at(state, address, port, "journalnode"):
-            pairs.append((expected, stream))
-    return pairs
+def evaluate_stream(stream: JournalStream, limits: Limits) -> tuple[Severity, str]:
+    if stream.out_of_sync:
+        return Severity.WARNING, f"out of sync since transaction {stream.written_txid}, until the next segment"
+    severity = worst((limits["transactions"].severity(stream.behind_txns), limits["delay"].severity(stream.behind_s)))
+    return severity, f"{stream.behind_txns} transactions and {format_duration(stream.behind_s)} behind"
 
 
 CHECKS: tuple[Check[HdfsState], ...] = (
-    Check("HDFS_JOURNAL_QUORUM", _quorum, needs=("journalnodes",), uses=("journal_streams", "logs")),
+    Check("HDFS_JOURNAL_QUORUM", check_quorum, needs=("journalnodes",), uses=("journal_streams", "logs")),
     Check(
         "HDFS_JOURNAL_LAG",
-        _lag,
+        check_lag,
         needs=("journal_streams",),
         uses=("journalnodes",),
         thresholds=(Threshold("transactions", "", 10_000, 100_000), Threshold("delay", "s", 10, 60)),

@@ -1,154 +1,133 @@
-"""The check of blocks without a good copy: what to do before any file is given up."""
+"""The check of blocks without a good replica. Its advice exhausts every recovery before a file is deleted."""
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterator, Sequence
+
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.hdfs.checks.blocks import (
-    absent,
+from bdops.components.hdfs.checks.common import (
     blamed_per_file,
-    degraded,
-    lost_datanodes,
-    of_failed_volumes,
-    where_counted,
+    unknown_in_safe_mode,
 )
-from bdops.components.hdfs.facts.placement import emptied, half_reported
-from bdops.components.hdfs.state import BlockState, HdfsState, datanode_at, name_of, unreported
-from bdops.core.units import format_duration, format_list, plural
+from bdops.components.hdfs.facts.nodes import (
+    active_namenodes,
+    live_datanodes,
+)
+from bdops.components.hdfs.facts.placement import (
+    absent_datanodes,
+    degraded_blocks,
+    emptied,
+    half_reported,
+    suspect_datanodes,
+)
+from bdops.components.hdfs.state import (
+    BlockState,
+    HdfsState,
+    datanode_at,
+    name_of,
+    unreported,
+)
+from bdops.core.units import plural
 
 
-def _missing(state: HdfsState, limits: Limits) -> Verdict:
+def check_missing(state: HdfsState, limits: Limits) -> Verdict:
     assert state.replicated_blocks is not None
-    count = state.replicated_blocks.missing
-    half = half_reported(state) if count else ()
-    whole = _whole(state)
-    blames = tuple(n for n in lost_datanodes(state) if n not in whole) or half
-    rest = {b.file: b for b in degraded(state, striped=False) if b.missing}
-    if rest and not count and (resting := _resting(state)):
-        return _read_by_nobody([b for b in degraded(state, striped=False) if b.missing], resting, limits)
-    paths = dict.fromkeys((*(state.corrupt_files.paths if state.corrupt_files else ()), *rest))
-    findings: list[Finding] = []
-    if count:
-        for path in paths:
-            block = rest.get(path)
-            detail = (
-                f"{block.block}: none of {plural(block.wanted, 'copy', 'copies')} is good"
-                if block
-                else "a block has no good copy"
-            )
-            holders = tuple(datanode_at(state, address) or address for address in block.corrupt_on) if block else ()
-            findings.append(Finding(path, Severity.CRITICAL, detail, holders or blamed_per_file(blames)))
-    metrics = (limits["missing"].metric(count), Metric("missing_rf1", state.replicated_blocks.missing_rf1))
+    count, single = state.replicated_blocks.missing, state.replicated_blocks.missing_rf1
+    blocks = [b for b in degraded_blocks(state, striped=False) if b.missing]
+    if blocks and not count and (verdict := evaluate_maintenance(state, blocks, limits["missing"])):
+        return verdict
+    metrics = (limits["missing"].metric(count), Metric("missing_rf1", single))
     severity = limits["missing"].severity(count)
-    summary = f"{plural(count, 'block')} with no good copy"
-    if count and state.replicated_blocks.missing_rf1:
-        summary += f" ({state.replicated_blocks.missing_rf1} of them never had a second one)"
-    if count and state.corrupt_files and not state.corrupt_files.complete:
-        summary += f"; the first {len(state.corrupt_files.paths)} files are named"
-    hint = None
-    if count and not blames and state.datanodes:
-        hint = (
-            "no DataNode is away: look for a data disk that is not mounted, or that is no longer in "
-            "dfs.datanode.data.dir: `bdops hdfs datanodes`. A DataNode whose disk failed for a while finds its blocks "
-            "again when it is restarted; one that was restarted just now may have told half of them: `hdfs dfsadmin "
-            "-triggerBlockReport HOST:PORT`. Delete no files before that"
-        )
-        if late := _untold_since_failover(state):
-            hint = late
-        if empty := emptied(state):
-            hint = (
-                f"look at {format_list(empty)}: next to no data there. A new DataNode is like that. Any "
-                f"other has a data "
-                "disk that is not mounted (stop the DataNode, mount it, start it), or was installed anew: stop what "
-                "does that. Delete no files before that"
-            )
-        if state.replicated_blocks.missing_rf1 >= count:
-            hint += (
-                ". They had one copy alone: if the disk with it is lost, so are these files. Then make them again or "
-                "restore them, and delete each by its name: `hdfs fsck FILE -delete`"
-            )
-    if count:
-        hint = of_failed_volumes(state) or hint
-    if count and rest and all(len(b.corrupt_on) >= max(b.wanted, 1) for b in rest.values()) and not absent(state):
-        hint = _of_corrupt(list(rest.values()))
-    if half:
-        hint = (
-            f"first restart {format_list(half)}: the NameNode knows of few blocks there for what is on the "
-            f"disks, and may "
-            "not have heard of all volumes. Delete no files before that"
-        )
-    return Verdict(summary, tuple(findings), metrics, severity=severity, hint=_untold(state) or hint)
+    if not count:
+        return Verdict("0 blocks missing", (), metrics, severity=severity)
+    summary = f"{plural(count, 'block')} missing"
+    if single:
+        summary += f" ({single} with replication factor 1)"
+    if state.corrupt_files and not state.corrupt_files.complete:
+        summary += f"; the first {len(state.corrupt_files.paths)} files are listed"
+    by_file = {b.file: b for b in blocks}
+    findings = tuple(find_unreadable_files(state, by_file))
+    return Verdict(summary, findings, metrics, severity=severity, advice=diagnose_missing(state, by_file.values()))
 
 
-def _resting(state: HdfsState) -> tuple[str, ...]:
-    return tuple(sorted(name_of(state, d) for d in state.datanodes or () if d.admin_state == "in_maintenance"))
+def evaluate_maintenance(state: HdfsState, blocks: Sequence[BlockState], threshold: Threshold) -> Verdict | None:
+    """Report blocks that exist only on DataNodes in maintenance.
 
-
-def _read_by_nobody(blocks: list[BlockState], resting: tuple[str, ...], limits: Limits) -> Verdict:
-    """Of blocks whose copies are on DataNodes in maintenance alone: clients are told no place of one, and the NameNode
-    does not count them as missing (BlockManager.createLocatedBlock)."""
-    severity = limits["missing"].severity(len(blocks))
-    detail = "its copies are on DataNodes in maintenance alone, where nobody can read them"
+    Clients get no location for them, yet the NameNode does not count them as missing (BlockManager.createLocatedBlock).
+    """
+    nodes = tuple(sorted(name_of(state, d) for d in state.datanodes or () if d.admin_state == "in_maintenance"))
+    if not nodes:
+        return None
+    severity, detail = threshold.severity(len(blocks)), "all replicas are on DataNodes in maintenance"
     return Verdict(
-        f"{plural(len(blocks), 'block')} with copies on DataNodes in maintenance alone",
-        tuple(Finding(b.file, severity, f"{b.block}: {detail}", blamed_per_file(resting)) for b in blocks),
-        (limits["missing"].metric(len(blocks)),),
-        hint=f"take {format_list(resting)} out of maintenance: `bdops hdfs recommission`; start those that are "
-        f"down. Delete "
-        "no files, and nothing on their disks",
+        f"{plural(len(blocks), 'block')} unreadable: {detail}",
+        tuple(Finding(b.file, severity, f"{b.block}: {detail}", blamed_per_file(nodes)) for b in blocks),
+        (threshold.metric(len(blocks)),),
+        advice=[Advice("hdfs.missing.in_maintenance", nodes=nodes)],
     )
 
 
-def _whole(state: HdfsState) -> set[str]:
-    """Live DataNodes that have told of all they have: also while they leave nothing is missing for them."""
-    live = {name_of(state, d) for d in state.datanodes or () if d.live and not d.failed_volume_count}
-    return live - set(unreported(state))
+def find_unreadable_files(state: HdfsState, by_file: dict[str, BlockState]) -> Iterator[Finding]:
+    suspects = blamed_per_file(_possible_holders(state))
+    for path in dict.fromkeys((*(state.corrupt_files.paths if state.corrupt_files else ()), *by_file)):
+        if block := by_file.get(path):
+            holders = tuple(datanode_at(state, address) or address for address in block.corrupt_on)
+            detail = f"{block.block}: 0 of {plural(block.wanted, 'replica')} good"
+            yield Finding(path, Severity.CRITICAL, detail, holders or suspects)
+        else:
+            yield Finding(path, Severity.CRITICAL, "a block has no good replica", suspects)
 
 
-def _of_corrupt(blocks: list[BlockState]) -> str:
-    """What to do about blocks whose copies are all there, and count as corrupt."""
-    verify = "On that DataNode `hdfs debug verifyMeta -meta FILE.meta -block FILE` checks one"
+def _possible_holders(state: HdfsState) -> tuple[str, ...]:
+    """Return the DataNodes that may hold missing blocks. A healthy one does not, even while it is leaving."""
+    healthy = {name_of(state, d) for d in live_datanodes(state) if not d.failed_volume_count} - set(unreported(state))
+    return tuple(name for name in suspect_datanodes(state) if name not in healthy) or half_reported(state)
+
+
+def diagnose_missing(state: HdfsState, blocks: Collection[BlockState]) -> list[Advice | None]:
+    assert state.replicated_blocks is not None
+    if pending := unreported(state):
+        return [Advice("hdfs.missing.block_reports_pending", nodes=pending)]
+    if partial := half_reported(state):
+        return [Advice("hdfs.missing.partial_block_report", nodes=partial)]
+    if cause := diagnose_corruption(state, blocks) or diagnose_failed_volumes(state):
+        return [cause]
+    if _possible_holders(state) or not state.datanodes:
+        return []
+    all_single = state.replicated_blocks.missing_rf1 >= state.replicated_blocks.missing
+    return [diagnose_without_failure(state), Advice("hdfs.missing.single_replica") if all_single else None]
+
+
+def diagnose_corruption(state: HdfsState, blocks: Collection[BlockState]) -> Advice | None:
+    """Recognize missing blocks whose replicas all exist, but are marked corrupt."""
+    if not blocks or absent_datanodes(state) or any(len(b.corrupt_on) < max(b.wanted, 1) for b in blocks):
+        return None
     if any(len(b.corrupt_on) == 1 for b in blocks):
-        return (
-            f"its only copy is there, and counts as corrupt. {verify}; see its disk too (`dmesg`, SMART). If it is not "
-            "whole, see that the file can be made again or restored; only then `hdfs fsck FILE -delete`, and do so"
-        )
-    return (
-        f"delete nothing: all copies are there, and count as corrupt, which disks seldom do together. {verify}. Is it "
-        "whole? Then the NameNode may be wrong, as after a failover (HDFS-16987): fail over to the other one, and look "
-        "again"
-    )
+        return Advice("hdfs.missing.only_replica_corrupt")
+    return Advice("hdfs.missing.all_replicas_corrupt")
 
 
-def _untold(state: HdfsState) -> str | None:
-    """What to do where live DataNodes have not told of their blocks, as after a failover (HDFS-12914)."""
-    if not (late := unreported(state)):
-        return None
-    return (
-        f"delete nothing: the NameNode waits for the block reports of {format_list(late)}. Wait too, or ask for one: "
-        "`hdfs dfsadmin -triggerBlockReport HOST:PORT`, with the port of dfs.datanode.ipc.address"
-    )
+def diagnose_failed_volumes(state: HdfsState) -> Advice | None:
+    failed = sorted(name_of(state, d) for d in live_datanodes(state) if d.failed_volume_count)
+    return Advice("hdfs.missing.failed_volumes", nodes=failed) if failed and not absent_datanodes(state) else None
 
 
-def _untold_since_failover(state: HdfsState) -> str | None:
-    """That the active NameNode is new, and has no full report of some DataNodes yet: what it misses may be there."""
-    active = next((n for n in state.namenodes or () if n.state == "active" and n.state_since), None)
-    if active is None or active.state_since is None:
-        return None
-    for_s = (state.taken_at - active.state_since).total_seconds()
-    late = [d for d in state.datanodes or () if d.live and (d.block_report_age_s or 0) > for_s]
-    if not late:
-        return None
-    return (
-        f"{active.instance} became active {format_duration(for_s)} ago, and {plural(len(late), 'DataNode')} told it of "
-        "no more than changes since: the blocks may be there. Ask each for a full report, one after another: `hdfs "
-        "dfsadmin -triggerBlockReport HOST:PORT`, with the port of dfs.datanode.ipc.address. Delete nothing before that"
-    )
+def diagnose_without_failure(state: HdfsState) -> Advice:
+    """Explain missing blocks when no DataNode and no volume has failed."""
+    if empty := emptied(state):
+        return Advice("hdfs.missing.empty_datanodes", nodes=empty)
+    if since := next((n.state_since for n in active_namenodes(state) if n.state_since), None):
+        active_s = (state.taken_at - since).total_seconds()
+        if any((d.block_report_age_s or 0) > active_s for d in live_datanodes(state)):
+            return Advice("hdfs.missing.recent_failover", age=active_s)
+    return Advice("hdfs.missing.no_datanode_down")
 
 
 CHECKS: tuple[Check[HdfsState], ...] = (
     Check(
         "HDFS_MISSING_BLOCKS",
-        where_counted(_missing),
+        unknown_in_safe_mode(check_missing),
         needs=("replicated_blocks",),
         uses=("datanodes", "degraded_blocks", "corrupt_files"),
         thresholds=(Threshold("missing", "", None, 1),),

@@ -3,61 +3,63 @@
 from __future__ import annotations
 
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.components.hdfs.state import HdfsState, QuotaUse
+from bdops.components.hdfs.state import (
+    HdfsState,
+    QuotaUse,
+)
 from bdops.core.units import format_size, plural
 
 
-def shares(use: QuotaUse) -> list[tuple[float, str]]:
-    """Percent of each quota that is used, and in words. A quota of 0 is full."""
-    found = []
-    if use.names_quota is not None:
-        share = 100 * use.names / use.names_quota if use.names_quota else 100.0
-        found.append((share, f"{use.names} of {use.names_quota} names"))
-    if use.space_quota_bytes is not None:
-        share = 100 * use.space_bytes / use.space_quota_bytes if use.space_quota_bytes else 100.0
-        found.append(
-            (share, f"{format_size(use.space_bytes)} of {format_size(use.space_quota_bytes)}, with all copies")
+def quota_usage(quota: QuotaUse) -> list[tuple[float, str]]:
+    """Return the percentage used and a description for each quota that is set. A quota of 0 is full."""
+    usage = []
+    if quota.names_quota is not None:
+        percent = 100 * quota.names / quota.names_quota if quota.names_quota else 100.0
+        usage.append((percent, f"{quota.names} of {quota.names_quota} names"))
+    if quota.space_quota_bytes is not None:
+        percent = 100 * quota.space_bytes / quota.space_quota_bytes if quota.space_quota_bytes else 100.0
+        usage.append(
+            (percent, f"{format_size(quota.space_bytes)} of {format_size(quota.space_quota_bytes)}, including replicas")
         )
-    return found
+    return usage
 
 
-def no_room(use: QuotaUse) -> str | None:
-    """Why a directory takes no new file, however small; None when it does, or when that is not known.
+def why_unwritable(quota: QuotaUse) -> str | None:
+    """Explain why the directory accepts no new file, however small.
 
-    HDFS charges a whole block with all its copies before the first byte is written (HDFS Quotas Guide).
+    HDFS charges a full block with all its replicas before the first byte is written (HDFS Quotas Guide).
     """
-    if use.space_quota_bytes is None or use.block_bytes is None:
+    if quota.space_quota_bytes is None or quota.block_bytes is None:
         return None
-    if use.space_quota_bytes - use.space_bytes >= use.block_bytes:
+    if quota.space_quota_bytes - quota.space_bytes >= quota.block_bytes:
         return None
     return (
-        f"even a small file needs {format_size(use.block_bytes)} of free quota, "
-        "with the default block size and replication"
+        f"even a small file needs {format_size(quota.block_bytes)} of free quota, with the default block size "
+        f"and replication"
     )
 
 
-def _quotas(state: HdfsState, limits: Limits) -> Verdict | None:
+def check_quotas(state: HdfsState, limits: Limits) -> Verdict | None:
     if state.quotas is None:
-        why = state.unread.get("quotas")
-        return Verdict(f"not known: {why}", severity=Severity.UNKNOWN) if why else None
+        reason = state.unread.get("quotas")
+        return Verdict(f"unknown: {reason}", severity=Severity.UNKNOWN) if reason else None
     if not state.quotas:
         return None
-    findings, most = [], 0.0
-    for use in state.quotas:
-        used = shares(use)
-        if not used:
-            findings.append(Finding(use.path, Severity.WARNING, "has no quota: take it out of quota_dirs"))
-        if why := no_room(use):
-            findings.append(Finding(use.path, Severity.WARNING, f"has no room for a block: {why}"))
-        for share, words in used:
-            most = max(most, share)
-            severity = limits["used"].severity(share)
-            if severity is not Severity.OK:
-                findings.append(Finding(use.path, severity, f"{share:.0f}% of its quota used: {words}"))
-    summary = f"at most {most:.0f}% used of the quotas of {plural(len(state.quotas), 'directory', 'directories')}"
-    return Verdict(summary, tuple(findings), (limits["used"].metric(round(most, 1)),))
+    findings, highest = [], 0.0
+    for quota in state.quotas:
+        usage = quota_usage(quota)
+        if not usage:
+            findings.append(Finding(quota.path, Severity.WARNING, "listed in quota_dirs, but has no quota"))
+        if reason := why_unwritable(quota):
+            findings.append(Finding(quota.path, Severity.WARNING, f"no quota left for a block: {reason}"))
+        for percent, description in usage:
+            highest = max(highest, percent)
+            if (severity := limits["used"].severity(percent)) is not Severity.OK:
+                findings.append(Finding(quota.path, severity, f"{percent:.0f}% of its quota used: {description}"))
+    summary = f"the quotas of {plural(len(state.quotas), 'directory', 'directories')} are up to {highest:.0f}% used"
+    return Verdict(summary, tuple(findings), (limits["used"].metric(round(highest, 1)),))
 
 
 CHECKS: tuple[Check[HdfsState], ...] = (
-    Check("HDFS_QUOTA", _quotas, uses=("quotas",), thresholds=(Threshold("used", "%", 90, 98),)),
+    Check("HDFS_QUOTA", check_quotas, uses=("quotas",), thresholds=(Threshold("used", "%", 90, 98),)),
 )

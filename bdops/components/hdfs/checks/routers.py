@@ -1,45 +1,44 @@
-"""The check of the routers of a federation that the inventory names."""
+"""The check of the federation routers that the inventory names."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
-from bdops.components.hdfs.state import HdfsState, RouterState
+from bdops.components.hdfs.state import (
+    HdfsState,
+    RouterState,
+)
 from bdops.core.units import format_list, plural
 
 
-def _routers(state: HdfsState, limits: Limits) -> Verdict | None:
+def check_routers(state: HdfsState, limits: Limits) -> Verdict | None:
     if not state.routers:
-        return None  # none is named, or they were not asked
-    serving = sum(1 for r in state.routers if r.status == "RUNNING")
-    severity = Severity.WARNING if serving else Severity.CRITICAL
-    findings = tuple(f for r in state.routers for f in _of(r, severity))
-    return Verdict(f"{serving} of {plural(len(state.routers), 'router')} serve", findings, hint=_hint(state.routers))
+        return None
+    total = len(state.routers)
+    severity = Severity.WARNING if any(r.status == "RUNNING" for r in state.routers) else Severity.CRITICAL
+    findings = tuple(f for router in state.routers for f in evaluate_router(router, severity))
+    failing = len({f.object for f in findings})
+    summary = f"{failing or total} of {plural(total, 'router')} {'not serving' if failing else 'running'}"
+    return Verdict(summary, findings, advice=[diagnose_routers(state.routers)])
 
 
-def _of(router: RouterState, severity: Severity) -> Iterator[Finding]:
+def evaluate_router(router: RouterState, severity: Severity) -> Iterator[Finding]:
     if router.error:
         yield Finding(router.address, severity, router.error)
     elif router.status != "RUNNING":
-        yield Finding(router.address, severity, f"it is {router.status or 'in no known state'}")
+        yield Finding(router.address, severity, f"status {router.status or 'unknown'}")
     if router.without_active:
-        detail = f"it knows no active NameNode of {format_list(router.without_active)}"
-        yield Finding(router.address, Severity.CRITICAL, detail)
+        yield Finding(
+            router.address, Severity.CRITICAL, f"knows no active NameNode of {format_list(router.without_active)}"
+        )
 
 
-def _hint(routers: tuple[RouterState, ...]) -> str | None:
+def diagnose_routers(routers: Sequence[RouterState]) -> Advice | None:
     if any(r.status == "SAFEMODE" for r in routers):
-        return (
-            "for about a minute after its start a router is in safe mode. Later it does not reach its state store: "
-            "`bdops zk check`, then its log. Do not force it out: it would send clients by an old table"
-        )
-    if any(r.without_active for r in routers):
-        return (
-            "see HDFS_ACTIVE_NAMENODE of that nameservice. If one is active: the routers do not hear of it, see "
-            "dfs.federation.router.monitor.namenode and their logs"
-        )
-    return None
+        return Advice("hdfs.router.safe_mode")
+    return Advice("hdfs.router.no_active_namenode") if any(r.without_active for r in routers) else None
 
 
-CHECKS: tuple[Check[HdfsState], ...] = (Check("HDFS_ROUTER", _routers, uses=("routers",)),)
+CHECKS: tuple[Check[HdfsState], ...] = (Check("HDFS_ROUTER", check_routers, uses=("routers",)),)

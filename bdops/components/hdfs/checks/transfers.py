@@ -1,167 +1,176 @@
-"""Checks of DataNodes that hold up others: too many threads read and write blocks there, or it or a disk is slow."""
+"""Checks of DataNodes that slow down clients: too many transfer threads, or a slow host or disk."""
 
 from __future__ import annotations
 
 from math import ceil
 from statistics import median
 
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.components.hdfs.checks.datanodes import finding_of, live_datanodes
+from bdops.components.hdfs.checks.common import (
+    datanode_finding,
+    instance_finding,
+)
+from bdops.components.hdfs.facts.nodes import (
+    active_namenodes,
+    live_datanodes,
+)
+from bdops.components.hdfs.facts.placement import COPIES
 from bdops.components.hdfs.facts.versions import slows_with_age
 from bdops.components.hdfs.facts.volumes import KINDS, by_kind
-from bdops.components.hdfs.state import DataNodeState, HdfsState, name_of
-from bdops.core.units import format_list, plural
+from bdops.components.hdfs.state import (
+    DataNodeState,
+    HdfsState,
+    name_of,
+)
+from bdops.core.units import plural
 
-MANY = 500
-"""Fewer threads are nothing to look at, however few the others have."""
-TIMES = 10
-"""With so many times more threads than is usual a DataNode may not get done with them. Where HBase runs on a few hosts
-that is usual too: it counts in versions alone that are known for it."""
-AVOIDED = 2
-"""DataNodes with so many times more threads than the average get no new blocks, unless the NameNode is told otherwise
-(dfs.namenode.redundancy.considerLoad.factor, BlockPlacementPolicyDefault.excludeNodeByLoad)."""
-LOADED = 100
-"""With fewer threads a DataNode is above the average for a moment only."""
-ROOM = 1 << 30
-"""Bytes. A volume with less takes few blocks or none."""
-COPIES = 3
-"""So many DataNodes a new block wants by default (dfs.replication)."""
+OUTLIER_THREADS, OUTLIER_FACTOR = 500, 10
+"""A DataNode with this many threads, and this multiple of the median, may be hung. HBase on a few hosts looks the same,
+so it counts only in versions with a known bug."""
+CONSIDER_LOAD_FACTOR = 2
+"""By default a DataNode with this multiple of the average load gets no new blocks
+(dfs.namenode.redundancy.considerLoad.factor)."""
+SUSTAINED_THREADS = 100
+"""A DataNode with fewer threads is above the average only for a moment."""
+MIN_FREE_BYTES = 1 << 30
+"""A volume with less free space accepts few blocks or none."""
+
 Loads = list[tuple[DataNodeState, int]]
 
 
-def _transfers(state: HdfsState, limits: Limits) -> Verdict:
+def check_transfers(state: HdfsState, limits: Limits) -> Verdict:
     live = live_datanodes(state)
     if not live:
         return Verdict("no DataNode is live")
-    told = [(d, d.transfers) for d in live if d.transfers is not None]
-    if not told:
-        return Verdict("how many threads read and write blocks is not known", severity=Severity.UNKNOWN)
-    usual = median(count for _, count in told)
-    findings, hanging = [], []
-    for d, count in told:
-        detail = f"{plural(count, 'thread')} read and write blocks"
-        severity = limits["transfers"].severity(count)
-        far_more = len(told) > 2 and count >= max(MANY, TIMES * usual)
-        if severity is Severity.OK and far_more and slows_with_age(d.version):
-            severity = Severity.WARNING
-            detail += f", and {usual:.0f} on a usual DataNode: they may hang"
-            hanging.append(d)
-        if severity is not Severity.OK:
-            findings.append(finding_of(state, d, severity, detail))
-    most = max(count for _, count in told)
-    hint = _of_hanging(findings, hanging[0].version) if hanging and len(hanging) == len(findings) else None
-    avoided, advice = _passed_over(state, live)
+    loads = [(d, d.transfers) for d in live if d.transfers is not None]
+    if not loads:
+        return Verdict("the number of transfer threads is unknown", severity=Severity.UNKNOWN)
+    busy, busy_advice = evaluate_threads(state, loads, limits["transfers"])
+    avoided, avoided_advice = evaluate_placement(state)
+    highest = max(count for _, count in loads)
     return Verdict(
-        f"at most {plural(most, 'thread')} of a DataNode read and write blocks",
-        (*findings, *avoided),
-        (limits["transfers"].metric(most),),
-        hint=advice if avoided else hint,
+        f"DataNodes run up to {plural(highest, 'transfer thread')}",
+        (*busy, *avoided),
+        (limits["transfers"].metric(highest),),
+        advice=[avoided_advice, busy_advice],
     )
 
 
-def _passed_over(state: HdfsState, live: list[DataNodeState]) -> tuple[list[Finding], str | None]:
-    """What it costs that the NameNode gives no blocks to DataNodes above twice the average load, and what to do."""
-    serving = [d for d in live if d.admin_state == "normal"]
+def evaluate_threads(state: HdfsState, loads: Loads, threshold: Threshold) -> tuple[list[Finding], Advice | None]:
+    usual = median(count for _, count in loads)
+    findings, hung = [], []
+    for d, count in loads:
+        threads = plural(count, "transfer thread")
+        if (severity := threshold.severity(count)) is not Severity.OK:
+            findings.append(datanode_finding(state, d, severity, threads))
+        elif len(loads) > 2 and count >= max(OUTLIER_THREADS, OUTLIER_FACTOR * usual) and slows_with_age(d.version):
+            findings.append(
+                datanode_finding(state, d, Severity.WARNING, f"{threads} that may be hung; the median is {usual:.0f}")
+            )
+            hung.append(d)
+    if not hung or len(hung) < len(findings):
+        return findings, None
+    return findings, Advice("hdfs.busy.slows_with_uptime", nodes=[f.object for f in findings], version=hung[0].version)
+
+
+def evaluate_placement(state: HdfsState) -> tuple[list[Finding], Advice | None]:
+    """Report writes that fail because the NameNode avoids DataNodes with twice the average load."""
+    serving = [d for d in live_datanodes(state) if d.admin_state == "normal"]
     loads = [(d, d.transfers) for d in serving if d.transfers is not None]
     total = sum(count for _, count in loads)
-    if len(loads) < len(serving) or total <= 0:  # without an average above 0 the NameNode passes over none
+    if len(loads) < len(serving) or total <= 0:  # The NameNode avoids nobody unless the average is positive.
         return [], None
     average = total / len(loads)
-    if miscounted := _miscounted(state, loads, average):
-        return miscounted, "start it: `bdops hdfs start NAME`. It also ends when the NameNode counts it as dead"
-    avoided, factor = _avoided(loads, average)
-    return avoided, _of_avoided(state, factor)
+    if negative := find_negative_loads(state, loads, average):
+        return negative, Advice("hdfs.busy.negative_load")
+    findings, factor = find_avoided_storage_types(loads, average)
+    if not findings:
+        return [], None
+    if any((n.version or "").startswith("2.") for n in state.namenodes or ()):
+        return findings, Advice("hdfs.busy.avoided_hadoop2")
+    return findings, Advice("hdfs.busy.avoided", factor=factor)
 
 
-def _miscounted(state: HdfsState, loads: Loads, average: float) -> list[Finding]:
-    """DataNodes whose last heartbeat told a load below zero, where fewer than three others get blocks for that."""
+def find_negative_loads(state: HdfsState, loads: Loads, average: float) -> list[Finding]:
+    """Find DataNodes whose negative load lowers the average so far that too few others get new blocks."""
     others = [count for _, count in loads if count >= 0]
-    busy = sum(count > AVOIDED * average for count in others)
+    busy = sum(count > CONSIDER_LOAD_FACTOR * average for count in others)
     if not busy or len(others) - busy >= COPIES:
         return []
-    harm = f"By default the NameNode then finds {busy} of the {len(others)} others too busy, and writes can fail"
+    effect = f"so the NameNode considers {busy} of the {len(others)} others too busy, and writes can fail"
     return [
-        finding_of(state, d, Severity.WARNING, f"it reported a load of {count} as it shut down. {harm}")
+        datanode_finding(state, d, Severity.WARNING, f"reported a load of {count} at shutdown, {effect}")
         for d, count in loads
         if count < 0
     ]
 
 
-def _avoided(loads: Loads, average: float) -> tuple[list[Finding], int]:
-    """Storage types of which every DataNode with room has too many threads to get new blocks, and the factor that
-    would let them have some. Files that want such a type cannot be written, though nothing is full or broken."""
-    roomy: dict[str, Loads] = {}
+def find_avoided_storage_types(loads: Loads, average: float) -> tuple[list[Finding], int]:
+    """Find storage types whose DataNodes with free space are all too busy for new blocks.
+
+    Also return the considerLoad factor that would admit them.
+    """
+    counts_by_kind: dict[str, list[int]] = {}
     for d, count in loads:
-        for kind in _kinds_with_room(d):
-            roomy.setdefault(kind, []).append((d, count))
-    findings, factor = [], AVOIDED
-    for kind, those in sorted(roomy.items()):
-        least = min(count for _, count in those)
-        if KINDS[kind] or least < LOADED or least <= AVOIDED * average:
+        for kind in _kinds_with_space(d):
+            counts_by_kind.setdefault(kind, []).append(count)
+    findings, factor = [], CONSIDER_LOAD_FACTOR
+    for kind, counts in sorted(counts_by_kind.items()):
+        if KINDS[kind] or min(counts) < SUSTAINED_THREADS or min(counts) <= CONSIDER_LOAD_FACTOR * average:
             continue
         detail = (
-            f"{plural(len(those), 'DataNode')} with room there, each with {least} threads or more, and the average is "
-            f"{average:.0f}. By default new blocks avoid those with twice the average: {kind} takes no new files then"
+            f"accepts no new files: every DataNode with free space runs {min(counts)} threads or more, over twice the "
+            f"average of {average:.0f}"
         )
         findings.append(Finding(f"storage type {kind}", Severity.WARNING, detail))
-        factor = max(factor, ceil(max(count for _, count in those) / average) + 1)
+        factor = max(factor, ceil(max(counts) / average) + 1)
     return findings, factor
 
 
-def _kinds_with_room(datanode: DataNodeState) -> list[str]:
-    if not datanode.volumes:  # a state that was written by hand
-        return ["DISK"] if datanode.remaining_bytes >= ROOM else []
-    return [kind for kind, volumes in by_kind(datanode).items() if any(v.remaining_bytes >= ROOM for v in volumes)]
+def _kinds_with_space(datanode: DataNodeState) -> list[str]:
+    if not datanode.volumes:  # A hand-written state may omit them.
+        return ["DISK"] if datanode.remaining_bytes >= MIN_FREE_BYTES else []
+    return [
+        kind for kind, volumes in by_kind(datanode).items() if any(v.remaining_bytes >= MIN_FREE_BYTES for v in volumes)
+    ]
 
 
-def _of_avoided(state: HdfsState, factor: int) -> str:
-    setting = f"dfs.namenode.redundancy.considerLoad.factor={factor}"
-    if any((n.version or "").startswith("2.") for n in state.namenodes or ()):
-        setting = "dfs.namenode.replication.considerLoad=false"
-    return (
-        f"set {setting} on the NameNodes, then restart them, the standby first: `bdops hdfs restart`. If it is so "
-        "already, mute this. `bdops hdfs datanodes` shows who has room"
-    )
-
-
-def _slow(state: HdfsState, limits: Limits) -> Verdict | None:
-    """What DataNodes say of each other. One alone may say so for its own network."""
+def check_slow(state: HdfsState, limits: Limits) -> Verdict | None:
+    """Report slow peers and disks. A single reporter may itself have the slow network."""
     if state.slow_servers is None:
-        # Without an active NameNode there is worse to look at.
-        why = state.unread.get("slow_servers") if any(n.state == "active" for n in state.namenodes or ()) else None
-        return Verdict(f"not known: {why}", severity=Severity.UNKNOWN) if why else None
+        reason = state.unread.get("slow_servers") if active_namenodes(state) else None
+        return Verdict(f"unknown: {reason}", severity=Severity.UNKNOWN) if reason else None
     findings = []
     names = {d.address: name_of(state, d) for d in live_datanodes(state)}
     for slow in state.slow_servers:
         name = names.get(slow.address, slow.address)
-        took = f", {slow.latency_ms:.0f} ms" if slow.latency_ms is not None else ""
+        latency = "" if slow.latency_ms is None else f", {slow.latency_ms:.0f} ms"
         if slow.disk:
-            detail = f"its disk is far slower than its others{took}"
-            findings.append(Finding(f"{name} {slow.disk}", Severity.WARNING, detail, (name,)))
+            findings.append(
+                Finding(f"{name} {slow.disk}", Severity.WARNING, f"far slower than the other disks{latency}", (name,))
+            )
         elif limits["said_by"].severity(slow.said_by) is not Severity.OK:
-            detail = f"{plural(slow.said_by, 'DataNode')} find it far slower than others{took}"
-            findings.append(Finding(name, Severity.WARNING, detail, (name,)))
-    return Verdict(f"{plural(len(findings), 'slow DataNode or disk', 'slow DataNodes or disks')}", tuple(findings))
-
-
-def _of_hanging(findings: list[Finding], version: str | None) -> str:
-    return (
-        f"see what the threads do: `jstack PID` on {format_list([f.object for f in findings])}. If they "
-        f"hang, or only use "
-        f"the processor, restart it: a DataNode of Hadoop {version} may get slower the longer it runs, until 3.2.3 "
-        "and 3.3.2"
-    )
+            findings.append(
+                instance_finding(
+                    name, Severity.WARNING, f"reported as slow by {plural(slow.said_by, 'DataNode')}{latency}"
+                )
+            )
+    return Verdict(plural(len(findings), "slow DataNode or disk", "slow DataNodes or disks"), tuple(findings))
 
 
 CHECKS: tuple[Check[HdfsState], ...] = (
     Check(
         "HDFS_DATANODE_BUSY",
-        _transfers,
+        check_transfers,
         needs=("datanodes",),
         uses=("namenodes",),
         thresholds=(Threshold("transfers", "", 3700, None),),
     ),
     Check(
-        "HDFS_DATANODE_SLOW", _slow, uses=("slow_servers", "datanodes"), thresholds=(Threshold("said_by", "", 2, None),)
+        "HDFS_DATANODE_SLOW",
+        check_slow,
+        uses=("slow_servers", "datanodes"),
+        thresholds=(Threshold("said_by", "", 2, None),),
     ),
 )

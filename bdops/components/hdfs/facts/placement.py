@@ -12,6 +12,7 @@ from bdops.components.hdfs.state import (
     VolumeState,
     instance_of,
     name_of,
+    unreported,
 )
 
 COPIES = 3
@@ -131,3 +132,27 @@ def late_reports(state: HdfsState) -> tuple[str, ...]:
     active_s = (state.taken_at - since).total_seconds()
     live = (d for d in state.datanodes or () if d.live)
     return tuple(d.name for d in live if d.block_report_age_s is None or d.block_report_age_s > active_s)
+
+
+def degraded_blocks(state: HdfsState, *, striped: bool) -> list[BlockState]:
+    return [b for b in (state.degraded_blocks.blocks if state.degraded_blocks else ()) if b.striped == striped]
+
+
+def absent_datanodes(state: HdfsState) -> tuple[str, ...]:
+    """Return the DataNodes whose replicas the NameNode does not know: dead, unregistered or without a block report."""
+    if state.datanodes is None:
+        return ()
+    registered = {e.name for d in state.datanodes if (e := instance_of(state, d))} | at_other_ports(state).keys()
+    unregistered = [e.name for e in state.expected_of("datanode") if e.name not in registered]
+    dead = [name_of(state, d) for d in state.datanodes if not d.live and d.admin_state in ("normal", "decommissioning")]
+    return tuple(sorted((*unregistered, *dead, *unreported(state))))
+
+
+def suspect_datanodes(state: HdfsState) -> tuple[str, ...]:
+    """Return the DataNodes that explain lost replicas: absent ones, or else those with failed volumes or leaving."""
+    impaired = (
+        name_of(state, d)
+        for d in state.datanodes or ()
+        if (d.live and (d.failed_volume_count or d.admin_state != "normal")) or d.admin_state == "in_maintenance"
+    )
+    return absent_datanodes(state) or tuple(sorted(impaired))

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from bdops.components.hdfs.checks.namenode_advice import candidates
+from bdops.components.hdfs.facts.nodes import failover_candidates
 from bdops.components.hdfs.facts.placement import finds_no_place, no_other_place, places
 from bdops.components.hdfs.facts.safe_mode import safe_mode_of
 from bdops.components.hdfs.facts.status import HdfsView
@@ -184,8 +184,8 @@ def in_safe_mode(view: HdfsView, up: frozenset[str]) -> Iterator[Obstacle]:
             harm = "whether it is in safe mode is not known"
             yield Obstacle("HDFS_SAFE_MODE", name, harm, Permission.UNKNOWN, up)
         elif held := safe_mode_of(view, node):
-            harm = f"{node.state}, in safe mode: {held.detail}; {held.advice}"
-            passes = held.may_end_by_itself
+            harm = f"{node.state}, in safe mode: {held.detail}; {held.advice.render()}"
+            passes = held.may_end_automatically
             verdict = Permission.WAIT if passes else Permission.REFUSE
             yield Obstacle("HDFS_SAFE_MODE", name, harm, verdict, up, acceptable=not passes)
 
@@ -216,7 +216,7 @@ def _may_get_ready(view: HdfsView, namenode: str) -> bool:
     if view.why_foreign(namenode) or (view.why_reads_nothing(namenode) and not view.leads_since_just_now):
         return False
     held = safe_mode_of(view, node)
-    return held is None or held.may_end_by_itself
+    return held is None or held.may_end_automatically
 
 
 def _failover_pairs(view: HdfsView) -> Iterator[OneDomain]:
@@ -225,7 +225,7 @@ def _failover_pairs(view: HdfsView) -> Iterator[OneDomain]:
     Observers never take over, and are no part of it.
     """
     others = {view.by_name[n].host for n in view.namenodes if n in view.by_name}
-    others -= {view.by_name[n.instance].host for n in candidates(view.state) if n.instance in view.by_name}
+    others -= {view.by_name[n.instance].host for n in failover_candidates(view.state) if n.instance in view.by_name}
     members = [n for role in ("namenode", "zkfc") for n in view.of_role(role) if view.by_name[n].host not in others]
     hosts = {n: view.by_name[n].host for n in members}
     if len(set(hosts.values())) < 2:

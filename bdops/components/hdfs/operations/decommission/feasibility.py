@@ -10,6 +10,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from math import ceil
 
+from bdops.checks.advice import Advice
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.facts.volumes import KINDS, on_one_disk, with_volume
 from bdops.components.hdfs.gates.federation import unseen
@@ -17,7 +18,7 @@ from bdops.components.hdfs.gates.stop import in_safe_mode
 from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, datanode_at, instance_at, records_at
 from bdops.core.gate import Permission, Reason, unknown_reason
 from bdops.core.shell import command
-from bdops.core.units import format_list, format_size, plural
+from bdops.core.units import plural
 
 NEEDED = ("datanodes", "survey", "replicated_blocks", "ec_groups")
 PENDING_RULE = "HDFS_SITE_PENDING"
@@ -75,7 +76,7 @@ def obstacles(
     for_good = () if copies is None else (
         *_down(state, datanodes),
         *_copies(state, datanodes, copies),
-        *no_room(state, datanodes, copies),
+        *_space(state, datanodes, copies),
         *_racks(state, datanodes),
     )  # fmt: skip
     other = "maintenance" if copies is not None else "decommission"
@@ -140,88 +141,106 @@ def _copies(state: HdfsState, datanodes: Collection[str], usual: int) -> Iterato
         yield _against("HDFS_LEAVE_COPIES", ["/"], harm, Permission.UNKNOWN, acceptable=True)
 
 
-def no_room(state: HdfsState, datanodes: Collection[str], usual: int) -> Iterator[Reason]:
-    """What is to be copied, with that of others which leave already, must fit below the mark."""
-    coming: Counter[str] = Counter()
-    room: Counter[str] = Counter()
-    of_each: Counter[str] = Counter()
+def _space(state: HdfsState, datanodes: Collection[str], replication: int) -> Iterator[Reason]:
+    if advice := diagnose_space(state, datanodes, replication):
+        yield _against("HDFS_LEAVE_ROOM", [_name(state, d) for d in datanodes], str(advice.render()), acceptable=True)
+
+
+def diagnose_space(state: HdfsState, datanodes: Collection[str], replication: int) -> Advice | None:
+    """Explain why the data of these DataNodes, and of those already leaving, does not fit on the others."""
+    incoming, remaining = _bytes_to_copy(state, datanodes), staying(state, datanodes)
+    free_by_node = {address(d): _free_bytes(d) for d in remaining}
+    free = sum(free_by_node.values(), Counter[str]())
+    needed, lacking = incoming.total(), 0
+    for kind in FALLBACKS:
+        lacking = max(0, lacking + incoming[kind] - free[kind])
+    if not lacking:
+        totals = {name: by_type.total() for name, by_type in free_by_node.items()}
+        return _diagnose_placement(state, remaining, totals, replication, needed)
+    if needed > free.total():
+        return Advice("hdfs.leaving.no_space", needed=needed, lacking=lacking)
+    kinds = [kind for kind in FALLBACKS if incoming[kind] > free[kind]]
+    return Advice("hdfs.leaving.no_space_of_type", needed=needed, lacking=lacking, kinds=kinds)
+
+
+def _bytes_to_copy(state: HdfsState, datanodes: Collection[str]) -> Counter[str]:
+    """Return the bytes that still have to leave, by storage type."""
+    incoming: Counter[str] = Counter()
     for d in state.datanodes or ():
         if d.live and (d.admin_state == "decommissioning" or (address(d) in datanodes and d.admin_state == "normal")):
             left = d.leaving.low_redundancy if d.leaving else None
             share = 1.0 if left is None or d.admin_state == "normal" else min(1.0, left / max(1, d.blocks))
             for v in with_volume(d).volumes:
-                coming[v.kind or "DISK"] += int(share * v.used_bytes)
-    for d in staying(state, datanodes):
-        counted_with_another = {v.uuid for group in on_one_disk(d) for v in group[1:]}
-        for v in with_volume(d).volumes:
-            if v.kind in (None, *KINDS) and not v.failed and v.uuid not in counted_with_another:
-                free = max(0, v.remaining_bytes - v.capacity_bytes * (100 - FULL) // 100)
-                room[v.kind or "DISK"] += free
-                of_each[address(d)] += free
-    lacking = 0
-    for kind in FALLBACKS:
-        lacking = max(0, lacking + coming[kind] - room[kind])
-    advice = "add a DataNode, or delete data, first"
-    if lacking and coming.total() <= room.total():
-        short = format_list([kind for kind in FALLBACKS if coming[kind] > room[kind]])
-        advice = (
-            f"storage type {short} lacks it, and other types do not take these blocks. Add such volumes, or set "
-            "another storage policy for some folders, then `hdfs mover`"
-        )
-    if not lacking and (apart := _kept_apart(state, staying(state, datanodes), of_each, usual)):
-        lacking, advice = max(0, coming.total() - apart[0]), apart[1]
-    if lacking:
-        harm = (
-            f"{format_size(coming.total())} are to be copied, and the DataNodes that stay lack {format_size(lacking)} "
-            f"of room before they are {FULL} % full: {advice}"
-        )
-        yield _against("HDFS_LEAVE_ROOM", [_name(state, d) for d in datanodes], harm, acceptable=True)
+                incoming[v.kind or "DISK"] += int(share * v.used_bytes)
+    return incoming
 
 
-def _kept_apart(
-    state: HdfsState, stay: Collection[DataNodeState], room: Mapping[str, int], usual: int
-) -> tuple[int, str] | None:
-    """How much of their `room` those that stay can use at most, and why not all; None: no limit is known.
+def _free_bytes(datanode: DataNodeState) -> Counter[str]:
+    """Return the bytes that a DataNode can accept before it is critically full, by storage type."""
+    duplicates = {v.uuid for group in on_one_disk(datanode) for v in group[1:]}
+    free: Counter[str] = Counter()
+    for v in with_volume(datanode).volumes:
+        if v.kind in (None, *KINDS) and not v.failed and v.uuid not in duplicates:
+            free[v.kind or "DISK"] += max(0, v.remaining_bytes - v.capacity_bytes * (100 - FULL) // 100)
+    return free
 
-    A DataNode takes one copy of a block, and a rack not all of them (BlockPlacementPolicyDefault). Which blocks lie
-    where is not known, so this is the best case.
+
+def _diagnose_placement(
+    state: HdfsState, remaining: Collection[DataNodeState], free: Mapping[str, int], replication: int, needed: int
+) -> Advice | None:
+    """Explain why the placement policy keeps the `needed` bytes out of space that is `free`.
+
+    A DataNode takes one replica of a block, and a rack not all of them (BlockPlacementPolicyDefault). The block
+    locations are unknown here, so this assumes the best case.
     """
-    survey = state.survey
-    if survey is None or (survey.single and not survey.complete):
-        return None
-    fewest = survey.lowest_copies
-    if not fewest or len(stay) < max(fewest, usual):  # Too few DataNodes are HDFS_LEAVE_COPIES.
-        return None
-    striped = bool(state.ec_groups and state.ec_groups.total != 0)
-    held = {
+    stored = {
         address(d): sum(v.used_bytes for v in with_volume(d).volumes)
         for d in state.datanodes or ()
         if d.live and d.admin_state != "decommissioned"
     }
-    total = sum(held.values())
-    # Blocks of one copy may all go anywhere. Their sizes are not known: they count as average ones.
-    alone = total * sum(s.blocks for s in survey.single) // max(1, sum(d.blocks for d in state.datanodes or ()))
-    # The narrowest group is one cell and its parity.
-    one_of_each = max(alone + ceil(total / (min(fewest, 2) if striped else fewest)), *held.values())
-    takes = {name: min(room[name], one_of_each - held[name]) for name in map(address, stay)}
-    racks: dict[str | None, list[str]] = defaultdict(list)
-    for d in stay:
-        racks[d.rack].append(address(d))
-    spread = len(racks) > 1 and not striped
-    all_but_one = alone + ceil(total * (1 - 1 / max(fewest, usual))) if spread else total
-    usable, full_racks = 0, []
-    for rack, names in racks.items():
-        free, most = sum(takes[name] for name in names), max(0, all_but_one - sum(held[name] for name in names))
-        usable += min(free, most)
-        if spread and most < free:
-            full_racks.append(f"rack {rack}")
-    if full_racks:
-        why = f"there is more on {full_racks[0]}, but each block needs a copy on another rack: add a DataNode there"
-    elif large := [_name(state, name) for name in takes if takes[name] < room[name]]:
-        why = f"there is more on {format_list(large, 3)}, but a DataNode takes only one copy of a block: add a DataNode"
-    else:
+    if not (limits := _placement_limits(state, remaining, stored, replication)):
         return None
-    return usable, f"{why}, or delete data, first"
+    node_limit, rack_limit = limits
+    accepts = {name: min(free[name], node_limit - stored[name]) for name in free}
+    racks: dict[str | None, list[str]] = defaultdict(list)
+    for d in remaining:
+        racks[d.rack].append(address(d))
+    usable, limited_racks = 0, []
+    for rack, names in racks.items():
+        available = sum(accepts[name] for name in names)
+        allowed = max(0, (rack_limit or sum(stored.values())) - sum(stored[name] for name in names))
+        usable += min(available, allowed)
+        if rack_limit and allowed < available:
+            limited_racks.append(rack)
+    lacking = needed - usable
+    if lacking <= 0:
+        return None
+    if limited_racks:
+        return Advice("hdfs.leaving.no_space_on_other_racks", needed=needed, lacking=lacking, rack=limited_racks[0])
+    if limited := [_name(state, name) for name in accepts if accepts[name] < free[name]]:
+        return Advice("hdfs.leaving.no_space_on_other_datanodes", needed=needed, lacking=lacking, nodes=limited)
+    return None
+
+
+def _placement_limits(
+    state: HdfsState, remaining: Collection[DataNodeState], stored: Mapping[str, int], replication: int
+) -> tuple[int, int | None] | None:
+    """Return the most bytes that one DataNode and one rack can hold, or None if that is unknown."""
+    survey = state.survey
+    if survey is None or (survey.single and not survey.complete):
+        return None
+    fewest = survey.lowest_copies
+    if not fewest or len(remaining) < max(fewest, replication):  # HDFS_LEAVE_COPIES reports too few DataNodes.
+        return None
+    striped = bool(state.ec_groups and state.ec_groups.total != 0)
+    total = sum(stored.values())
+    # Blocks with one replica may go anywhere. Their sizes are unknown, so they count as average.
+    single = total * sum(s.blocks for s in survey.single) // max(1, sum(d.blocks for d in state.datanodes or ()))
+    # The narrowest erasure-coded group is one cell and its parity.
+    node_limit = max(single + ceil(total / (min(fewest, 2) if striped else fewest)), *stored.values())
+    if striped or len({d.rack for d in remaining}) < 2:
+        return node_limit, None
+    return node_limit, single + ceil(total * (1 - 1 / max(fewest, replication)))
 
 
 def _racks(state: HdfsState, datanodes: Collection[str]) -> Iterator[Reason]:

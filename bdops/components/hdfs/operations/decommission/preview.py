@@ -8,7 +8,7 @@ from bdops.components.hdfs.facts.placement import COPIES
 from bdops.components.hdfs.facts.volumes import used_share
 from bdops.components.hdfs.gates.stop import gate_facts
 from bdops.components.hdfs.operations.decommission import feasibility, replication
-from bdops.components.hdfs.operations.decommission.stalls import foreseen
+from bdops.components.hdfs.operations.decommission.stalls import predict_stalls
 from bdops.components.hdfs.operations.decommission.steps import MAINTENANCE, Leaving
 from bdops.components.hdfs.operations.decommission.stop import emptied
 from bdops.components.hdfs.state import BlockState, HdfsState, name_of
@@ -32,7 +32,7 @@ def outlook(state: HdfsState, target: Target) -> Report:
             f"at most {format_size(size)} to copy; {summary}, {used_share(capacity, room):.0f}% full now and "
             f"{used_share(capacity, room - size):.0f}% then"
         )
-    notes = [{"note": text} for text in foreseen(state, wish.datanodes, for_good=wish.for_s is None)]
+    notes = [{"note": str(hint)} for hint in predict_stalls(state, wish.datanodes, permanent=wish.for_s is None)]
     tables = (Table(name="notes", columns=(Column("note", "may hold it up"),), rows=notes),) if notes else ()
     return Report(summary=summary, tables=tables)
 

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
 
+from bdops.checks.advice import render_all
 from bdops.components.hdfs.client.connect import written_in
 from bdops.components.hdfs.collect.collector import read_exactly
 from bdops.components.hdfs.facts.status import HdfsView
@@ -22,7 +23,7 @@ from bdops.components.hdfs.operations.decommission.feasibility import (
 )
 from bdops.components.hdfs.operations.decommission.hosts_files import KEY, OBJECT, HostsFile, HostsFiles
 from bdops.components.hdfs.operations.decommission.replication import Fewer
-from bdops.components.hdfs.operations.decommission.stalls import how_to_go_on
+from bdops.components.hdfs.operations.decommission.stalls import diagnose_leaving
 from bdops.components.hdfs.operations.decommission.streams import Streams
 from bdops.components.hdfs.state import BlockState, DataNodeState, HdfsState, datanode_at, instance_of
 from bdops.core.gate import Permission, Reason, describe
@@ -341,7 +342,8 @@ class Leaver:
         state = self.whole()
         return OperationFailed(
             f"none of their blocks was copied for {format_duration(for_s)}; it waits for {waiting}: {whys}",
-            hint=how_to_go_on(state, _records(state, wish.datanodes)) or "bdops hdfs check",
+            hint="\n".join(map(str, render_all(diagnose_leaving(state, _records(state, wish.datanodes)))))
+            or "bdops hdfs check",
             code="HDFS_DECOMMISSION_STALLED",
         )
 

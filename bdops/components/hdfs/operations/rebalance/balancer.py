@@ -13,12 +13,12 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from bdops.components.hdfs.client.connect import nameservice
+from bdops.components.hdfs.facts.nodes import active_version
 from bdops.components.hdfs.facts.versions import at_least
 from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.operations.rebalance import bandwidth
 from bdops.components.hdfs.operations.rebalance.bandwidth import Bandwidth, Wanted
 from bdops.components.hdfs.operations.rebalance.imbalance import LOCK, Aim, arrived, obstacles, uneven, why_it_stays
-from bdops.components.hdfs.operations.rebalance.pitfalls import version_of
 from bdops.components.hdfs.operations.rebalance.report import time_words, words
 from bdops.components.hdfs.snapshots.hadoop_command import find_host
 from bdops.components.hdfs.state import HdfsState, name_of
@@ -90,7 +90,7 @@ def argv(program: str, user: str, state: HdfsState, aim: Aim, *, small_blocks: b
 def require_possible(state: HdfsState, aim: Aim) -> None:
     """Raises Refused where DataNodes are named that cannot take part, or by an option that the balancer lacks."""
     for option, names, since in (("--source", aim.sources, "2.8"), ("--target", aim.targets, "3.5")):
-        if names and not at_least(version := version_of(state), since):
+        if names and not at_least(version := active_version(state), since):
             raise Refused(
                 f"{option} needs Hadoop {since}, and this is {version or 'of a version that is not told'}",
                 hint=f"leave {option} out",

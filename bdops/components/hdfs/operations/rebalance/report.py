@@ -1,4 +1,4 @@
-"""What a rebalance has to do, for people. Pure."""
+"""The report of a rebalance plan: which DataNodes give and receive, how much, and for how long."""
 
 from __future__ import annotations
 
@@ -6,107 +6,124 @@ from collections import Counter
 from dataclasses import asdict
 from typing import Any
 
-from bdops.components.hdfs.checks.capacity import RUN_IT, about_balancer
+from bdops.components.hdfs.facts.nodes import live_datanodes
 from bdops.components.hdfs.operations.disks.moves import moves
-from bdops.components.hdfs.operations.rebalance.imbalance import Aim, Uneven, obstacles, uneven
-from bdops.components.hdfs.operations.rebalance.pitfalls import in_vain, of_old_tools, unseen_by_it
+from bdops.components.hdfs.operations.rebalance.imbalance import Aim, Beyond, Uneven, obstacles, uneven
+from bdops.components.hdfs.operations.rebalance.pitfalls import (
+    diagnose_balancer_limit,
+    explain_apparent_imbalance,
+    find_obstacles,
+    find_version_pitfalls,
+)
 from bdops.components.hdfs.state import HdfsState, name_of
 from bdops.core.report import Column, Report, Table
 from bdops.core.units import format_duration, format_list, format_size, plural
 
 SHOWN = 20
-"""So many DataNodes and racks are in a table for people; JSON has all."""
+"""A brief table has at most this many rows. JSON output has all of them."""
 _DATANODES = (
     Column("datanode"),
     Column("rack"),
     Column("kind", "storage"),
     Column("share", "used", "%"),
     Column("average", unit="%"),
-    Column("over_bytes", "too much", "bytes"),
-    Column("under_bytes", "too little", "bytes"),
+    Column("over_bytes", "excess", "bytes"),
+    Column("under_bytes", "shortfall", "bytes"),
 )
 _USED = (Column("used_before", "used space", "%", wide=True), Column("used_after", "at the threshold", "%", wide=True))
 _RACKS = (Column("rack"), Column("kind", "storage"), *_DATANODES[-2:])
 
 
-def words(found: Uneven) -> str:
-    """`at least 12 GiB to move; 2 DataNodes with too much: node1, node2; 1 DataNode with too little: node4`."""
-    sides = (("too much", found.over), ("too little", found.under))
-    told = [f"{plural(len(names), 'DataNode')} with {what}: {format_list(names, 3)}" for what, names in sides if names]
-    return "; ".join([f"at least {format_size(found.to_move_bytes)} to move", *told])
+def words(imbalance: Uneven) -> str:
+    """Describe an imbalance, as in `at least 12 GiB to move; 2 over-utilized DataNodes: node1, node2`."""
+    sides = (("over-utilized DataNode", imbalance.over), ("under-utilized DataNode", imbalance.under))
+    parts = [f"{plural(len(names), noun)}: {format_list(names, 3)}" for noun, names in sides if names]
+    return "; ".join([f"at least {format_size(imbalance.to_move_bytes)} to move", *parts])
 
 
-def time_words(found: Uneven, bytes_per_s: int | None) -> str:
-    """`about 2 h at 50 MiB/s a DataNode`."""
+def time_words(imbalance: Uneven, bytes_per_s: int | None) -> str:
     if not bytes_per_s:
-        return "how long it takes is not known without --bandwidth RATE"
-    return f"about {format_duration(found.seconds(bytes_per_s))} at {format_size(bytes_per_s)}/s a DataNode"
-
-
-def _inside(state: HdfsState, aim: Aim) -> str:
-    """That volumes are uneven where DataNodes are even, as the end of a summary."""
-    found = [d for d in state.datanodes or () if d.live and d.admin_state == "normal" and moves(d, aim.threshold)]
-    if not found:
-        return ""
-    cure = (
-        "Hadoop 2 has no disk balancer (CDH 5.8.2 and later have `hdfs diskbalancer`)"
-        if all((d.version or "3").startswith("2.") for d in found)
-        else "see `bdops hdfs disks --dry-run`"
-    )
-    return (
-        f"; the volumes of {format_list((d.hostname for d in found), 3)} are uneven, which no rebalance mends: {cure}"
-    )
+        return "the duration is unknown without --bandwidth RATE"
+    return f"about {format_duration(imbalance.seconds(bytes_per_s))} at {format_size(bytes_per_s)}/s per DataNode"
 
 
 def plan_report(state: HdfsState, aim: Aim, bytes_per_s: int | None, *, brief: bool) -> Report:
-    """Who has too much and too little, the floor, and the time. `brief`: only the furthest are listed.
-
-    Raises StateUnknown when the DataNodes were not read.
-    """
-    found = uneven(state, aim)
+    """Return the plan. With `brief`, list only the largest deviations. Raises StateUnknown without DataNode data."""
+    imbalance = uneven(state, aim)
     facts: dict[str, Any] = {
-        "_to_move_bytes": found.to_move_bytes,
-        "_seconds": round(found.seconds(bytes_per_s)) if bytes_per_s else None,
+        "_to_move_bytes": imbalance.to_move_bytes,
+        "_seconds": round(imbalance.seconds(bytes_per_s)) if bytes_per_s else None,
     }
-    if not found.beyond:
-        facts |= {} if aim.sources or aim.targets else unseen_by_it(state, aim.threshold)
-        who = "the DataNodes that were named are" if aim.sources or aim.targets else "each DataNode is"
-        return Report(summary=f"{who} within {aim.threshold:g}% of the average{_inside(state, aim)}", facts=facts)
-    reasons = {reason.rule: reason.harm for reason in obstacles(state, aim, found=found)}
-    facts |= reasons | in_vain(state) | of_old_tools(state)
-    over = frozenset(() if reasons else found.over)
-    full = [d for d in state.datanodes or () if name_of(state, d) in over]
-    if limit_of_it := about_balancer(state, full):
-        facts["to know"] = limit_of_it.removeprefix(f"{RUN_IT}. ")
-    if found.small_blocks:
-        facts["small blocks"] = (
-            f"a block has {format_size(found.mean_block_bytes)} on average, so blocks below 10 MB are moved too. Very "
-            "many small ones take longer than is said"
+    if not imbalance.beyond:
+        selected = bool(aim.sources or aim.targets)
+        subject = "the selected DataNodes are" if selected else "each DataNode is"
+        summary = f"{subject} within {aim.threshold:g}% of the average{_uneven_volumes_note(state, aim)}"
+        return Report(
+            summary=summary, facts=facts | ({} if selected else explain_apparent_imbalance(state, aim.threshold))
         )
-    if lacking := state.replicated_blocks.badly_distributed if state.replicated_blocks else None:
-        facts["racks"] = f"{plural(lacking, 'block')} on too few racks: the balancer does not mend that"
-    rows = [asdict(b) | {"over_bytes": max(0, b.bytes), "under_bytes": max(0, -b.bytes)} for b in found.beyond]
-    for row, b in zip(rows, found.beyond, strict=True):
-        # The balancer chooses the blocks: all that is known is that it stops within the threshold.
-        limit = b.average + (aim.threshold if b.bytes > 0 else -aim.threshold)
-        row |= {"used_before": b.share, "used_after": round(limit, 2)}
+    rows = [_datanode_row(deviation, aim.threshold) for deviation in imbalance.beyond]
+    return Report(
+        summary=f"at least {format_size(imbalance.to_move_bytes)} to move; {time_words(imbalance, bytes_per_s)}",
+        facts=facts | _caveats(state, aim, imbalance),
+        tables=(
+            _table("datanodes", (*_DATANODES, *_USED), rows, brief=brief),
+            _table("racks", _RACKS, _rack_rows(imbalance), brief=brief),
+        ),
+    )
+
+
+def _uneven_volumes_note(state: HdfsState, aim: Aim) -> str:
+    nodes = [d for d in live_datanodes(state) if d.admin_state == "normal" and moves(d, aim.threshold)]
+    if not nodes:
+        return ""
+    hadoop2 = all((d.version or "").startswith("2.") for d in nodes)
+    remedy = "Hadoop 2 has no disk balancer" if hadoop2 else "See `bdops hdfs disks --dry-run`"
+    return (
+        f"; the volumes of {format_list((d.hostname for d in nodes), 3)} are unbalanced, which the balancer "
+        f"does not fix. {remedy}"
+    )
+
+
+def _caveats(state: HdfsState, aim: Aim, imbalance: Uneven) -> dict[str, str]:
+    caveats = {reason.rule: reason.harm for reason in obstacles(state, aim, found=imbalance)}
+    sources = frozenset(() if caveats else imbalance.over)
+    caveats |= {
+        key: advice.render().text for key, advice in (find_obstacles(state) | find_version_pitfalls(state)).items()
+    }
+    if limit := diagnose_balancer_limit(state, (d for d in state.datanodes or () if name_of(state, d) in sources)):
+        caveats["to know"] = limit.render().text
+    if imbalance.small_blocks:
+        caveats["small blocks"] = (
+            f"the average block has {format_size(imbalance.mean_block_bytes)}, so blocks below 10 MB are moved too. "
+            "Many small blocks take longer than estimated"
+        )
+    if misplaced := state.replicated_blocks.badly_distributed if state.replicated_blocks else None:
+        caveats["racks"] = f"{plural(misplaced, 'block')} on too few racks, which the balancer does not fix"
+    return caveats
+
+
+def _datanode_row(deviation: Beyond, threshold: float) -> dict[str, Any]:
+    # The balancer chooses the blocks, so all that is known is that it stops at the threshold.
+    used_after = deviation.average + (threshold if deviation.bytes > 0 else -threshold)
+    return asdict(deviation) | {
+        "over_bytes": max(0, deviation.bytes),
+        "under_bytes": max(0, -deviation.bytes),
+        "used_before": deviation.share,
+        "used_after": round(used_after, 2),
+    }
+
+
+def _rack_rows(imbalance: Uneven) -> list[dict[str, Any]]:
     racks: dict[tuple[str | None, str], Counter[str]] = {}
-    for b in found.beyond:
+    for b in imbalance.beyond:
         racks.setdefault((b.rack, b.kind), Counter())["over" if b.bytes > 0 else "under"] += abs(b.bytes)
-    by_rack = [
+    return [
         {"rack": rack, "kind": kind, "over_bytes": sums["over"], "under_bytes": sums["under"]}
         for (rack, kind), sums in racks.items()
     ]
 
-    def table(name: str, columns: tuple[Column, ...], rows: list[dict[str, Any]]) -> Table:
-        if brief and len(rows) > SHOWN:
-            return Table(
-                name=name, columns=columns, rows=rows[:SHOWN], title=f"the first {SHOWN} of {len(rows)} {name}"
-            )
-        return Table(name=name, columns=columns, rows=rows)
 
-    return Report(
-        summary=f"at least {format_size(found.to_move_bytes)} to move; {time_words(found, bytes_per_s)}",
-        facts=facts,
-        tables=(table("datanodes", (*_DATANODES, *_USED), rows), table("racks", _RACKS, by_rack)),
-    )
+def _table(name: str, columns: tuple[Column, ...], rows: list[dict[str, Any]], *, brief: bool) -> Table:
+    if brief and len(rows) > SHOWN:
+        return Table(name=name, columns=columns, rows=rows[:SHOWN], title=f"the first {SHOWN} of {len(rows)} {name}")
+    return Table(name=name, columns=columns, rows=rows)

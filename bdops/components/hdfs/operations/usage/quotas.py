@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import asdict
 from typing import Any
 
-from bdops.components.hdfs.checks.quotas import no_room, shares
+from bdops.components.hdfs.checks.quotas import quota_usage, why_unwritable
 from bdops.components.hdfs.state import QuotaUse
 from bdops.core.report import Column, Report, Table
 from bdops.core.units import format_list, plural
@@ -28,16 +28,16 @@ def quota_list(counted: Mapping[str, QuotaUse | str], watched: Collection[str], 
     """
     told = [use for use in counted.values() if isinstance(use, QuotaUse)]
     rows: list[dict[str, Any]] = [
-        {**asdict(use), "used_percent": round(max(shares(use))[0], 1)} for use in told if shares(use)
+        {**asdict(use), "used_percent": round(max(quota_usage(use))[0], 1)} for use in told if quota_usage(use)
     ]
     facts: dict[str, Any] = {}
-    if without := [use.path for use in told if not shares(use)]:
+    if without := [use.path for use in told if not quota_usage(use)]:
         facts["without a quota"] = format_list(without, 4)
     if unwatched := [row["path"] for row in rows if row["path"] not in watched]:
         facts["not checked"] = f"{format_list(unwatched, 4)}: add them to `quota_dirs` of the inventory"
     if unknown := {path: why for path, why in counted.items() if isinstance(why, str)}:
         facts["not known"] = f"{format_list(unknown, 4)}: {next(iter(unknown.values()))}"
-    if full := {use.path: reason for use in told if (reason := no_room(use))}:
+    if full := {use.path: reason for use in told if (reason := why_unwritable(use))}:
         facts["no room for a block"] = f"{format_list(full, 4)}: {next(iter(full.values()))}"
     shown = [r for r in rows if r["used_percent"] >= over_percent or r["path"] in full]
     shown.sort(key=lambda r: -r["used_percent"])
