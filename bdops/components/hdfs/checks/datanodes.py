@@ -118,13 +118,18 @@ def diagnose_dead(state: HdfsState, dead: Sequence[DataNodeState]) -> list[Advic
     names, live = [name_of(state, d) for d in dead], live_datanodes(state)
     if logged := diagnose_from_logs(state, names) or diagnose_sigterm(state, names):
         return [logged]
-    if running := [p.instance for p in state.datanode_probes or () if not p.error and p.instance in names]:
+    if running := _running_datanodes(state, dead):
         # The NameNode reports no block count for a dead DataNode, so the others serve as an estimate.
         return [
             Advice("hdfs.datanode.running_but_dead", nodes=running),
             diagnose_heap(max((d.blocks for d in live), default=0)),
         ]
     return [diagnose_dead_rack(dead, live)]
+
+
+def _running_datanodes(state: HdfsState, dead: Sequence[DataNodeState]) -> list[str]:
+    responding = {p.instance for p in state.datanode_probes or () if not p.error}
+    return [name for d in dead if d.probe and (name := name_of(state, d)) in responding]
 
 
 def diagnose_dead_rack(dead: Sequence[DataNodeState], live: Sequence[DataNodeState]) -> Advice | None:

@@ -1,0 +1,70 @@
+description: Some blocks are only on leaving DataNodes.
+source: https://issues.apache.org/jira/browse/HDFS-7128
+state: healthy
+changes:
+  expected:
+    13: {name: batch/hdfs/dn-7/datanode, role: datanode, host: dn-7, address: 10.0.3.7, port: 9866}
+    14: {name: batch/hdfs/dn-8/datanode, role: datanode, host: dn-8, address: 10.0.3.8, port: 9866}
+    15: {name: batch/hdfs/dn-9/datanode, role: datanode, host: dn-9, address: 10.0.3.9, port: 9866}
+    16: {name: batch/hdfs/dn-10/datanode, role: datanode, host: dn-10, address: 10.0.3.10, port: 9866}
+    17: {name: batch/hdfs/dn-11/datanode, role: datanode, host: dn-11, address: 10.0.3.11, port: 9866}
+    18: {name: batch/hdfs/dn-12/datanode, role: datanode, host: dn-12, address: 10.0.3.12, port: 9866}
+  namenodes:
+    0: {live_datanodes: 12, reported_datanodes: 12}
+    1: {live_datanodes: 12, reported_datanodes: 12}
+  datanodes:
+    0:
+      volumes: $remove
+      rack: /r2
+      admin_state: decommissioning
+      leaving: {low_redundancy: 4000, only_copies: 3900}
+    1:
+      volumes: $remove
+      rack: /r3
+      admin_state: decommissioning
+      leaving: {low_redundancy: 4000, only_copies: 3900}
+    2:
+      volumes: $remove
+      rack: /r1
+      admin_state: decommissioning
+      leaving: {low_redundancy: 4000, only_copies: 3900}
+    3: {volumes: $remove, rack: /r2}
+    4: {volumes: $remove, rack: /r3}
+    5: {volumes: $remove, rack: /r1}
+    6: {hostname: dn-7, address: 10.0.3.7, port: 9866, live: true, uuid: u-7, rack: /r2, contact_age_s: 1.0, block_report_age_s: 3000.0,
+      capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656, blocks: 90000}
+    7: {hostname: dn-8, address: 10.0.3.8, port: 9866, live: true, uuid: u-8, rack: /r3, contact_age_s: 1.0, block_report_age_s: 3000.0,
+      capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656, blocks: 90000}
+    8: {hostname: dn-9, address: 10.0.3.9, port: 9866, live: true, uuid: u-9, rack: /r1, contact_age_s: 1.0, block_report_age_s: 3000.0,
+      capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656, blocks: 90000}
+    9: {hostname: dn-10, address: 10.0.3.10, port: 9866, live: true, uuid: u-10, rack: /r2, contact_age_s: 1.0, block_report_age_s: 3000.0,
+      capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656, blocks: 90000}
+    10: {hostname: dn-11, address: 10.0.3.11, port: 9866, live: true, uuid: u-11, rack: /r3, contact_age_s: 1.0, block_report_age_s: 3000.0,
+      capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656, blocks: 90000}
+    11: {hostname: dn-12, address: 10.0.3.12, port: 9866, live: true, uuid: u-12, rack: /r1, contact_age_s: 1.0, block_report_age_s: 3000.0,
+      capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656, blocks: 90000}
+  pending: {total_blocks: $remove, reconstruction: 20}
+  datanode_probes:
+    6: {instance: batch/hdfs/dn-7/datanode, uptime_s: 900000}
+    7: {instance: batch/hdfs/dn-8/datanode, uptime_s: 900000}
+    8: {instance: batch/hdfs/dn-9/datanode, uptime_s: 900000}
+    9: {instance: batch/hdfs/dn-10/datanode, uptime_s: 900000}
+    10: {instance: batch/hdfs/dn-11/datanode, uptime_s: 900000}
+    11: {instance: batch/hdfs/dn-12/datanode, uptime_s: 900000}
+checks:
+  HDFS_DATANODE_LEAVING:
+    severity: warning
+    objects: [batch/hdfs/dn-1/datanode, batch/hdfs/dn-2/datanode, batch/hdfs/dn-3/datanode]
+    causes: [hdfs.leaving.replicating]
+gate:
+  batch/hdfs/nn-0/namenode: [ok]
+  batch/hdfs/nn-0/zkfc: [ok]
+  batch/hdfs/nn-1/namenode: [ok]
+  batch/hdfs/nn-1/zkfc: [ok]
+  batch/hdfs/jn-0/journalnode: [ok]
+  batch/hdfs/jn-1/journalnode: [ok]
+  batch/hdfs/jn-2/journalnode: [ok]
+  batch/hdfs/dn-1/datanode: [refuse, HDFS_DRAIN]
+  batch/hdfs/dn-2/datanode: [refuse, HDFS_DRAIN]
+  batch/hdfs/nn-0/namenode batch/hdfs/nn-0/zkfc: [ok]
+  batch/hdfs/dn-1/datanode batch/hdfs/dn-2/datanode: [refuse, HDFS_DRAIN, HDFS_RACKS]

@@ -1,0 +1,23 @@
+description: A decommissioning DataNode is stale.
+state: healthy
+changes:
+  datanodes:
+    0:
+      volumes: $remove
+      admin_state: decommissioning
+      contact_age_s: 200.0
+      leaving: {low_redundancy: 500, only_copies: 0, open_files: 0, for_s: 90000.0}
+    1: {volumes: $remove}
+    2: {volumes: $remove}
+    3: {volumes: $remove}
+    4: {volumes: $remove}
+    5: {volumes: $remove}
+checks:
+  HDFS_DATANODE_LEAVING:
+    severity: warning
+    objects: [batch/hdfs/dn-1/datanode]
+    causes: [hdfs.leaving.stale]
+  HDFS_DATANODE_STALE:
+    severity: warning
+    objects: [batch/hdfs/dn-1/datanode]
+    causes: [hdfs.datanode_stale]

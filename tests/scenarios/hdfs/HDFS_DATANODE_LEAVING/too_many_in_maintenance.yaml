@@ -1,0 +1,91 @@
+description: Two DataNodes that enter maintenance block each other.
+source: https://github.com/apache/hadoop/pull/6964
+state: healthy
+changes:
+  expected:
+    13: {name: batch/hdfs/dn-7/datanode, role: datanode, host: dn-7, address: 10.0.3.7, port: 9866}
+    14: {name: batch/hdfs/dn-8/datanode, role: datanode, host: dn-8, address: 10.0.3.8, port: 9866}
+    15: {name: batch/hdfs/dn-9/datanode, role: datanode, host: dn-9, address: 10.0.3.9, port: 9866}
+    16: {name: batch/hdfs/dn-10/datanode, role: datanode, host: dn-10, address: 10.0.3.10, port: 9866}
+    17: {name: batch/hdfs/dn-11/datanode, role: datanode, host: dn-11, address: 10.0.3.11, port: 9866}
+    18: {name: batch/hdfs/dn-12/datanode, role: datanode, host: dn-12, address: 10.0.3.12, port: 9866}
+  namenodes:
+    0: {live_datanodes: 12, reported_datanodes: 12}
+    1: {live_datanodes: 12, reported_datanodes: 12}
+  datanodes:
+    0: {volumes: $remove, rack: /r2}
+    1: {volumes: $remove, rack: /r3}
+    2: {volumes: $remove, rack: /r1}
+    3:
+      volumes: $remove
+      rack: /r2
+      admin_state: entering_maintenance
+      leaving: {low_redundancy: 2}
+    4: {volumes: $remove, rack: /r3}
+    5: {volumes: $remove, rack: /r1}
+    6: {hostname: dn-7, address: 10.0.3.7, port: 9866, live: true, uuid: u-7, rack: /r2, contact_age_s: 1.0, block_report_age_s: 3000.0,
+      capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656, blocks: 90000}
+    7:
+      hostname: dn-8
+      address: 10.0.3.8
+      port: 9866
+      live: true
+      uuid: u-8
+      rack: /r3
+      admin_state: entering_maintenance
+      contact_age_s: 1.0
+      block_report_age_s: 3000.0
+      capacity_bytes: 10995116277760
+      used_bytes: 4398046511104
+      remaining_bytes: 6597069766656
+      blocks: 90000
+      leaving: {low_redundancy: 2}
+    8: {hostname: dn-9, address: 10.0.3.9, port: 9866, live: true, uuid: u-9, rack: /r1, contact_age_s: 1.0, block_report_age_s: 3000.0,
+      capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656, blocks: 90000}
+    9: {hostname: dn-10, address: 10.0.3.10, port: 9866, live: true, uuid: u-10, rack: /r2, contact_age_s: 1.0, block_report_age_s: 3000.0,
+      capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656, blocks: 90000}
+    10: {hostname: dn-11, address: 10.0.3.11, port: 9866, live: true, uuid: u-11, rack: /r3, contact_age_s: 1.0, block_report_age_s: 3000.0,
+      capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656, blocks: 90000}
+    11: {hostname: dn-12, address: 10.0.3.12, port: 9866, live: true, uuid: u-12, rack: /r1, contact_age_s: 1.0, block_report_age_s: 3000.0,
+      capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656, blocks: 90000}
+  ec_groups: {low_redundancy: 2, total: 20000}
+  pending: {total_blocks: 360000}
+  degraded_blocks:
+    blocks:
+    - file: /ec/f
+      block: blk_-9_1
+      length_bytes: 805306368
+      wanted: 9
+      live: 5
+      leaving: 2
+      striped: true
+      needed: 6
+      locations: ['10.0.3.1:9866', '10.0.3.2:9866', '10.0.3.3:9866', '10.0.3.4:9866', '10.0.3.5:9866', '10.0.3.6:9866',
+        '10.0.3.7:9866', '10.0.3.8:9866', '10.0.3.9:9866']
+      racks: 6
+    scanned_files: 900
+  datanode_probes:
+    6: {instance: batch/hdfs/dn-7/datanode, uptime_s: 900000}
+    7: {instance: batch/hdfs/dn-8/datanode, uptime_s: 900000}
+    8: {instance: batch/hdfs/dn-9/datanode, uptime_s: 900000}
+    9: {instance: batch/hdfs/dn-10/datanode, uptime_s: 900000}
+    10: {instance: batch/hdfs/dn-11/datanode, uptime_s: 900000}
+    11: {instance: batch/hdfs/dn-12/datanode, uptime_s: 900000}
+  survey:
+    degraded:
+    - file: /ec/f
+      block: blk_-9_1
+      length_bytes: 805306368
+      wanted: 9
+      live: 5
+      leaving: 2
+      striped: true
+      needed: 6
+      locations: ['10.0.3.1:9866', '10.0.3.2:9866', '10.0.3.3:9866', '10.0.3.4:9866', '10.0.3.5:9866', '10.0.3.6:9866',
+        '10.0.3.7:9866', '10.0.3.8:9866', '10.0.3.9:9866']
+      racks: 6
+checks:
+  HDFS_DATANODE_LEAVING:
+    severity: warning
+    objects: [batch/hdfs/dn-4/datanode, batch/hdfs/dn-8/datanode]
+    causes: [hdfs.leaving.too_many_in_maintenance]

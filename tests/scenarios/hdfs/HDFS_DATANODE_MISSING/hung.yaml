@@ -1,0 +1,16 @@
+description: An unregistered DataNode does not respond.
+state: healthy_3
+changes:
+  expected: {10: $remove}
+  namenodes:
+    0: {live_datanodes: 3, reported_datanodes: 3}
+    1: {live_datanodes: 3, reported_datanodes: 3}
+  datanodes: {2: $remove, 3: $remove}
+  pending: {total_blocks: 90000}
+  datanode_probes:
+  - {instance: batch/hdfs/dn-3/datanode, error: no answer within 3 s, error_kind: silent}
+checks:
+  HDFS_DATANODE_MISSING:
+    severity: critical
+    objects: [batch/hdfs/dn-3/datanode]
+    causes: [hdfs.inventory.not_responding]

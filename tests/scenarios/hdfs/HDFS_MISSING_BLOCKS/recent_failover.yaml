@@ -1,0 +1,38 @@
+description: Full block reports are outstanding since a failover.
+source: https://www.itread01.com/content/1518590419.html
+state: healthy
+changes:
+  expected:
+    13: {name: batch/hdfs/dn-7/datanode, role: datanode, host: dn-7, address: 10.0.3.7, port: 9866}
+    14: {name: batch/hdfs/dn-8/datanode, role: datanode, host: dn-8, address: 10.0.3.8, port: 9866}
+    15: {name: batch/hdfs/dn-9/datanode, role: datanode, host: dn-9, address: 10.0.3.9, port: 9866}
+  namenodes:
+    0: {live_datanodes: 9, reported_datanodes: 9, state_since: '2021-06-08T08:40:00Z'}
+    1: {live_datanodes: 9, reported_datanodes: 9}
+  datanodes:
+    0: {volumes: $remove}
+    1: {volumes: $remove}
+    2: {volumes: $remove}
+    3: {volumes: $remove}
+    4: {volumes: $remove}
+    5: {volumes: $remove}
+    6: {hostname: dn-7, address: 10.0.3.7, port: 9866, live: true, uuid: u-7, rack: /default-rack, contact_age_s: 1.0,
+      block_report_age_s: 3000.0, capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656,
+      blocks: 90000}
+    7: {hostname: dn-8, address: 10.0.3.8, port: 9866, live: true, uuid: u-8, rack: /default-rack, contact_age_s: 1.0,
+      block_report_age_s: 3000.0, capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656,
+      blocks: 90000}
+    8: {hostname: dn-9, address: 10.0.3.9, port: 9866, live: true, uuid: u-9, rack: /default-rack, contact_age_s: 1.0,
+      block_report_age_s: 3000.0, capacity_bytes: 10995116277760, used_bytes: 4398046511104, remaining_bytes: 6597069766656,
+      blocks: 90000}
+  replicated_blocks: {low_redundancy: 3000, missing: 3000}
+  pending: {total_blocks: 270000}
+  datanode_probes:
+    6: {instance: batch/hdfs/dn-7/datanode, uptime_s: 900000}
+    7: {instance: batch/hdfs/dn-8/datanode, uptime_s: 900000}
+    8: {instance: batch/hdfs/dn-9/datanode, uptime_s: 900000}
+checks:
+  HDFS_MISSING_BLOCKS:
+    severity: critical
+    objects: []
+    causes: [hdfs.missing.recent_failover]
