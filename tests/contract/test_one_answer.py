@@ -20,7 +20,7 @@ from bdops.components.es.views import tables as es_lists
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.operations import restart as hdfs_order
 from bdops.components.hdfs.views import lists as hdfs_lists
-from bdops.components.kafka.facts.servers import KafkaView, Standing, short
+from bdops.components.kafka.facts.servers import KafkaView, Standing, short_name
 from bdops.components.kafka.facts.volumes import copies_under_way, volumes_of
 from bdops.components.kafka.operations import restart as kafka_order
 from bdops.components.kafka.operations.planner.files import layout_of
@@ -119,7 +119,7 @@ def test_kafka_status_check_and_gate_agree_on_who_is_up(path: Path) -> None:
     view = KafkaView(state)
     up = view.those(Standing.UP)
     shown = {row["server"] for row in rows(kafka_lists.status(state), "servers") if row["state"].startswith("up")}
-    assert shown == set(map(short, up))
+    assert shown == set(map(short_name, up))
     assert (
         view.servers.keys() - blamed(checks, "KAFKA_SERVER_UNREACHABLE", "KAFKA_BROKER_MISSING", "KAFKA_BROKER_FENCED")
         == up

@@ -21,7 +21,7 @@ from kafka.protocol.metadata import ApiVersionsResponse
 
 from bdops.checks.model import Severity
 from bdops.components.kafka.checks.causation import CAUSATION
-from bdops.components.kafka.checks.coordinators import keeper
+from bdops.components.kafka.checks.coordinators import coordinator_partition
 from bdops.components.kafka.client.connection import Endpoint, connect
 from bdops.components.kafka.client.queries import EARLIEST, LATEST
 from bdops.components.kafka.collect.largest_logs import judged
@@ -75,7 +75,7 @@ def test_the_partition_that_keeps_a_group_is_known(group: str, partition: int) -
     https://github.com/confluentinc/librdkafka/issues/2722 https://github.com/ClickHouse/ClickHouse/issues/33433
     https://github.com/spreedly/kaffe/issues/92 https://github.com/confluentinc/confluent-kafka-go/issues/638
     """
-    assert keeper(group, 50) == partition
+    assert coordinator_partition(group, 50) == partition
 
 
 @pytest.mark.parametrize(

@@ -11,8 +11,8 @@ from typing import Any
 
 from bdops.checks.engine import run_checks
 from bdops.checks.model import CheckResult, Severity
-from bdops.components.kafka.checks.common import down_brokers
 from bdops.components.kafka.component import COMPONENT
+from bdops.components.kafka.facts.cluster import down_brokers
 from bdops.components.kafka.facts.servers import KafkaView, Standing
 from bdops.components.kafka.gates.stop import gate_facts
 from bdops.components.kafka.operations.reassign.targets import decommission_target

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from bdops.checks.model import Severity
-from bdops.components.kafka.checks.partitions import left_alone
+from bdops.components.kafka.checks.partitions import isolated_leader
 from bdops.components.kafka.operations.planner.files import read_layout
 from bdops.components.kafka.operations.planner.plan_file import write_reassignment
 from bdops.components.kafka.operations.planner.propose import possible, propose
@@ -99,7 +99,7 @@ def test_followers_that_miss_other_leaders_too_are_to_blame_themselves() -> None
     state = load("kafka-followers-that-their-leader-refuses")
     (topic,) = state.topics
     late = tuple(replace(p, isr=tuple(b for b in p.isr if b != 4001)) for p in topic.partitions if p.leader != 4001)
-    assert left_alone(replace(state, topics=(replace(topic, partitions=late),))) is None
+    assert isolated_leader(replace(state, topics=(replace(topic, partitions=late),))) is None
 
 
 def test_the_only_broker_of_a_rack_has_more_than_the_others_and_that_is_right() -> None:

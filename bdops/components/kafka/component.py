@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 from bdops.checks.pages import with_texts
 from bdops.components.kafka.checks import CHECKS
 from bdops.components.kafka.checks.causation import CAUSATION, silence
-from bdops.components.kafka.checks.common import instance_names
 from bdops.components.kafka.client.permissions import missing_right
 from bdops.components.kafka.collect.endpoints import DOORS
+from bdops.components.kafka.facts.cluster import instance_names
 from bdops.components.kafka.gates.rules import RULES as OPERATION_RULES
 from bdops.components.kafka.gates.stop import GATE_READINGS, RULES, gate_facts
 from bdops.components.kafka.late_clients import import_clients_late

@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from bdops.components.kafka.checks.common import live_brokers, name_of
 from bdops.components.kafka.checks.reassignments import throttles
+from bdops.components.kafka.facts.cluster import live_brokers, partition_key
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import faults as kafka_faults
 from bdops.components.kafka.lab import servers as kafka
@@ -45,7 +45,7 @@ def as_it_was(lab: Lab, bdops: Bdops) -> Iterator[None]:
 
 def replicas(lab: Lab, *, but: str = TOPIC) -> dict[str, tuple[int, ...]]:
     state = kafka_client.state_of(lab, "topics")
-    return {name_of(t, p): p.replicas for t, p in state.partitions() if t.name != but}
+    return {partition_key(t, p): p.replicas for t, p in state.partitions() if t.name != but}
 
 
 def held_by(lab: Lab, broker: int) -> list[str]:
@@ -334,7 +334,7 @@ def test_log_directories_are_evened_out_killed_in_the_middle_and_taken_back(lab:
 def directories(lab: Lab) -> dict[tuple[int, str], str]:
     """In which directory each replica is. What a move of replicas has left behind goes a moment later."""
     state = kafka_client.state_of(lab, "servers", "brokers", "topics", "log_dirs")
-    held = {name_of(t, p): p.replicas for t, p in state.partitions()}
+    held = {partition_key(t, p): p.replicas for t, p in state.partitions()}
     return {(d.broker, p): d.path for d in state.log_dirs or () for p in d.replicas if d.broker in held.get(p, ())}
 
 

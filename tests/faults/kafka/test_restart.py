@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from bdops.components.kafka.checks.common import name_of
+from bdops.components.kafka.facts.cluster import partition_key
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import servers as kafka
 from bdops.components.kafka.lab.load import assignment
@@ -52,7 +52,7 @@ def await_whole(lab: Lab) -> None:
 def orders(lab: Lab) -> dict[str, tuple[tuple[int, ...], int | None]]:
     """Of every partition the order of its replicas, and its leader."""
     state = kafka_client.state_of(lab, "topics")
-    return {name_of(t, p): (p.replicas, p.leader) for t, p in state.partitions() if t.name != TOPIC}
+    return {partition_key(t, p): (p.replicas, p.leader) for t, p in state.partitions() if t.name != TOPIC}
 
 
 def controller(lab: Lab) -> str:

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from bdops.components.kafka.checks.common import name_of
+from bdops.components.kafka.facts.cluster import partition_key
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import servers as kafka
 from bdops.components.kafka.operations import restart
@@ -89,7 +89,7 @@ def topic(lab: Lab) -> Iterator[str]:
 
 
 def partitions(lab: Lab) -> dict[str, Partition]:
-    return {name_of(t, p): p for t, p in kafka_client.state_of(lab, "topics").partitions()}
+    return {partition_key(t, p): p for t, p in kafka_client.state_of(lab, "topics").partitions()}
 
 
 def layout(lab: Lab) -> dict[str, tuple[tuple[int, ...], int | None]]:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from ipaddress import ip_address
 
 from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
-from bdops.components.kafka.checks.common import instance_names, named, shorts
+from bdops.components.kafka.facts.cluster import blamed_instances, broker_labels, instance_names
 from bdops.components.kafka.state import KafkaState
 from bdops.core.units import plural
 
@@ -29,8 +29,8 @@ def _shared(state: KafkaState, names: dict[int, str]) -> Iterator[Finding]:
             at[b.host, b.port].append(b.id)
     for (host, port), brokers in at.items():
         if len(brokers) > 1:
-            detail = f"brokers {shorts(brokers, names)} advertise it: who wants one of them gets any"
-            yield Finding(f"{host}:{port}", Severity.CRITICAL, detail, named(brokers, names))
+            detail = f"brokers {broker_labels(brokers, names)} advertise it: who wants one of them gets any"
+            yield Finding(f"{host}:{port}", Severity.CRITICAL, detail, blamed_instances(brokers, names))
 
 
 def _own_hosts(state: KafkaState, names: dict[int, str]) -> Iterator[Finding]:

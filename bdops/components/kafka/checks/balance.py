@@ -10,16 +10,16 @@ from math import floor as floor_of
 from typing import TypeVar
 
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import (
-    by_name,
+from bdops.components.kafka.facts.cluster import (
+    blamed_instances,
+    broker_label,
+    broker_labels,
+    describe_brokers,
     down_brokers,
     instance_names,
     live_brokers,
-    name_of,
-    named,
-    replicas_of,
-    short,
-    shorts,
+    partition_key,
+    replica_counts,
 )
 from bdops.components.kafka.state import KafkaState
 from bdops.core.indexes import per_state
@@ -85,7 +85,7 @@ def leaders_by_broker(state: KafkaState) -> dict[int, int]:
 @per_state
 def replicas_by_broker(state: KafkaState) -> dict[int, int]:
     """Replicas held, of every live broker."""
-    counts = replicas_of(state)
+    counts = replica_counts(state)
     return {b: counts[b] for b in live_brokers(state)}
 
 
@@ -94,19 +94,19 @@ def _judge_skew(
 ) -> Verdict:
     names = instance_names(state)
     limit, floor = limits["skew"], limits["floor"].warning or 0
-    down = sorted(down_brokers(state) & replicas_of(state).keys())
+    down = sorted(down_brokers(state) & replica_counts(state).keys())
     if down:
         # Leaders flee from a broker that is down, and come back with it: that is no skew to correct.
-        return Verdict(f"not judged while brokers are down: {shorts(down, names)}", severity=Severity.OK)
+        return Verdict(f"not judged while brokers are down: {broker_labels(down, names)}", severity=Severity.OK)
     off = deviation_percent(counts, floor=floor, shares=shares)
     mean = sum(counts.values()) / len(counts) if counts else 0.0
     findings = tuple(
         Finding(
-            f"broker {short(b, names)}",
+            f"broker {broker_label(b, names)}",
             limit.severity(abs(percent)),
             f"{plural(counts[b], noun)}, {percent:+.0f} % off "
             + (f"its rack's share of {shares[b]:.1f}" if shares and b in shares else f"the mean of {mean:.1f}"),
-            named((b,), names),
+            blamed_instances((b,), names),
         )
         for b, percent in off.items()
         if limit.severity(abs(percent)) is not Severity.OK
@@ -141,11 +141,15 @@ def _held_by_replicas(state: KafkaState, limits: Limits) -> str | None:
     for broker, count in alone.most_common(1):
         if too_far(count - mean):
             return (
-                f"broker {short(broker, names)} has the only replica of {plural(count, 'partition')}, so no other can "
+                f"broker {broker_label(broker, names)} has the only replica of "
+                f"{plural(count, 'partition')}, so no other can "
                 "lead them: see KAFKA_RF_LOW, or spread them with `bdops kafka rebalance`"
             )
     if few := [broker for broker, count in replicas_by_broker(state).items() if too_far(mean - count)]:
-        return f"too few replicas are on {by_name(few, names)} to lead a share: `bdops kafka rebalance` brings more"
+        return (
+            f"too few replicas are on {describe_brokers(few, names)} to lead a share: `bdops kafka rebalance` "
+            f"brings more"
+        )
     return None
 
 
@@ -158,14 +162,14 @@ def _judge_leader_skew(state: KafkaState, limits: Limits) -> Verdict:
     if away and away >= _AWAY * total:
         what = f"{plural(away, 'preferred leader')} are not in sync: their leaderships are elsewhere"
         return Verdict(f"not judged while {what}")
-    held = replicas_of(state)
+    held = replica_counts(state)
     empty = [b for b in live_brokers(state) if not held[b]]
     if not empty:
         if hint := _held_by_replicas(state, limits):
             return replace(verdict, hint=hint)
         led_as_meant = all(p.leader == p.replicas[0] for _, p in state.partitions() if p.replicas)
         return replace(verdict, hint=_HINT_OF_BALANCE) if led_as_meant else verdict
-    where = by_name(empty, instance_names(state))
+    where = describe_brokers(empty, instance_names(state))
     return replace(verdict, hint=f"there are no replicas on {where} yet: `bdops kafka rebalance` brings some")
 
 
@@ -179,7 +183,7 @@ def _judge_off_preferred(state: KafkaState, limits: Limits) -> Verdict:
     names = instance_names(state)
     down = down_brokers(state)
     off = [
-        (name_of(t, p), p)
+        (partition_key(t, p), p)
         for t, p in state.partitions()
         if p.replicas and p.leader is not None and p.leader != p.replicas[0]
     ]
@@ -193,8 +197,10 @@ def _judge_off_preferred(state: KafkaState, limits: Limits) -> Verdict:
             why = "is down"
         else:
             why = "is in sync: an election moves it back" if preferred in p.isr else "is not in sync yet"
-        detail = f"led by {short(p.leader or 0, names)}; its preferred leader {short(preferred, names)} {why}"
-        findings.append(Finding(name, severity, detail, named((preferred,), names)))
+        detail = (
+            f"led by {broker_label(p.leader or 0, names)}; its preferred leader {broker_label(preferred, names)} {why}"
+        )
+        findings.append(Finding(name, severity, detail, blamed_instances((preferred,), names)))
     return Verdict(
         f"{len(off)} of {plural(total, 'partition')} ({percent:.0f} %) not led by their preferred replica",
         tuple(findings),

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from bdops.components.kafka.checks.common import (
+from bdops.components.kafka.facts.cluster import (
+    broker_label,
+    broker_labels,
     instance_names,
     live_brokers,
     logs_by_broker,
-    name_of,
-    short,
-    shorts,
+    partition_key,
 )
 from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, Partition
 from bdops.core.indexes import per_state
@@ -38,7 +38,7 @@ def renumbered(state: KafkaState, missing: set[int]) -> dict[int, int]:
     for t, p in state.partitions() if gone else ():
         for b in () if gone.isdisjoint(p.replicas) else gone & {*p.replicas}:
             if len(lost[b]) < LOOKED_AT:
-                lost[b].append((name_of(t, p), p))
+                lost[b].append((partition_key(t, p), p))
     return {
         old: new
         for old, partitions in lost.items()
@@ -51,7 +51,8 @@ def hint_of_renumbered(state: KafkaState, missing: set[int], names: dict[int, st
     """What to do where the data of a missing broker is there, on one that is up."""
     for old, new in sorted(renumbered(state, missing).items()):
         return (
-            f"broker {short(new, names)} has the data of broker {old} on its disks: it came back under another number. "
+            f"broker {broker_label(new, names)} has the data of broker {old} on its disks: it came back "
+            f"under another number. "
             f"{_give_back(old, new)}"
         )
     return None
@@ -67,7 +68,8 @@ def hint_of_new(state: KafkaState, gone: set[int], names: dict[int, str]) -> str
     if not new:
         return None
     hint = (
-        f"gone: broker {format_list(map(str, sorted(gone)))}; new: {shorts(sorted(new), names)}. Is it the same server "
+        f"gone: broker {format_list(map(str, sorted(gone)))}; new: {broker_labels(sorted(new), names)}. Is "
+        f"it the same server "
         "under a new number? Find its old `log.dirs` (`meta.properties` there has the number), and start it with them "
         "and its old `broker.id` or `node.id`"
     )

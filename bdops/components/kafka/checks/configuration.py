@@ -6,18 +6,18 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import (
+from bdops.components.kafka.facts.cluster import (
     adding_replicas,
-    brokers_meant,
+    blamed_instances,
+    broker_label,
     caps_min_isr,
+    expected_broker_count,
     harm_of,
     instance_names,
     min_isr,
-    name_of,
-    named,
-    not_of,
+    missing_servers_note,
+    partition_key,
     required_in_sync,
-    short,
 )
 from bdops.components.kafka.facts.min_isr import effective_min_isr
 from bdops.components.kafka.facts.tool_commands import alter_topic, set_replication
@@ -42,8 +42,8 @@ def _judge_unclean(state: KafkaState, limits: Limits) -> Verdict:
     findings = [Finding(f"topic {t}", Severity.WARNING, f"{UNCLEAN} is true") for t in topics]
     for b in brokers:
         number = int(b) if b else None
-        who = "all brokers" if number is None else f"broker {short(number, names)}"
-        blames = () if number is None else named((number,), names)
+        who = "all brokers" if number is None else f"broker {broker_label(number, names)}"
+        blames = () if number is None else blamed_instances((number,), names)
         findings.append(
             Finding(who, Severity.WARNING, f"{UNCLEAN} is true for topics that do not say otherwise", blames)
         )
@@ -52,7 +52,11 @@ def _judge_unclean(state: KafkaState, limits: Limits) -> Verdict:
         if findings
         else "unclean leader election is off everywhere"
     )
-    return Verdict(summary + not_of(state, "broker_configs"), tuple(findings), (Metric("unclean_topics", len(topics)),))
+    return Verdict(
+        summary + missing_servers_note(state, "broker_configs"),
+        tuple(findings),
+        (Metric("unclean_topics", len(topics)),),
+    )
 
 
 def _judge_replication_factor(state: KafkaState, limits: Limits) -> Verdict | None:
@@ -67,7 +71,7 @@ def _judge_replication_factor(state: KafkaState, limits: Limits) -> Verdict | No
         if not topic.partitions:
             continue
         lowest = min(
-            len(p.replicas) - len(adding.get(name_of(topic, p), ()) if adding else ()) for p in topic.partitions
+            len(p.replicas) - len(adding.get(partition_key(topic, p), ()) if adding else ()) for p in topic.partitions
         )
         minimum = min_isr(state, topic.name)
         severity = limit.severity(lowest)
@@ -107,7 +111,7 @@ def _hint_of_low(state: KafkaState, found: Sequence[str], enough: Mapping[str, i
     if not found:
         return None
     # The text of `kafka-topics --describe` tells of brokers by their replicas alone.
-    brokers = brokers_meant(state) or len({b for _, p in state.partitions() for b in p.replicas})
+    brokers = expected_broker_count(state) or len({b for _, p in state.partitions() for b in p.replicas})
     if brokers < 2 and state.brokers is not None:
         return "with one broker there can be no second replica: add brokers first, or mute this check" + (
             f". Producers with transactions need {TRANSACTIONS_FACTOR}=1 and transaction.state.log.min.isr=1"
@@ -138,7 +142,9 @@ def _judge_uneven_factor(state: KafkaState, limits: Limits) -> Verdict:
         counts = Counter(len(p.replicas) for p in topic.partitions)
         # What most have; but nobody is advised to give up copies when there are three or fewer.
         wanted = max(max(counts, key=lambda n: (counts[n], n)), min(max(counts), SAFE_REPLICAS))
-        other = [f"{name_of(topic, p)} has {len(p.replicas)}" for p in topic.partitions if len(p.replicas) != wanted]
+        other = [
+            f"{partition_key(topic, p)} has {len(p.replicas)}" for p in topic.partitions if len(p.replicas) != wanted
+        ]
         detail = f"not all partitions have {plural(wanted, 'replica')}: {format_list(other, 3)}"
         findings.append(Finding(topic.name, Severity.WARNING, detail))
         hint = hint or _hint_of_uneven(topic.name, wanted, min(counts))
@@ -177,7 +183,7 @@ def _judge_offsets_topic(state: KafkaState, limits: Limits) -> Verdict | None:
             f"{OFFSETS_TOPIC} is not there; whether it can be made is not known: {why}", severity=Severity.UNKNOWN
         )
     wanted = min(map(int, told))
-    brokers = brokers_meant(state)
+    brokers = expected_broker_count(state)
     if wanted <= brokers:
         return (
             _judge_unwritable(state, OFFSETS_TOPIC, wanted, MINIMUM)
@@ -198,7 +204,7 @@ def _judge_unwritable(state: KafkaState, topic: str, factor: int, key: str) -> V
     if not told or effective_min_isr(max(told), factor, capped=caps_min_isr(state)) <= factor:
         return None
     of = OFFSETS_FACTOR if topic == OFFSETS_TOPIC else TRANSACTIONS_FACTOR
-    wanted = min(SAFE_REPLICAS, brokers_meant(state))
+    wanted = min(SAFE_REPLICAS, expected_broker_count(state))
     detail = f"it will take no writes: it is made with {plural(factor, 'replica')} ({of}), and {key} is {max(told)}"
     return Verdict(
         "no consumer group will work: none can join or commit"
@@ -237,7 +243,7 @@ def _judge_transactions_topic(state: KafkaState) -> Verdict | None:
 
     One broker is a laboratory, where the default of 3 was left as it is.
     """
-    wanted, brokers = _transactions_factor(state), brokers_meant(state)
+    wanted, brokers = _transactions_factor(state), expected_broker_count(state)
     if brokers < 2 or not wanted or _has(state, TRANSACTIONS_TOPIC):
         return None
     if wanted <= brokers:

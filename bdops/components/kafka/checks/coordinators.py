@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from bdops.components.kafka.checks.common import name_of, required_in_sync
+from bdops.components.kafka.facts.cluster import partition_key, required_in_sync
 from bdops.components.kafka.state import Group, KafkaState
 
 _NO_CHANCE = 3
 """Fewer groups often have one coordinator by chance."""
 
 
-def keeper(name: str, partitions: int) -> int:
+def coordinator_partition(name: str, partitions: int) -> int:
     """Which partition of __consumer_offsets keeps a group, or which of __transaction_state a transactional id.
 
     By Java's hash of the name (`GroupMetadataManager.partitionFor`, `TransactionStateManager.partitionFor`).
@@ -35,13 +35,13 @@ def refused(state: KafkaState, topic: str, names: Iterable[str]) -> Mapping[str,
     if own is None:
         return {}
     bad = {
-        p.id: name_of(own, p)
+        p.id: partition_key(own, p)
         for p in own.partitions
         if not p.is_led or len(p.isr) < (required_in_sync(state, topic, len(p.replicas)) or 0)
     }
     if not bad:
         return {}
-    kept = {name: keeper(name, len(own.partitions)) for name in names}
+    kept = {name: coordinator_partition(name, len(own.partitions)) for name in names}
     return {name: bad[number] for name, number in kept.items() if number in bad}
 
 

@@ -9,18 +9,18 @@ from typing import TypeVar
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.balance import deviation_percent, shares_by_rack
-from bdops.components.kafka.checks.common import (
-    instance_names,
-    logs_by_broker,
-    name_of,
-    named,
-    not_of,
-    short,
-    unread_parts,
-)
 from bdops.components.kafka.checks.lagging_replicas import catching_up
 from bdops.components.kafka.checks.logs import SEGMENT_BYTES, kept_by, overgrown
 from bdops.components.kafka.checks.partitions import hint_of_failed_disks
+from bdops.components.kafka.facts.cluster import (
+    blamed_instances,
+    broker_label,
+    instance_names,
+    logs_by_broker,
+    missing_servers_note,
+    partition_key,
+    unavailable_findings,
+)
 from bdops.components.kafka.facts.tool_commands import alter_topic
 from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, LogDir, split_partition
 from bdops.core.shell import command
@@ -42,14 +42,19 @@ def used_percent(log_dir: LogDir) -> float | None:
 
 
 def _name(log_dir: LogDir, names: dict[int, str]) -> str:
-    return f"{short(log_dir.broker, names)}:{log_dir.path}"
+    return f"{broker_label(log_dir.broker, names)}:{log_dir.path}"
 
 
 def _judge_offline(state: KafkaState, limits: Limits) -> Verdict:
     names = instance_names(state)
     dirs = state.log_dirs or ()
     findings = tuple(
-        Finding(_name(d, names), Severity.CRITICAL, f"the broker took it offline: {d.error}", named((d.broker,), names))
+        Finding(
+            _name(d, names),
+            Severity.CRITICAL,
+            f"the broker took it offline: {d.error}",
+            blamed_instances((d.broker,), names),
+        )
         for d in dirs
         if d.error
     )
@@ -62,10 +67,10 @@ def _judge_offline(state: KafkaState, limits: Limits) -> Verdict:
                 lost[broker] += 1
     findings += tuple(
         Finding(
-            f"broker {short(b, names)}",
+            f"broker {broker_label(b, names)}",
             Severity.CRITICAL,
             f"is up, and {plural(n, 'replica')} on it are offline",
-            named((b,), names),
+            blamed_instances((b,), names),
         )
         for b, n in sorted(lost.items())
     )
@@ -73,7 +78,7 @@ def _judge_offline(state: KafkaState, limits: Limits) -> Verdict:
     summary = f"{online} of {plural(len(dirs), 'log directory', 'log directories')} online"
     return Verdict(
         summary,
-        (*findings, *unread_parts(state, "log_dirs")),
+        (*findings, *unavailable_findings(state, "log_dirs")),
         (Metric("offline_log_dirs", len(findings)),),
         hint=(hint_of_failed_disks(state) or _hint_of_probably_full(state, limits["full"])) if findings else None,
     )
@@ -229,7 +234,7 @@ def _judge_use(state: KafkaState, limits: Limits) -> Verdict | None:
                     _name(d, names),
                     Severity.UNKNOWN,
                     "the broker does not tell the volume's size",
-                    named((d.broker,), names),
+                    blamed_instances((d.broker,), names),
                 )
             )
             continue
@@ -242,7 +247,7 @@ def _judge_use(state: KafkaState, limits: Limits) -> Verdict | None:
             topic, size = _largest(d)
             detail += f", {format_size(size)} of that in topic {topic}" if size else ""
             full = max(full or d, d, key=lambda d: used_percent(d) or 0)
-            findings.append(Finding(_name(d, names), severity, detail, named((d.broker,), names)))
+            findings.append(Finding(_name(d, names), severity, detail, blamed_instances((d.broker,), names)))
     summary = (
         f"the fullest log directory's volume is {fullest:.0f} % used"
         if metrics
@@ -254,7 +259,7 @@ def _judge_use(state: KafkaState, limits: Limits) -> Verdict | None:
     )
     return Verdict(
         summary,
-        (*findings, *unread_parts(state, "log_dirs")),
+        (*findings, *unavailable_findings(state, "log_dirs")),
         tuple(metrics),
         hint=hint if findings and not metrics else _hint_of_full(state, full, limit) if full else None,
     )
@@ -272,7 +277,7 @@ def _bytes_by_factor(state: KafkaState) -> dict[int, float]:
     found: dict[int, float] = defaultdict(float)
     for topic, p in state.partitions():
         if p.replicas and len(p.replicas) != usual:
-            name = name_of(topic, p)
+            name = partition_key(topic, p)
             size = sum(replicas.get(name, 0) for b in p.replicas for replicas in held.get(b, ()))
             found[len(p.replicas)] += size / len(p.replicas)
             total -= size
@@ -331,7 +336,9 @@ def _skew(state: KafkaState, limits: Limits, without: frozenset[int]) -> Verdict
             )
             share = f"{whose} of {format_size(shares[broker])}" if broker in shares else mean
             detail = f"{format_size(totals[broker])}, {percent:+.0f} % off {share}"
-            findings.append(Finding(f"broker {short(broker, names)}", severity, detail, named((broker,), names)))
+            findings.append(
+                Finding(f"broker {broker_label(broker, names)}", severity, detail, blamed_instances((broker,), names))
+            )
     brokers_are_even = not findings
     for broker, paths in by_broker.items():
         by_size = _shares_by_room(paths, {path: rooms[broker, path] for path in paths})
@@ -341,10 +348,14 @@ def _skew(state: KafkaState, limits: Limits, without: frozenset[int]) -> Verdict
             if severity is not Severity.OK:
                 share = "its share by the size of disks" if path in by_size else "the mean of this broker's directories"
                 detail = f"{format_size(paths[path])}, {percent:+.0f} % off {share}"
-                findings.append(Finding(f"{short(broker, names)}:{path}", severity, detail, named((broker,), names)))
+                findings.append(
+                    Finding(
+                        f"{broker_label(broker, names)}:{path}", severity, detail, blamed_instances((broker,), names)
+                    )
+                )
     summary = f"bytes differ from the mean by up to {worst:.0f} %" if worst else "bytes are spread evenly"
     return Verdict(
-        summary + not_of(state, "log_dirs"),
+        summary + missing_servers_note(state, "log_dirs"),
         tuple(findings),
         (limit.metric(round(worst, 1), "disk_skew"),),
         hint=_hint_of_directories(state) if findings and brokers_are_even else None,

@@ -6,10 +6,10 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import name_of, not_answering, unread_parts
 from bdops.components.kafka.checks.configuration import offsets_kept_s
 from bdops.components.kafka.checks.coordinators import hint_of_commits, hint_of_shared, refused
 from bdops.components.kafka.checks.offsets_out_of_range import hint_of_outside
+from bdops.components.kafka.facts.cluster import not_answering, partition_key, unavailable_findings
 from bdops.components.kafka.facts.lag import Condition, GroupLag, Rules, judged_groups, window_s
 from bdops.components.kafka.facts.tool_commands import reset_offsets
 from bdops.components.kafka.state import (
@@ -25,7 +25,7 @@ from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list, plural
 
 
-def rules_of(limits: Limits) -> Rules:
+def lag_rules(limits: Limits) -> Rules:
     """The rules with the limits of a check."""
     default = Rules()
 
@@ -65,7 +65,7 @@ def _samples_of_what_is_there(state: KafkaState) -> tuple[GroupSample, ...]:
     if not endless:
         return samples
     topics = {split_partition(name)[0] for name in endless}
-    gone = endless - {name_of(t, p) for t in state.topics or () if t.name in topics for p in t.partitions}
+    gone = endless - {partition_key(t, p) for t in state.topics or () if t.name in topics for p in t.partitions}
     if not gone:
         return samples
     return tuple(
@@ -83,7 +83,7 @@ def _hint_of_unlisted(state: KafkaState) -> str | None:
 
 def _judge(condition: Condition, severity: Severity) -> Callable[[KafkaState, Limits], Verdict]:
     def judge(state: KafkaState, limits: Limits) -> Verdict:
-        lags = group_lags(state, rules_of(limits))
+        lags = group_lags(state, lag_rules(limits))
         found = [g for g in lags if any(p.condition is condition for p in g.notable)]
         # Whose offsets move can commit.
         unkept = {} if condition in _COMMITS else refused(state, OFFSETS_TOPIC, (g.group.name for g in found))
@@ -101,7 +101,7 @@ def _judge(condition: Condition, severity: Severity) -> Callable[[KafkaState, Li
         summary += ")" + (_left(lags) if condition is Condition.STOPPED else "")
         return Verdict(
             summary,
-            (*findings, *_unknown_ends(state, lags), *_unlisted(state), *unread_parts(state, "groups")),
+            (*findings, *_unknown_ends(state, lags), *_unlisted(state), *unavailable_findings(state, "groups")),
             (Metric(f"groups_{condition.value}", bad), Metric("lag", sum(g.lag for g in lags))),
             hint=(
                 _hint_of_unkept(unkept)
@@ -247,7 +247,7 @@ def _finding(group: GroupLag, condition: Condition, severity: Severity, unkept: 
 
 
 def _judge_outside(state: KafkaState, limits: Limits) -> Verdict:
-    lags = group_lags(state, rules_of(limits))
+    lags = group_lags(state, lag_rules(limits))
     findings = []
     for group in lags:
         consumed = [p for p in group.notable if p.condition is not Condition.LEFT]
@@ -270,7 +270,7 @@ def _judge_outside(state: KafkaState, limits: Limits) -> Verdict:
     )
     return Verdict(
         summary,
-        (*findings, *_unknown_ends(state, lags), *_unlisted(state), *unread_parts(state, "groups")),
+        (*findings, *_unknown_ends(state, lags), *_unlisted(state), *unavailable_findings(state, "groups")),
         (Metric("groups_outside_log", bad_groups),),
         hint=hint_of_outside(lags) if bad_groups else _hint_of_unlisted(state),
     )
@@ -305,7 +305,7 @@ def _judge_transactions(state: KafkaState, limits: Limits) -> Verdict:
     hanging = [t for t in found if t.hanging]
     return Verdict(
         summary,
-        (*findings, *unread_parts(state, "transactions")),
+        (*findings, *unavailable_findings(state, "transactions")),
         (Metric("transactions", len(findings)),),
         hint=_hint_of_hanging(hanging[0]) if hanging else _hint_of_unkept(unkept) if findings else None,
     )
@@ -325,7 +325,7 @@ def _unlisted(state: KafkaState) -> tuple[Finding, ...]:
             f"{t.name}-{p.id}",
             Severity.UNKNOWN,
             "it has no leader, so the groups that are kept in it are not listed",
-            not_answering(state, {name_of(t, p)}),
+            not_answering(state, {partition_key(t, p)}),
         )
         for t in state.topics or ()
         if t.name == OFFSETS_TOPIC

@@ -5,7 +5,13 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection
 
-from bdops.components.kafka.checks.common import by_name, instance_names, live_brokers, replicas_of, short
+from bdops.components.kafka.facts.cluster import (
+    broker_label,
+    describe_brokers,
+    instance_names,
+    live_brokers,
+    replica_counts,
+)
 from bdops.components.kafka.facts.versions import PROTOCOL, order, protocol_of
 from bdops.components.kafka.state import KafkaState, partition_name
 from bdops.core.shell import command
@@ -22,7 +28,7 @@ def catching_up(state: KafkaState) -> frozenset[int]:
     late = Counter(
         b for _, p in state.partitions() if len(p.isr) < len(p.replicas) for b in p.to_sync if b not in p.isr
     )
-    meant = replicas_of(state) if late else late
+    meant = replica_counts(state) if late else late
     return frozenset(b for b, count in late.items() if count >= _PART * meant[b])
 
 
@@ -47,7 +53,7 @@ def hint_of_protocol(state: KafkaState) -> str | None:
     ahead, known = not_understood(state)
     if not ahead:
         return None
-    who = by_name(ahead, instance_names(state))
+    who = describe_brokers(ahead, instance_names(state))
     return (
         f"restart no other broker yet: {who} must catch up first. If that does not happen, the older ones do not "
         f"understand the newer: set {PROTOCOL}={known} in server.properties there, and restart. Then upgrade the "
@@ -118,13 +124,15 @@ def _of_moves_without_limit(state: KafkaState, late: Collection[int]) -> str | N
     if busy := without(_DIRS_RATE, {d.broker for d in state.log_dirs or () if d.moving_in}):
         limit = ("--entity-name", busy[0], "--add-config", f"{_DIRS_RATE}=50000000")
         return (
-            f"moves between the directories of {by_name(busy, names)} have no limit, and may take all that the disks "
+            f"moves between the directories of {describe_brokers(busy, names)} have no limit, and may take "
+            f"all that the disks "
             "give. Limit them, and restart no broker\n"
             f"`{command('kafka-configs.sh --alter --entity-type brokers', *limit)}`, and so for each broker"
         )
     if busy := without(_FOLLOWER_RATE, {b for r in state.reassignments or () for b in r.adding}):
         return (
-            f"the moves to {by_name(busy, names)} have no throttle, and may take all that disks and network give. "
+            f"the moves to {describe_brokers(busy, names)} have no throttle, and may take all that disks "
+            f"and network give. "
             "Set one, and restart no broker\n"
             "`bdops jobs throttle`, or `kafka-reassign-partitions.sh --execute --additional` with --throttle"
         )
@@ -151,7 +159,8 @@ def _of_one(state: KafkaState, late: int) -> str:
     that lost its session could go on with old versions for ever ("Cached zkVersion", KAFKA-2729).
     """
     return (
-        f"broker {short(late, instance_names(state))} is up. If it was just started, wait: it catches up. If the "
+        f"broker {broker_label(late, instance_names(state))} is up. If it was just started, wait: it "
+        f"catches up. If the "
         "number does not fall, its log says why (marked as failed, Cached zkVersion, no space). Then restart that "
         "broker alone, after `bdops kafka can-stop`. Does it fall and rise? Then its disk or network is too slow"
     )

@@ -8,7 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from bdops.components.kafka.checks.common import by_name, down_brokers, has_process, instance_names, name_of
+from bdops.components.kafka.facts.cluster import (
+    describe_brokers,
+    down_brokers,
+    has_process,
+    instance_names,
+    partition_key,
+)
 from bdops.components.kafka.state import KafkaState, Partition
 from bdops.core.shell import command
 
@@ -16,7 +22,7 @@ from bdops.core.shell import command
 def _waiting_for(state: KafkaState, brokers: Collection[int]) -> dict[str, Partition]:
     """The partitions without a leader whose good copies are all on these brokers."""
     among = set(brokers)
-    return {name_of(t, p): p for t, p in state.partitions() if not p.is_led and among >= set(p.isr or p.replicas)}
+    return {partition_key(t, p): p for t, p in state.partitions() if not p.is_led and among >= set(p.isr or p.replicas)}
 
 
 def last_resort(state: KafkaState, brokers: Collection[int]) -> str:
@@ -46,7 +52,8 @@ def hint_of_last_copies(state: KafkaState, brokers: Collection[int]) -> str | No
         return None
     its = "its" if len(needed) == 1 else "their"
     return (
-        f"start {by_name(needed, instance_names(state))} after a look at {its} log, and only with {its} old disks: "
+        f"start {describe_brokers(needed, instance_names(state))} after a look at {its} log, and only with "
+        f"{its} old disks: "
         f"they have the only good copies. A broker with an empty disk may lead, and then all replicas are emptied"
         f"{last_resort(state, down)}"
     )

@@ -7,16 +7,16 @@ from collections.abc import Iterator, Mapping
 from statistics import median_high
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import (
-    by_name,
+from bdops.components.kafka.facts.cluster import (
+    blamed_instances,
+    broker_label,
+    describe_brokers,
     down_brokers,
     instance_names,
-    name_of,
-    named,
-    not_of,
+    missing_servers_note,
+    partition_key,
+    replica_counts,
     replica_sizes,
-    replicas_of,
-    short,
 )
 from bdops.components.kafka.facts.tool_commands import alter_topic
 from bdops.components.kafka.state import KAFKAS_OWN, OFFSETS_TOPIC, KafkaState, LargeLog, LogDir, split_partition
@@ -113,7 +113,7 @@ def overgrown(state: KafkaState, log_dir: LogDir) -> dict[str, int]:
     large = {name: size for name, size in log_dir.replicas.items() if size > _MUCH_BYTES}
     found = {}
     for topic, p in state.partitions() if large else ():
-        name = name_of(topic, p)
+        name = partition_key(topic, p)
         if name in large and log_dir.broker in _much_larger(replica_sizes(state, name, p.isr)):
             found[name] = large[name]
     return found
@@ -128,7 +128,7 @@ def _held_back(state: KafkaState, names: dict[int, str]) -> Iterator[Finding]:
     # Of what is on its way to another directory of a broker nothing is deleted before it is there (KAFKA-14824).
     large -= {name for d in state.log_dirs or () for name in d.moving_in}
     for topic, p in state.partitions() if large else ():
-        name = name_of(topic, p)
+        name = partition_key(topic, p)
         settings = (state.topic_configs or {}).get(topic.name, {})
         if name not in large or topic.name in KAFKAS_OWN or "compact" in settings.get("cleanup.policy", "compact"):
             continue
@@ -136,10 +136,10 @@ def _held_back(state: KafkaState, names: dict[int, str]) -> Iterator[Finding]:
         if much := _much_larger(sizes):
             least = min(sizes, key=lambda b: sizes[b])
             detail = (
-                f"{format_size(max(sizes[b] for b in much))} on {by_name(much, names)}, and "
-                f"{format_size(sizes[least])} on {short(least, names)}"
+                f"{format_size(max(sizes[b] for b in much))} on {describe_brokers(much, names)}, and "
+                f"{format_size(sizes[least])} on {broker_label(least, names)}"
             )
-            yield Finding(name, Severity.WARNING, detail, named(much, names))
+            yield Finding(name, Severity.WARNING, detail, blamed_instances(much, names))
 
 
 def _judge_retention(state: KafkaState, limits: Limits) -> Verdict | None:
@@ -155,7 +155,10 @@ def _judge_retention(state: KafkaState, limits: Limits) -> Verdict | None:
     found = [(log, said) for log in state.largest_logs if (said := _past_its_time(log))]
     findings = tuple(
         Finding(
-            log.partition, Severity.WARNING, f"{what} (broker {short(log.broker, names)})", named((log.broker,), names)
+            log.partition,
+            Severity.WARNING,
+            f"{what} (broker {broker_label(log.broker, names)})",
+            blamed_instances((log.broker,), names),
         )
         for log, (what, _) in found
     )
@@ -184,7 +187,7 @@ def _compacted(state: KafkaState, limit: Threshold) -> Iterator[tuple[str, dict[
         settings = (state.topic_configs or {}).get(topic.name, {})
         if topic.name in KAFKAS_OWN or "compact" in settings.get("cleanup.policy", ""):
             for p in topic.partitions:
-                name = name_of(topic, p)
+                name = partition_key(topic, p)
                 sizes = replica_sizes(state, name, p.isr)
                 if limit.severity(max(sizes.values(), default=0)) is not Severity.OK:
                     yield name, sizes
@@ -204,16 +207,16 @@ def _judge_compaction(state: KafkaState, limits: Limits) -> Verdict:
         if late:
             stopped.update(late)
             detail = (
-                f"{format_size(max(sizes[b] for b in late))} on {by_name(late, names)}, and "
-                f"{format_size(sizes[least])} on {short(least, names)}, with the same records"
+                f"{format_size(max(sizes[b] for b in late))} on {describe_brokers(late, names)}, and "
+                f"{format_size(sizes[least])} on {broker_label(least, names)}, with the same records"
             )
-            findings.append(Finding(name, severity, detail, named(late, names)))
+            findings.append(Finding(name, severity, detail, blamed_instances(late, names)))
         elif split_partition(name)[0] in KAFKAS_OWN:
             detail = f"{format_size(max(sizes.values()))}: it is not compacted"
             findings.append(Finding(name, severity, detail))
     return Verdict(
         (f"{plural(len(findings), 'log')} grown for want of compaction" if findings else "compacted logs are small")
-        + not_of(state, "log_dirs"),
+        + missing_servers_note(state, "log_dirs"),
         tuple(findings),
         (Metric("logs_not_compacted", len(findings)),),
         hint=_hint_of_compaction(state, findings, stopped) if findings else None,
@@ -225,7 +228,7 @@ def _hint_of_compaction(state: KafkaState, findings: list[Finding], stopped: set
     off = [int(b) for b, c in (state.broker_configs or {}).items() if b and c.get("log.cleaner.enable") == "false"]
     if off:
         them = "it" if len(off) == 1 else "them one by one"
-        return f"set log.cleaner.enable=true in server.properties of {by_name(off, names)}, and restart {them}"
+        return f"set log.cleaner.enable=true in server.properties of {describe_brokers(off, names)}, and restart {them}"
     topic = split_partition(findings[0].object)[0]
     policy = (state.topic_configs or {}).get(topic, {}).get("cleanup.policy")
     if policy and "compact" not in policy:
@@ -235,7 +238,8 @@ def _hint_of_compaction(state: KafkaState, findings: list[Finding], stopped: set
         )
     if stopped:
         return (
-            f"the log cleaner has stopped on {by_name(sorted(stopped), names)}: log-cleaner.log there says why. It "
+            f"the log cleaner has stopped on {describe_brokers(sorted(stopped), names)}: log-cleaner.log "
+            f"there says why. It "
             "starts again with its broker: restart that alone, after `bdops kafka can-stop`. Delete no files.\n"
             f"{_PAUSED}"
         )
@@ -250,7 +254,7 @@ def _left(state: KafkaState) -> Iterator[tuple[int, dict[str, int]]]:
 
     A broker with no more logs than replicas is not looked at closer.
     """
-    meant = replicas_of(state)
+    meant = replica_counts(state)
     held = Counter(dict.fromkeys(meant, 0))
     for d in state.log_dirs or ():
         held[d.broker] += len(d.replicas)
@@ -258,7 +262,7 @@ def _left(state: KafkaState) -> Iterator[tuple[int, dict[str, int]]]:
     wanted: dict[int, set[str]] = {b: set() for b in more}
     for topic, p in state.partitions() if more else ():
         for b in more.intersection(p.replicas):
-            wanted[b].add(name_of(topic, p))
+            wanted[b].add(partition_key(topic, p))
     found: dict[int, dict[str, int]] = defaultdict(dict)
     for d in state.log_dirs or ():
         if d.broker in more:
@@ -300,7 +304,9 @@ def _judge_left(state: KafkaState, limits: Limits) -> Verdict | None:
                 f"{format_size(size)} in {plural(len(logs), 'log')} that it is to have no copy of: "
                 f"{format_list(largest, 3)}"
             )
-            findings.append(Finding(f"broker {short(broker, names)}", severity, detail, named((broker,), names)))
+            findings.append(
+                Finding(f"broker {broker_label(broker, names)}", severity, detail, blamed_instances((broker,), names))
+            )
     summary = (
         f"the cluster has forgotten its topics: the brokers still hold {format_size(total)} of them"
         if lost
@@ -309,14 +315,14 @@ def _judge_left(state: KafkaState, limits: Limits) -> Verdict | None:
         else "the brokers hold no logs of partitions that are not theirs"
     )
     return Verdict(
-        summary + not_of(state, "log_dirs"),
+        summary + missing_servers_note(state, "log_dirs"),
         tuple(findings),
         (limits["size"].metric(total, "left_bytes"),),
         hint=_HINT_OF_LOST if lost else _hint_of_deleted(state, gone) if findings else None,
     )
 
 
-def has_forgotten(state: KafkaState) -> bool:
+def has_lost_metadata(state: KafkaState) -> bool:
     """Whether the brokers hold topics that the cluster does not know any more; False where their logs were not read."""
     return bool(state.log_dirs and state.topics is not None) and _lost(state, dict(_left(state)))
 
@@ -353,7 +359,8 @@ def _hint_of_deleted(state: KafkaState, topics: set[str]) -> str | None:
     return (
         f"was {format_list(sorted(topics), 3)} deleted? With ZooKeeper that ends only when all brokers "
         f"with a copy are up. "
-        f"Start {by_name(down, instance_names(state))}. Delete no znodes, nor logs: they may be the only copies"
+        f"Start {describe_brokers(down, instance_names(state))}. Delete no znodes, nor logs: they may be "
+        f"the only copies"
     )
 
 

@@ -8,24 +8,24 @@ from dataclasses import replace
 
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict, worst
 from bdops.components.kafka.checks.broker_ids import hint_of_new, hint_of_renumbered
-from bdops.components.kafka.checks.common import (
+from bdops.components.kafka.checks.lagging_replicas import hint_of_late
+from bdops.components.kafka.checks.last_replica import hint_of_last_copies, last_resort
+from bdops.components.kafka.facts.cluster import (
     adding_replicas,
-    brokers_meant,
-    by_name,
+    blamed_instances,
+    broker_label,
+    broker_labels,
+    describe_brokers,
     down_brokers,
+    expected_broker_count,
     harm_of,
     instance_names,
     live_brokers,
     min_isr,
-    name_of,
-    named,
-    outside,
+    not_in_inventory,
+    partition_key,
     required_in_sync,
-    short,
-    shorts,
 )
-from bdops.components.kafka.checks.lagging_replicas import hint_of_late
-from bdops.components.kafka.checks.last_replica import hint_of_last_copies, last_resort
 from bdops.components.kafka.facts.tool_commands import alter_topic
 from bdops.components.kafka.state import KafkaState, Partition, Topic, split_partition
 from bdops.core.indexes import per_state
@@ -54,7 +54,7 @@ def under_replicated(state: KafkaState) -> Sequence[tuple[Topic, Partition, tupl
     adding = adding_replicas(state)
     partitions = []
     for topic, partition in _short_or_leaderless(state):
-        new = adding.get(name_of(topic, partition), frozenset())
+        new = adding.get(partition_key(topic, partition), frozenset())
         wanted = partition.to_sync
         if len(partition.isr) < len(wanted) - len(new):
             partitions.append((topic, partition, tuple(b for b in wanted if b not in partition.isr and b not in new)))
@@ -62,7 +62,7 @@ def under_replicated(state: KafkaState) -> Sequence[tuple[Topic, Partition, tupl
 
 
 @per_state
-def left_alone(state: KafkaState) -> int | None:
+def isolated_leader(state: KafkaState) -> int | None:
     """The one leader that all its followers have left, while each of them is in sync with the other leaders.
 
     What is wrong is then wrong with that leader (its disk, its network, its log), and not with those that are missing.
@@ -85,7 +85,8 @@ def _hint_of_alone(alone: int | None, names: dict[int, str]) -> str | None:
     if alone is None:
         return None
     return (
-        f"check the leader, broker {short(alone, names)}: its log, disk and network. The missing replicas are in sync "
+        f"check the leader, broker {broker_label(alone, names)}: its log, disk and network. The missing "
+        f"replicas are in sync "
         "with all other leaders. Keep its data: it has the only good copies, and they are offline while it restarts. "
         "Has it got a new address? The others may still call the old one, as their logs tell: restart those, one by one"
     )
@@ -124,16 +125,18 @@ def _judge_under_replicated(state: KafkaState, limits: Limits) -> Verdict:
     names = instance_names(state)
     found = under_replicated(state)
     gone = {b for _, _, missing in found for b in missing}
-    alone = left_alone(state) if found else None
+    alone = isolated_leader(state) if found else None
     down = down_brokers(state) if any(not p.is_led for _, p, _ in found) else frozenset()
     severity = limits["partitions"].severity(len(found))
     findings = tuple(
         Finding(
-            name_of(t, p),
+            partition_key(t, p),
             severity,
-            f"{len(p.isr)} of {len(p.to_sync)} replicas in sync; missing: {shorts(missing, names)}",
+            f"{len(p.isr)} of {len(p.to_sync)} replicas in sync; missing: {broker_labels(missing, names)}",
             # Nobody can copy what nobody leads: the brokers that could lead it are to blame.
-            named((missing if alone is None else (alone,)) if p.is_led else _why_offline(p, down, names)[1], names),
+            blamed_instances(
+                (missing if alone is None else (alone,)) if p.is_led else _why_offline(p, down, names)[1], names
+            ),
         )
         for t, p, missing in found
     )
@@ -192,7 +195,7 @@ def hint_of_needed(state: KafkaState, brokers: Collection[int]) -> str | None:
 def _are_gone(state: KafkaState, missing: set[int]) -> bool:
     """Whether neither the cluster nor the inventory has any of these brokers."""
     registered = {b.id for b in state.brokers or ()}
-    return state.brokers is not None and bool(missing) and missing <= outside(state, missing) - registered
+    return state.brokers is not None and bool(missing) and missing <= not_in_inventory(state, missing) - registered
 
 
 def on_failed_disks(state: KafkaState) -> dict[int, tuple[str, ...]]:
@@ -207,7 +210,7 @@ def on_failed_disks(state: KafkaState) -> dict[int, tuple[str, ...]]:
         good = p.isr or p.replicas
         if set(good) <= set(p.offline) & up:
             for broker in good:
-                found[broker].append(name_of(topic, p))
+                found[broker].append(partition_key(topic, p))
     return {broker: tuple(partitions) for broker, partitions in found.items()}
 
 
@@ -219,7 +222,8 @@ def hint_of_failed_disks(state: KafkaState) -> str | None:
     names = instance_names(state)
     count = len({name for partitions in found.values() for name in partitions})
     return (
-        f"keep the data of the failed disk on broker {shorts(sorted(found), names)}: it has the only good copy of "
+        f"keep the data of the failed disk on broker {broker_labels(sorted(found), names)}: it has the "
+        f"only good copy of "
         f"{format_list(next(iter(found.values())), 2) if len(found) == 1 else plural(count, 'partition')}. Repair that "
         "disk, or copy what can be read to a new one; then restart the broker. An empty disk loses those records"
         f"{last_resort(state, found)}"
@@ -230,15 +234,15 @@ def _why_offline(p: Partition, down: frozenset[int], names: dict[int, str]) -> t
     """Why nobody leads a partition, and the brokers that are to blame: those that can lead it without loss."""
     gone = tuple(b for b in p.replicas if b in down)
     failed = tuple(b for b in p.offline if b not in down)
-    text = f"no leader; its replicas are on {shorts(p.replicas, names)}"
+    text = f"no leader; its replicas are on {broker_labels(p.replicas, names)}"
     if gone:
-        text += f", down: {shorts(gone, names)}"
+        text += f", down: {broker_labels(gone, names)}"
     if failed:
-        text += f", on a failed disk: {shorts(failed, names)}"
+        text += f", on a failed disk: {broker_labels(failed, names)}"
     culprits = tuple(b for b in p.replicas if b in gone or b in failed) or p.replicas
     last = tuple(b for b in culprits if b in p.isr)
     if last and len(last) < len(p.replicas):
-        text += f"; last in sync: {shorts(last, names)}"
+        text += f"; last in sync: {broker_labels(last, names)}"
     return text, last or culprits
 
 
@@ -251,7 +255,9 @@ def _judge_offline(state: KafkaState, limits: Limits) -> Verdict:
         why, culprits = _why_offline(partition, down, names)
         gone.update(culprits)
         detail = f"{why}{harm_of(topic)}"
-        findings.append(Finding(name_of(topic, partition), Severity.CRITICAL, detail, named(culprits, names)))
+        findings.append(
+            Finding(partition_key(topic, partition), Severity.CRITICAL, detail, blamed_instances(culprits, names))
+        )
     total = _count(state)
     return Verdict(
         f"{len(findings)} of {plural(total, 'partition')} without a leader"
@@ -289,14 +295,14 @@ def _by_min_isr(
             if not p.is_led or not bad(len(p.isr), required, len(p.to_sync)):
                 continue
             missing = tuple(b for b in p.to_sync if b not in p.isr)
-            alone = left_alone(state) if missing else None
+            alone = isolated_leader(state) if missing else None
             culprits = missing if alone is None else (alone,)
             detail = (
                 f"{len(p.isr)} in sync, min.insync.replicas {minimum}, {plural(len(p.replicas), 'replica')}: {words}"
             )
             if severity is Severity.CRITICAL:
                 detail += harm_of(topic)
-            findings.append(Finding(name_of(topic, p), severity, detail, named(culprits, names)))
+            findings.append(Finding(partition_key(topic, p), severity, detail, blamed_instances(culprits, names)))
     findings += [Finding(t, Severity.UNKNOWN, "its min.insync.replicas is not in the state") for t in unknown]
     return findings, unknown
 
@@ -344,10 +350,10 @@ def _hint_under_min(state: KafkaState, findings: Iterable[Finding]) -> str | Non
         missing = {b for _, _, missing in under_replicated(state) for b in missing}
         return (
             _hint_of_gone(state, missing, names)
-            or _hint_of_alone(left_alone(state), names)
+            or _hint_of_alone(isolated_leader(state), names)
             or hint_of_late(state, missing)
         )
-    brokers = brokers_meant(state)
+    brokers = expected_broker_count(state)
     if brokers and all((min_isr(state, split_partition(f.object)[0]) or 0) > brokers for f in found):
         topic = split_partition(found[0].object)[0]
         return (
@@ -388,16 +394,19 @@ def _judge_at_min_isr(state: KafkaState, limits: Limits) -> Verdict | None:
 def _hint_at_min(state: KafkaState, findings: Iterable[Finding]) -> str | None:
     """Who may be restarted all the same: a broker takes nothing from partitions that it is not in sync with."""
     names = instance_names(state)
-    if (alone := left_alone(state)) is not None:
+    if (alone := isolated_leader(state)) is not None:
         return _hint_of_alone(alone, names)
     bad = {f.object for f in findings}
-    missing = [{b for b in p.to_sync if b not in p.isr} for topic, p in state.partitions() if name_of(topic, p) in bad]
+    missing = [
+        {b for b in p.to_sync if b not in p.isr} for topic, p in state.partitions() if partition_key(topic, p) in bad
+    ]
     # Each lacks another one: whoever goes is in sync with some of them.
     late = set.intersection(*missing) if missing else set()
     if not late:
         return None
     return _hint_of_gone(state, late, names) or (
-        f"bring {by_name(sorted(late), names)} back into sync first, see KAFKA_UNDER_REPLICATED, and restart no other "
+        f"bring {describe_brokers(sorted(late), names)} back into sync first, see KAFKA_UNDER_REPLICATED, "
+        f"and restart no other "
         "one before"
     )
 

@@ -5,16 +5,16 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import (
-    RESTLESS,
-    VOTELESS,
-    by_name,
+from bdops.components.kafka.facts.cluster import (
+    FLAPPING_ELECTIONS,
+    VOTELESS_REASON,
+    blamed_instances,
+    broker_label,
+    broker_labels,
+    controller_changes,
+    describe_brokers,
+    describe_controller_changes,
     instance_names,
-    named,
-    new_controllers,
-    restless_words,
-    short,
-    shorts,
 )
 from bdops.components.kafka.state import KafkaState, Voter
 from bdops.core.quorum import Quorum
@@ -56,21 +56,21 @@ def _judge_quorum(state: KafkaState, limits: Limits) -> Verdict:
     severity = Severity.CRITICAL if not quorum.has_majority else Severity.WARNING
     findings = [
         Finding(
-            f"voter {short(v.id, names)}",
+            f"voter {broker_label(v.id, names)}",
             severity,
-            VOTELESS
+            VOTELESS_REASON
             if v.id in state.quorum.voteless
             else f"{format_duration(v.lag_ms / 1000)} behind"
             if v.lag_ms is not None
             else "not seen by the leader",
-            named((v.id,), names),
+            blamed_instances((v.id,), names),
         )
         for v in late
     ]
     findings += [*_strangers(state, names), *restless]
     summary = (
         f"{len(quorum.caught_up)} of {plural(len(voters), 'voter')} caught up, {quorum.needed} needed; "
-        f"leader {short(state.quorum.leader_id, names)}"
+        f"leader {broker_label(state.quorum.leader_id, names)}"
     )
     metrics = (
         Metric("voters", len(voters)),
@@ -93,17 +93,18 @@ def _judge_quorum(state: KafkaState, limits: Limits) -> Verdict:
 
 def _hint_of_spare(late: list[Voter], names: dict[int, str]) -> str:
     return (
-        f"the quorum works. Bring {by_name([v.id for v in late], names, 'controller')} back, and restart no other one "
+        f"the quorum works. Bring {describe_brokers([v.id for v in late], names, 'controller')} back, and "
+        f"restart no other one "
         "before all follow"
     )
 
 
 def _restless(state: KafkaState, limit: Threshold) -> tuple[Finding, ...]:
     """A controller that changes again and again: each time the cluster decides nothing for seconds."""
-    severity = limit.severity(new_controllers(state))
+    severity = limit.severity(controller_changes(state))
     if severity is Severity.OK:
         return ()
-    return (Finding("controller", severity, restless_words(state)),)
+    return (Finding("controller", severity, describe_controller_changes(state)),)
 
 
 def _hint_of_restless(restless: tuple[Finding, ...]) -> str | None:
@@ -118,7 +119,7 @@ def _hint_of_restless(restless: tuple[Finding, ...]) -> str | None:
 def _judge_controller(leader: int | None, names: dict[int, str]) -> Verdict:
     """Of a cluster without a quorum of its own: ZooKeeper elects one of the brokers."""
     if leader is not None:
-        return Verdict(f"ZooKeeper elects the controller: broker {short(leader, names)}")
+        return Verdict(f"ZooKeeper elects the controller: broker {broker_label(leader, names)}")
     return Verdict(
         "no broker is the controller: no leader is elected, no topic made",
         (Finding("controller", Severity.CRITICAL, "the brokers answer, and none of them is the controller"),),
@@ -165,7 +166,7 @@ def _strangers(state: KafkaState, names: dict[int, str]) -> list[Finding]:
     ids = {v.id for v in state.quorum.voters}
     return [
         *(
-            Finding(f"voter {short(i, names)}", Severity.WARNING, "votes, and is no controller in the inventory")
+            Finding(f"voter {broker_label(i, names)}", Severity.WARNING, "votes, and is no controller in the inventory")
             for i in sorted(ids - controllers.keys())
         ),
         *(
@@ -200,12 +201,14 @@ def _judge_voter_lag(state: KafkaState, limits: Limits) -> Verdict:
         votes = voter in state.quorum.voters
         if voter.id == state.quorum.leader_id or (votes and voter.id in state.quorum.voteless):
             continue
-        what = f"{'voter' if votes else 'observer'} {short(voter.id, names)}"
+        what = f"{'voter' if votes else 'observer'} {broker_label(voter.id, names)}"
         if voter.lag_ms is None:
             if votes:
                 late.append(voter.id)
                 findings.append(
-                    Finding(what, Severity.UNKNOWN, "the leader has not heard of it", named((voter.id,), names))
+                    Finding(
+                        what, Severity.UNKNOWN, "the leader has not heard of it", blamed_instances((voter.id,), names)
+                    )
                 )
             continue
         severity = limit.severity(voter.lag_ms)
@@ -217,10 +220,15 @@ def _judge_voter_lag(state: KafkaState, limits: Limits) -> Verdict:
             lag = f", {plural(voter.lag, 'record')}" if voter.lag is not None else ""
             findings.append(
                 Finding(
-                    what, severity, f"{format_duration(voter.lag_ms / 1000)} behind{lag}", named((voter.id,), names)
+                    what,
+                    severity,
+                    f"{format_duration(voter.lag_ms / 1000)} behind{lag}",
+                    blamed_instances((voter.id,), names),
                 )
             )
-    summary = f"behind the metadata log: {shorts(late, names)}" if late else "all follow the metadata log closely"
+    summary = (
+        f"behind the metadata log: {broker_labels(late, names)}" if late else "all follow the metadata log closely"
+    )
     return Verdict(summary, tuple(findings), tuple(metrics))
 
 
@@ -230,7 +238,7 @@ CHECKS: tuple[Check[KafkaState], ...] = (
         _judge_quorum,
         needs=("quorum",),
         uses=("brokers", "terms"),
-        thresholds=(Threshold("behind", "ms", None, 5000), Threshold("elections", "", RESTLESS, None)),
+        thresholds=(Threshold("behind", "ms", None, 5000), Threshold("elections", "", FLAPPING_ELECTIONS, None)),
     ),
     Check(
         "KAFKA_VOTER_LAG",

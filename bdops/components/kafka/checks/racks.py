@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import instance_names, named
+from bdops.components.kafka.facts.cluster import blamed_instances, instance_names
 from bdops.components.kafka.state import KafkaState
 from bdops.core.units import plural
 
@@ -44,7 +44,12 @@ def _judge_rack_missing(state: KafkaState, limits: Limits) -> Verdict:
     if not racks or not without:
         return Verdict("all brokers have a rack" if racks else "no broker has a rack")
     findings = tuple(
-        Finding(names.get(b, f"broker {b}"), Severity.WARNING, "it has no rack, and others have", named((b,), names))
+        Finding(
+            names.get(b, f"broker {b}"),
+            Severity.WARNING,
+            "it has no rack, and others have",
+            blamed_instances((b,), names),
+        )
         for b in without
     )
     return Verdict(f"{len(without)} of {plural(len(without) + len(racks), 'broker')} without a rack", findings)

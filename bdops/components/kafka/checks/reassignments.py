@@ -6,18 +6,18 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import (
-    by_name,
+from bdops.components.kafka.checks.disks import used_percent
+from bdops.components.kafka.facts.cluster import (
+    blamed_instances,
+    broker_label,
+    broker_labels,
+    describe_brokers,
     down_brokers,
     instance_names,
-    name_of,
-    named,
-    outside,
-    short,
-    shorts,
-    unread_parts,
+    not_in_inventory,
+    partition_key,
+    unavailable_findings,
 )
-from bdops.components.kafka.checks.disks import used_percent
 from bdops.components.kafka.state import KafkaState, within_broker
 from bdops.core.units import format_duration, format_list, format_size, plural
 
@@ -43,8 +43,8 @@ def throttles(state: KafkaState) -> Iterator[tuple[str, str, str, tuple[str, ...
         for key in BROKER_THROTTLES:
             if key in configs and (not broker or configs[key] != defaults.get(key)):
                 number = int(broker) if broker else None
-                entity = ALL_BROKERS if number is None else f"broker {short(number, names)}"
-                yield entity, key, configs[key], () if number is None else named((number,), names)
+                entity = ALL_BROKERS if number is None else f"broker {broker_label(number, names)}"
+                yield entity, key, configs[key], () if number is None else blamed_instances((number,), names)
     for topic, configs in (state.topic_configs or {}).items():
         for key in TOPIC_THROTTLES:
             if configs.get(key):
@@ -53,7 +53,7 @@ def throttles(state: KafkaState) -> Iterator[tuple[str, str, str, tuple[str, ...
 
 def _judge_throttles(state: KafkaState, limits: Limits) -> Verdict:
     found = list(throttles(state))
-    unknown = unread_parts(state, "broker_configs")
+    unknown = unavailable_findings(state, "broker_configs")
     if found and not any(key in TOPIC_THROTTLES for _, key, _, _ in found):
         # The rates of KIP-73 hold for the replicas that topics list, and for no others.
         idle = [x for x in found if x[1] != ALTER_DIRS_RATE]
@@ -114,7 +114,7 @@ def _awaited(state: KafkaState) -> dict[str, tuple[int, ...]]:
     moves = {r.partition: r for r in state.reassignments or ()}
     found = {}
     for topic, partition in state.partitions() if moves else ():
-        move = moves.get(name := name_of(topic, partition))
+        move = moves.get(name := partition_key(topic, partition))
         if move is not None:
             late = tuple(b for b in partition.replicas if b not in move.removing and b not in partition.isr)
             new = tuple(b for b in late if b in move.adding)
@@ -122,7 +122,7 @@ def _awaited(state: KafkaState) -> dict[str, tuple[int, ...]]:
     return found
 
 
-def without_way_back(state: KafkaState) -> frozenset[str]:
+def unsafe_to_cancel(state: KafkaState) -> frozenset[str]:
     """Partitions in flight of which no old replica is in sync: only new ones have all records.
 
     Cancelled, they have no leader, or, with unclean elections, one that lacks records.
@@ -131,7 +131,7 @@ def without_way_back(state: KafkaState) -> frozenset[str]:
     return frozenset(
         name
         for t, p in state.partitions()
-        if new and p.isr and (name := name_of(t, p)) in new and {*p.isr} <= new[name]
+        if new and p.isr and (name := partition_key(t, p)) in new and {*p.isr} <= new[name]
     )
 
 
@@ -151,10 +151,10 @@ def _stuck_between_dirs(state: KafkaState, limits: Limits) -> Iterator[Finding]:
         if severity is not Severity.OK:
             for partition, size in d.moving_in.items():
                 detail = (
-                    f"on its way to {d.path} of broker {short(d.broker, names)}: nothing copied for "
+                    f"on its way to {d.path} of broker {broker_label(d.broker, names)}: nothing copied for "
                     f"{format_duration(still)}, {format_size(size)} are there"
                 )
-                yield Finding(partition, severity, detail, named((d.broker,), names))
+                yield Finding(partition, severity, detail, blamed_instances((d.broker,), names))
 
 
 def _stuck(state: KafkaState, limits: Limits) -> Iterator[Finding]:
@@ -166,15 +166,15 @@ def _stuck(state: KafkaState, limits: Limits) -> Iterator[Finding]:
     awaited = _awaited(state)
     for r in state.reassignments:
         what = ", ".join(
-            f"{verb} {shorts(brokers, names)}"
+            f"{verb} {broker_labels(brokers, names)}"
             for verb, brokers in (("adding", r.adding), ("removing", r.removing))
             if brokers
         )
         late = awaited.get(r.partition, r.adding)
         dead = tuple(b for b in late if b in down)
         if dead:
-            detail = f"{what}; it cannot finish: {shorts(dead, names)} is down"
-            yield Finding(r.partition, Severity.CRITICAL, detail, named(dead, names))
+            detail = f"{what}; it cannot finish: {broker_labels(dead, names)} is down"
+            yield Finding(r.partition, Severity.CRITICAL, detail, blamed_instances(dead, names))
             continue
         if state.reassignment_samples is None:
             why = state.unread.get("reassignment_samples", "not in the state")
@@ -188,8 +188,8 @@ def _stuck(state: KafkaState, limits: Limits) -> Iterator[Finding]:
                 yield Finding(r.partition, severity, f"{detail}: {NO_TOPIC}")
                 continue
             if late and not set(late) & set(r.adding):
-                detail += f", and {shorts(late, names)} is not in sync"
-            yield Finding(r.partition, severity, detail, named(late, names))
+                detail += f", and {broker_labels(late, names)} is not in sync"
+            yield Finding(r.partition, severity, detail, blamed_instances(late, names))
 
 
 def _hint_of_stuck(state: KafkaState, stuck: Collection[str]) -> str | None:
@@ -197,9 +197,10 @@ def _hint_of_stuck(state: KafkaState, stuck: Collection[str]) -> str | None:
     names = instance_names(state)
     targets = {b for r in state.reassignments or () if r.partition in stuck for b in r.adding}
     down = targets & down_brokers(state)
-    if gone := sorted(outside(state, down)):
+    if gone := sorted(not_in_inventory(state, down)):
         return (
-            f"the inventory does not have {by_name(gone, names)}. Was it removed for good? Then cancel the move: "
+            f"the inventory does not have {describe_brokers(gone, names)}. Was it removed for good? Then "
+            f"cancel the move: "
             "`kafka-reassign-partitions.sh --cancel --reassignment-json-file FILE` (Kafka 2.6) with these partitions"
         )
     if not targets or down:
@@ -207,11 +208,11 @@ def _hint_of_stuck(state: KafkaState, stuck: Collection[str]) -> str | None:
     mine = [d for d in state.log_dirs or () if d.broker in targets]
     if failed := sorted({d.broker for d in mine if d.error}):
         return (
-            f"a log directory of {by_name(failed, names)} is offline, see KAFKA_LOG_DIR_OFFLINE: mend it, or "
+            f"a log directory of {describe_brokers(failed, names)} is offline, see KAFKA_LOG_DIR_OFFLINE: mend it, or "
             "cancel the move"
         )
     if full := sorted({d.broker for d in mine if (used_percent(d) or 0) > _FULL_PERCENT}):
-        return f"a disk of {by_name(full, names)} is full: give it room, or cancel the move"
+        return f"a disk of {describe_brokers(full, names)} is full: give it room, or cancel the move"
     rates = sorted(
         {f"{entity}: {_rate(value)}" for entity, key, value, _ in throttles(state) if key in BROKER_THROTTLES}
     )
@@ -223,12 +224,12 @@ def _hint_of_stuck(state: KafkaState, stuck: Collection[str]) -> str | None:
             "2.6 on with --additional); for a job of bdops: `bdops jobs throttle`"
         )
     # Without a leader there is nobody to copy from, and that is another check's.
-    led = {name_of(t, p) for t, p in state.partitions() if p.is_led}.intersection(stuck)
+    led = {partition_key(t, p) for t, p in state.partitions() if p.is_led}.intersection(stuck)
     late = {b for name, brokers in _awaited(state).items() if name in led for b in brokers}
-    told = state.broker_configs is not None and not unread_parts(state, "broker_configs")
+    told = state.broker_configs is not None and not unavailable_findings(state, "broker_configs")
     if not late or late & down_brokers(state) or not told or not targets <= {d.broker for d in mine}:
         return None
-    them = by_name(sorted(late), names)
+    them = describe_brokers(sorted(late), names)
     if state.quorum and state.quorum.by_zookeeper and not any(d.replicas.keys() & stuck for d in mine):
         return (
             f"no copy was begun, though {them} can take it: the controller missed the move. Restart the broker that "
@@ -245,7 +246,7 @@ def _hint_of_stuck_between_dirs(state: KafkaState, stuck: Collection[str]) -> st
     into = [d for d in state.log_dirs or () if not d.moving_in.keys().isdisjoint(stuck)]
     if not into or any(r.partition in stuck for r in state.reassignments or ()):
         return None
-    brokers = by_name(sorted({d.broker for d in into}), instance_names(state))
+    brokers = describe_brokers(sorted({d.broker for d in into}), instance_names(state))
     if full := sorted({d.path for d in into if (used_percent(d) or 0) > _FULL_PERCENT}):
         return f"{format_list(full, 3)} of {brokers} is full: give it room"
     return (
@@ -262,7 +263,7 @@ def _judge_reassignments(state: KafkaState, limits: Limits) -> Verdict:
     stuck = [f for f in findings if f.severity is not Severity.UNKNOWN]
     total = len(state.reassignments or ()) + sum(len(d.moving_in) for d in state.log_dirs or ())
     in_flight = f"{plural(total, 'reassignment')} in flight" if total else "no reassignment in flight"
-    lost = sorted(without_way_back(state) & {f.object for f in stuck})
+    lost = sorted(unsafe_to_cancel(state) & {f.object for f in stuck})
     hint = (
         f"start the broker that is named, and do not cancel the move of {format_list(lost, 3)}: no old "
         f"replica is in sync, "

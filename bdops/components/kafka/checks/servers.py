@@ -4,14 +4,10 @@ from __future__ import annotations
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.kafka.checks.broker_ids import at_addresses, hint_of_numbers
-from bdops.components.kafka.checks.common import (
-    has_process,
-    instance_names,
-    named,
-)
 from bdops.components.kafka.checks.last_replica import hint_of_last_copies
 from bdops.components.kafka.checks.partitions import hint_of_needed
 from bdops.components.kafka.checks.versions import split_by_kraft
+from bdops.components.kafka.facts.cluster import blamed_instances, has_process, instance_names
 from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.state import ExpectedServer, KafkaState
 from bdops.core.shell import command
@@ -154,7 +150,7 @@ def _judge_fenced(state: KafkaState, limits: Limits) -> Verdict:
             _why_fenced(state, b.id)
             if names.get(b.id) in meant
             else "registered and fenced, and no broker of the inventory (any more)",
-            named((b.id,), names) if names.get(b.id) in meant else (),
+            blamed_instances((b.id,), names) if names.get(b.id) in meant else (),
         )
         for b in fenced
     )

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import instance_names, named, outside
 from bdops.components.kafka.checks.lagging_replicas import hint_of_protocol, not_understood
-from bdops.components.kafka.facts.servers import KafkaView, Standing, short
+from bdops.components.kafka.facts.cluster import blamed_instances, instance_names, not_in_inventory
+from bdops.components.kafka.facts.servers import KafkaView, Standing, short_name
 from bdops.components.kafka.facts.versions import PROTOCOL, order, protocol_of, release_of_level
 from bdops.components.kafka.state import KafkaState, Server
 from bdops.core.shell import command, quote
@@ -76,7 +76,7 @@ def _older(servers: tuple[Server, ...]) -> Iterator[Finding]:
 def _ahead(state: KafkaState) -> Iterator[Finding]:
     """Brokers that the older ones do not understand."""
     ahead, known = not_understood(state)
-    for name in named(ahead, instance_names(state)):
+    for name in blamed_instances(ahead, instance_names(state)):
         detail = f"speaks to the others with a newer {PROTOCOL} than {known}, and one of them knows no newer"
         yield Finding(name, Severity.WARNING, detail, (name,))
 
@@ -120,7 +120,7 @@ def _held_up(state: KafkaState) -> str | None:
     if not out:
         return None
     return (
-        f"restart no other server yet. First these must be back: {format_list(map(short, out), 4)} "
+        f"restart no other server yet. First these must be back: {format_list(map(short_name, out), 4)} "
         f"({view.why(out[0])}). "
         f"If that lasts, `{command('bdops logs', out[0])}` says why: the next server may fail in the same way"
     )
@@ -128,7 +128,7 @@ def _held_up(state: KafkaState) -> str | None:
 
 def _hint_of_gone(state: KafkaState) -> str | None:
     """What to do before the level can rise: Kafka asks all that are registered, those that nobody has any more too."""
-    gone = sorted(outside(state, (b.id for b in state.brokers or () if b.fenced)))
+    gone = sorted(not_in_inventory(state, (b.id for b in state.brokers or () if b.fenced)))
     if not gone:
         return None
     return (

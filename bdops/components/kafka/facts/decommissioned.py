@@ -12,8 +12,8 @@ from pathlib import Path
 
 import orjson
 
-from bdops.components.kafka.checks.common import replicas_of
 from bdops.components.kafka.collect.history import history_file
+from bdops.components.kafka.facts.cluster import replica_counts
 from bdops.components.kafka.state import KafkaState
 from bdops.errors import Unreachable
 from bdops.storage.atomic import atomic_replace
@@ -70,7 +70,7 @@ def with_decommissioned(state: KafkaState, brokers: Mapping[str, int]) -> KafkaS
 def _is_member(state: KafkaState, number: int) -> bool:
     """Return whether the cluster still counts on this ID, as a broker or as a voter."""
     voters = state.quorum.voters if state.quorum else ()
-    return number in {b.id for b in state.brokers or ()} | {v.id for v in voters} or number in replicas_of(state)
+    return number in {b.id for b in state.brokers or ()} | {v.id for v in voters} or number in replica_counts(state)
 
 
 def _path(cluster: str, cluster_id: str, broker: int) -> Path:

@@ -13,7 +13,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from bdops.components.kafka.checks.common import name_of
+from bdops.components.kafka.facts.cluster import partition_key
 from bdops.components.kafka.facts.servers import KafkaView, Standing
 from bdops.components.kafka.state import KafkaState, Partition, Topic
 from bdops.core.indexes import per_state
@@ -39,18 +39,18 @@ class Moves:
 
 
 def partitions(cluster: KafkaView) -> Iterator[tuple[str, Partition]]:
-    return ((name_of(t, p), p) for t, p in cluster.state.partitions())
+    return ((partition_key(t, p), p) for t, p in cluster.state.partitions())
 
 
 def partitions_of(cluster: KafkaView, pattern: str | None) -> tuple[str, ...]:
     """The partitions of topics like this: `orders`, `log-*`; None: of all."""
     is_meant = matcher(pattern, (t.name for t in cluster.state.topics or ()))
-    return tuple(name_of(t, p) for t, p in cluster.state.partitions() if is_meant(t.name))
+    return tuple(partition_key(t, p) for t, p in cluster.state.partitions() if is_meant(t.name))
 
 
 def named_partitions(topics: Iterable[Topic], names: Collection[str]) -> dict[str, Partition]:
     """The partitions that somebody has named, each once. Raises UsageError for one that is not there."""
-    every = {name_of(t, p): p for t in topics for p in t.partitions}
+    every = {partition_key(t, p): p for t in topics for p in t.partitions}
     for name in names:
         if name not in every:
             hint = f"name it with its number: {name}-0" if f"{name}-0" in every else "bdops kafka partitions"

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from enum import Enum
 from functools import cached_property
 
-from bdops.components.kafka.checks.common import instance_names, name_of
+from bdops.components.kafka.facts.cluster import instance_names, partition_key
 from bdops.components.kafka.state import Broker, ExpectedServer, KafkaState, Partition, Server, Voter
 from bdops.core.units import format_duration
 
@@ -88,7 +88,7 @@ class KafkaView:
         """The partitions with their names, by leader."""
         led: dict[int | None, list[tuple[str, Partition]]] = {}
         for topic, partition in self.state.partitions():
-            led.setdefault(partition.leader, []).append((name_of(topic, partition), partition))
+            led.setdefault(partition.leader, []).append((partition_key(topic, partition), partition))
         return led
 
     def name(self, number: int) -> str:
@@ -181,6 +181,6 @@ class KafkaView:
         return broker is not None and not broker.fenced
 
 
-def short(name: str) -> str:
+def short_name(name: str) -> str:
     """`node3` of `prod/kafka/node3`."""
     return name.rsplit("/", 1)[-1]

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.components.kafka.checks.logs import has_forgotten
+from bdops.components.kafka.checks.logs import has_lost_metadata
 from bdops.components.kafka.checks.versions import split_by_kraft
-from bdops.components.kafka.facts.servers import KafkaView, short
+from bdops.components.kafka.facts.servers import KafkaView, short_name
 from bdops.core.gate import Obstacle, Permission
 
 
@@ -28,14 +28,14 @@ def forgotten(cluster: KafkaView, alive: frozenset[str]) -> Iterator[Obstacle]:
     if apart and (hit := alive - apart):
         yield Obstacle(
             rule="KAFKA_METADATA_LOST",
-            object=", ".join(sorted(map(short, apart))),
+            object=", ".join(sorted(map(short_name, apart))),
             harm="it follows other controllers, which do not know the topics: a broker that goes there too loses them. "
             "`bdops kafka check` (KAFKA_UPGRADE_UNFINISHED) says what to do first",
             verdict=Permission.WAIT,
             instances=hit,
             acceptable=True,
         )
-    elif alive and has_forgotten(cluster.state):
+    elif alive and has_lost_metadata(cluster.state):
         yield Obstacle(
             rule="KAFKA_METADATA_LOST",
             object="the topics",

@@ -12,8 +12,8 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import NamedTuple
 
-from bdops.components.kafka.checks.common import adding_replicas, min_isr, replicas_of
-from bdops.components.kafka.facts.servers import KafkaView, short
+from bdops.components.kafka.facts.cluster import adding_replicas, min_isr, replica_counts
+from bdops.components.kafka.facts.servers import KafkaView, short_name
 from bdops.components.kafka.state import Partition, partition_name
 from bdops.core.gate import Budget, Permission
 from bdops.core.units import plural
@@ -49,7 +49,7 @@ _NO_BROKERS: frozenset[int] = frozenset()
 def partition_budgets(cluster: KafkaView) -> Iterator[Budget]:
     """Yield the budgets of all partitions. Partitions with equal limits on the same brokers share a budget."""
     state = cluster.state
-    names = {b: cluster.name(b) for b in replicas_of(state)}
+    names = {b: cluster.name(b) for b in replica_counts(state)}
     statuses = {b: _Status(cluster.is_out(b), cluster.is_silent(b), cluster.is_starting(b)) for b in names}
     adding = adding_replicas(state)
     objects: dict[_BudgetKey, list[str]] = defaultdict(list)
@@ -76,7 +76,7 @@ def partition_budgets(cluster: KafkaView) -> Iterator[Budget]:
 def _budget_key(limit: _Limit, brokers: Sequence[str]) -> _BudgetKey:
     """Replace the positions in a limit with a partition's brokers."""
     rule, positions, spare, harm, verdict, acceptable = limit
-    text = harm.format(*map(short, brokers)) if "{" in harm else harm
+    text = harm.format(*map(short_name, brokers)) if "{" in harm else harm
     return rule, frozenset([brokers[n] for n in positions]), spare, text, verdict, acceptable
 
 

@@ -14,8 +14,15 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from bdops.components.kafka.checks.common import RESTLESS, VOTELESS, led_for_s, min_isr, new_controllers, restless_words
-from bdops.components.kafka.facts.servers import MAX_BEHIND_MS, KafkaView, Standing, short
+from bdops.components.kafka.facts.cluster import (
+    FLAPPING_ELECTIONS,
+    VOTELESS_REASON,
+    controller_changes,
+    controller_tenure_s,
+    describe_controller_changes,
+    min_isr,
+)
+from bdops.components.kafka.facts.servers import MAX_BEHIND_MS, KafkaView, Standing, short_name
 from bdops.components.kafka.gates.metadata import forgotten, why_starting
 from bdops.components.kafka.gates.partitions import partition_budgets
 from bdops.components.kafka.state import KafkaState
@@ -117,7 +124,7 @@ def _silent(cluster: KafkaView) -> Iterator[Obstacle]:
         if others := cluster.alive - {name}:
             yield Obstacle(
                 rule="KAFKA_SILENT",
-                object=short(name),
+                object=short_name(name),
                 harm=f"whether it serves is not known: {cluster.why(name)}; accepted, it counts as down",
                 verdict=Permission.UNKNOWN,
                 instances=others,
@@ -132,7 +139,7 @@ def _identity(cluster: KafkaView) -> Iterator[Obstacle]:
     for name in sorted(cluster.servers.keys() - cluster.numbers.keys()):
         yield Obstacle(
             rule="KAFKA_IDENTITY",
-            object=short(name),
+            object=short_name(name),
             harm="no broker is registered at its address, so that its number is not known: set node_id",
             verdict=Permission.UNKNOWN,
             instances=cluster.alive | {name},
@@ -179,13 +186,14 @@ def _controller(cluster: KafkaView) -> Iterator[Obstacle]:
 
 def _restless(cluster: KafkaView) -> Iterator[Obstacle]:
     """A stop needs a controller that gives the leaderships to others. The check KAFKA_QUORUM tells of it too."""
-    if new_controllers(cluster.state) < RESTLESS or led_for_s(cluster.state) >= AT_REST_S:
+    if controller_changes(cluster.state) < FLAPPING_ELECTIONS or controller_tenure_s(cluster.state) >= AT_REST_S:
         return
     if hit := cluster.alive:
         yield Obstacle(
             rule="KAFKA_RESTLESS",
             object="the controller",
-            harm=f"{restless_words(cluster.state)}, and may be gone when leaders are to be elected. Wait until one "
+            harm=f"{describe_controller_changes(cluster.state)}, and may be gone when leaders are to be "
+            f"elected. Wait until one "
             f"has led for {format_duration(AT_REST_S)}, or accept this to restart the one that causes it",
             verdict=Permission.WAIT,
             instances=hit,
@@ -199,7 +207,7 @@ def _behind(cluster: KafkaView) -> Iterator[Obstacle]:
         if cluster.standing[name] is Standing.UP and cluster.is_broker(name) and cluster.follows(number) is False:
             yield Obstacle(
                 rule="KAFKA_METADATA_BEHIND",
-                object=short(name),
+                object=short_name(name),
                 harm=f"it answers, and is {cluster.behind(number)}; at most {cluster.max_behind_ms:.0f} ms are allowed",
                 verdict=Permission.WAIT,
                 instances=cluster.alive - {name},
@@ -228,7 +236,7 @@ def _own(cluster: KafkaView) -> Iterator[Obstacle]:
     for name in sorted(cluster.those(Standing.STARTING)):
         yield Obstacle(
             rule="KAFKA_RECOVERING",
-            object=short(name),
+            object=short_name(name),
             harm=why_starting(cluster, name),
             verdict=Permission.WAIT,
             instances=frozenset({name}),
@@ -244,7 +252,7 @@ def _own(cluster: KafkaView) -> Iterator[Obstacle]:
                 continue
             yield Obstacle(
                 rule="KAFKA_RECOVERING",
-                object=short(name),
+                object=short_name(name),
                 harm=f"{why} it cannot be told whether it recovers its logs, which a restart begins anew: see its log",
                 verdict=Permission.UNKNOWN,
                 instances=frozenset({name}),
@@ -265,7 +273,7 @@ def _no_way_back(cluster: KafkaView) -> Iterator[Obstacle]:
         if volume.usable_bytes < min(ROOM_TO_START_BYTES, volume.total_bytes * ROOM_TO_START):
             yield Obstacle(
                 rule="KAFKA_DISK_FULL",
-                object=f"{short(name)}:{volume.path}",
+                object=f"{short_name(name)}:{volume.path}",
                 harm=f"{format_size(volume.usable_bytes)} of {format_size(volume.total_bytes)} are left: it would not "
                 "start again. Make room while it runs: `bdops kafka check` says how",
                 verdict=Permission.REFUSE,
@@ -336,7 +344,9 @@ def _quorum(cluster: KafkaView) -> Iterator[Budget]:
     later = Quorum.of(voters.values(), sure | coming)
     passes = bool(coming) and later.has_majority
     members = now.caught_up if now.has_majority else frozenset(voters.values()) & alive
-    away = "".join(f"; {short(voters[n])}: {_why_away(cluster, n)}" for n in sorted(voters) if voters[n] not in sure)
+    away = "".join(
+        f"; {short_name(voters[n])}: {_why_away(cluster, n)}" for n in sorted(voters) if voters[n] not in sure
+    )
     harm = f"{len(sure)} of {plural(len(voters), 'voter')} follow, {now.needed} needed{away}"
 
     def budget(members: frozenset[str], spare: int, verdict: Permission) -> Budget:
@@ -368,4 +378,4 @@ def _why_away(cluster: KafkaView, number: int) -> str:
     name = cluster.names.get(number)
     if name and cluster.standing[name] in (Standing.SILENT, Standing.DOWN):
         return cluster.why(name)
-    return VOTELESS if number in cluster.voteless else cluster.behind(number)
+    return VOTELESS_REASON if number in cluster.voteless else cluster.behind(number)

@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import suppress
 
-from bdops.components.kafka.checks.common import name_of
 from bdops.components.kafka.checks.configuration import UNCLEAN
-from bdops.components.kafka.facts.servers import KafkaView, short
+from bdops.components.kafka.facts.cluster import partition_key
+from bdops.components.kafka.facts.servers import KafkaView, short_name
 from bdops.components.kafka.state import split_partition
 from bdops.core.loss import Loss
 from bdops.core.model import Instance
@@ -61,7 +61,7 @@ def _record_losses(cluster: KafkaView, instance: Instance, run: HostOutput) -> I
     dirs = instance.settings.data_dirs
     present = run(("ls", "-1", "--", *dirs)) if dirs else ()
     if cluster.state.topics is None and not any(name.rpartition("-")[2].isdecimal() for name in present):
-        yield _loss(f"the partitions of {short(instance.name)} ({_not_found(instance, dirs)})", "records")
+        yield _loss(f"the partitions of {short_name(instance.name)} ({_not_found(instance, dirs)})", "records")
     for topic in sorted({split_partition(name)[0] for name in at_risk if name not in present}):
         yield _loss(f"topic {topic} ({_not_found(instance, dirs)})", "records")
 
@@ -79,7 +79,7 @@ def _would_lead(cluster: KafkaView, broker: int | None) -> list[str]:
             if len(p.replicas) < 2 or any(b != broker and _serves(cluster, b, p.offline) for b in p.isr):
                 continue
             if broker is None or broker in (p.replicas if unclean else p.isr or p.replicas):
-                partitions.append(name_of(topic, p))
+                partitions.append(partition_key(topic, p))
     return partitions
 
 
@@ -100,8 +100,8 @@ def _metadata_losses(cluster: KafkaView, instance: Instance, run: HostOutput) ->
 
 def _not_found(instance: Instance, dirs: Sequence[str]) -> str:
     if not dirs:
-        return f"the disk of {short(instance.name)} may be empty: the inventory has no data_dirs"
-    return f"logs not found on {short(instance.name)} in {', '.join(dirs)}"
+        return f"the disk of {short_name(instance.name)} may be empty: the inventory has no data_dirs"
+    return f"logs not found on {short_name(instance.name)} in {', '.join(dirs)}"
 
 
 def _loss(what: str, unit: str) -> Loss:

@@ -6,9 +6,9 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from bdops.components.kafka.checks.common import min_isr, name_of
 from bdops.components.kafka.facts import leaders
-from bdops.components.kafka.facts.servers import KafkaView, Standing, short
+from bdops.components.kafka.facts.cluster import min_isr, partition_key
+from bdops.components.kafka.facts.servers import KafkaView, Standing, short_name
 from bdops.components.kafka.state import KafkaState
 from bdops.core.plan import Target
 from bdops.core.step_arguments import as_json
@@ -231,16 +231,16 @@ def consequences(cluster: KafkaView, instances: Collection[str], verb: str) -> t
         lines.append(f"{plural(led, 'leadership')} move to other in-sync replicas before each broker's stop{back}")
     quorum = cluster.state.quorum
     if quorum is not None and quorum.leader_id in numbers:
-        lines.append(f"the active controller, {short(cluster.name(quorum.leader_id))}, goes last: one election")
+        lines.append(f"the active controller, {short_name(cluster.name(quorum.leader_id))}, goes last: one election")
     single, at_min = [], []
     for topic, p in cluster.state.partitions():
         if not numbers.intersection(p.replicas):
             continue
         minimum = min_isr(cluster.state, topic.name)
         if len(p.replicas) == 1:
-            single.append(name_of(topic, p))
+            single.append(partition_key(topic, p))
         elif minimum is not None and len(p.replicas) <= minimum:
-            at_min.append(name_of(topic, p))
+            at_min.append(partition_key(topic, p))
     for named, what in (
         (single, "with one replica: not served while its broker is down"),
         (at_min, "with no more replicas than min.insync.replicas: no writes while one is down"),

@@ -8,18 +8,18 @@ from typing import Any
 
 from bdops.checks.engine import file_hint
 from bdops.components.kafka.checks.balance import leaders_by_broker, replicas_by_broker
-from bdops.components.kafka.checks.common import (
-    adding_replicas,
-    instance_names,
-    min_isr,
-    name_of,
-    required_in_sync,
-    short,
-)
 from bdops.components.kafka.checks.disks import size_bytes, used_percent
 from bdops.components.kafka.checks.groups import group_lags
 from bdops.components.kafka.checks.partitions import leaderless, under_replicated
 from bdops.components.kafka.collect.describe_output import WHOLE_OUTPUT
+from bdops.components.kafka.facts.cluster import (
+    adding_replicas,
+    broker_label,
+    instance_names,
+    min_isr,
+    partition_key,
+    required_in_sync,
+)
 from bdops.components.kafka.facts.lag import Condition, GroupLag, Rules
 from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.state import PARTIAL_TOPICS, KafkaState, Partition, Server, Topic, Voter
@@ -78,7 +78,7 @@ def status(state: KafkaState) -> Report:
     total = sum(len(t.partitions) for t in state.topics) if state.topics is not None else None
     facts: dict[str, Any] = {
         "cluster_id": state.cluster_id,
-        "controller": short(leader, names) if leader is not None else None,
+        "controller": broker_label(leader, names) if leader is not None else None,
         "topics": len(state.topics) if state.topics is not None else None,
         "partitions": total,
         "under_replicated": len(under_replicated(state)) if total is not None else None,
@@ -189,7 +189,7 @@ def _partition_rows(state: KafkaState, found: Iterator[tuple[Topic, Partition]])
     adding = adding_replicas(state)
     moving = {r.partition for r in state.reassignments or ()}
     for topic, p in found:
-        name = name_of(topic, p)
+        name = partition_key(topic, p)
         minimum = required_in_sync(state, topic.name, len(p.replicas))
         yield {
             "partition": name,
@@ -216,13 +216,13 @@ def _partition_state(p: Partition, minimum: int | None, moving: bool, adding: in
 
 
 def _is_under_replicated(state: KafkaState) -> Filter:
-    found = {name_of(t, p) for t, p, _ in under_replicated(state)}
-    return lambda t, p: name_of(t, p) in found
+    found = {partition_key(t, p) for t, p, _ in under_replicated(state)}
+    return lambda t, p: partition_key(t, p) in found
 
 
 def _is_reassigning(state: KafkaState) -> Filter:
     found = {r.partition for r in state.reassignments or ()}
-    return lambda t, p: name_of(t, p) in found
+    return lambda t, p: partition_key(t, p) in found
 
 
 def _compares(state: KafkaState, test: Callable[[int, int], bool]) -> Filter:
@@ -374,7 +374,7 @@ def log_dirs(state: KafkaState, *, offline: bool = False) -> Report:
     names = instance_names(state)
     rows = [
         {
-            "broker": short(d.broker, names),
+            "broker": broker_label(d.broker, names),
             "path": d.path,
             "state": d.error or ("cordoned" if d.cordoned else "online"),
             "replicas": len(d.replicas),

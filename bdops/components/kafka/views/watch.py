@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.components.kafka.checks.common import instance_names
+from bdops.components.kafka.facts.cluster import instance_names
 from bdops.components.kafka.state import KafkaState, split_partition
 from bdops.components.kafka.views import lists
 from bdops.core.units import plural

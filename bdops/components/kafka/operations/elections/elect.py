@@ -15,7 +15,7 @@ from bdops.components.kafka.client import alter, queries
 from bdops.components.kafka.client.connection import Connection, Unsupported
 from bdops.components.kafka.collect.collector import read_state
 from bdops.components.kafka.facts import leaders
-from bdops.components.kafka.facts.servers import KafkaView, short
+from bdops.components.kafka.facts.servers import KafkaView, short_name
 from bdops.components.kafka.operations.elections import plan
 from bdops.components.kafka.operations.elections.plan import ELECT_STALE, Election, Remains
 from bdops.components.kafka.snapshots.collect import opened_brokers
@@ -144,7 +144,7 @@ def stands(deployment: Deployment, step: Step) -> str | None:
 def _outcome(cluster: KafkaView, p: Partition | None, *, asked: bool) -> str:
     if p is None:
         return "it is deleted: nothing to elect"
-    who = "a broker" if p.leader is None else short(cluster.name(p.leader))
+    who = "a broker" if p.leader is None else short_name(cluster.name(p.leader))
     return f"it is led by {who}" + ("" if asked else " already: no election was needed")
 
 

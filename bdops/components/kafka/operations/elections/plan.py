@@ -12,9 +12,9 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import partial
 
-from bdops.components.kafka.checks.common import required_in_sync
 from bdops.components.kafka.facts import leaders
-from bdops.components.kafka.facts.servers import KafkaView, short
+from bdops.components.kafka.facts.cluster import required_in_sync
+from bdops.components.kafka.facts.servers import KafkaView, short_name
 from bdops.components.kafka.facts.volumes import cordoned_brokers
 from bdops.components.kafka.state import (
     OFFSETS_TOPIC,
@@ -101,7 +101,7 @@ def without_leader(cluster: KafkaView, names: Sequence[str]) -> dict[str, Partit
 
 def number_of(cluster: KafkaView, broker: str) -> int:
     """Of `3`, `node3` or `prod/kafka/node3`. Raises UsageError."""
-    known = {word: n for n, name in cluster.names.items() for word in (name, short(name))}
+    known = {word: n for n, name in cluster.names.items() for word in (name, short_name(name))}
     if broker not in known and not broker.isdigit():
         raise UsageError(f"--broker {broker}: there is no such broker", hint="bdops kafka status")
     return known[broker] if broker in known else int(broker)
@@ -210,7 +210,7 @@ def _target(act: str, election: Election, told: Sequence[str]) -> Target:
 
 
 def _named(cluster: KafkaView, brokers: Sequence[int]) -> str:
-    return ", ".join(short(cluster.name(b)) for b in brokers)
+    return ", ".join(short_name(cluster.name(b)) for b in brokers)
 
 
 def against(election: Election, cluster: KafkaView) -> Iterator[Reason]:

@@ -238,6 +238,6 @@ def _of_json(content: Any, path: Path) -> tuple[Source, KafkaState | None]:
 
 
 def _names(state: KafkaState) -> Mapping[str, int]:
-    from bdops.components.kafka.checks.common import instance_names
+    from bdops.components.kafka.facts.cluster import instance_names
 
     return {name: number for number, name in instance_names(state).items()}

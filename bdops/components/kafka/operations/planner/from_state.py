@@ -15,7 +15,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from bdops.components.kafka.checks.common import min_isr
+from bdops.components.kafka.facts.cluster import min_isr
 from bdops.components.kafka.facts.replicas import CONSTRAINTS
 from bdops.components.kafka.facts.volumes import Copy, Volume, behind, volumes
 from bdops.components.kafka.operations.planner.assembly import (

@@ -10,11 +10,11 @@ from functools import partial
 from itertools import product
 from typing import Any
 
-from bdops.components.kafka.checks.common import down_brokers
-from bdops.components.kafka.checks.reassignments import without_way_back
+from bdops.components.kafka.checks.reassignments import unsafe_to_cancel
 from bdops.components.kafka.client import alter, queries
 from bdops.components.kafka.client.connection import Connection
 from bdops.components.kafka.collect.collector import read_state
+from bdops.components.kafka.facts.cluster import down_brokers
 from bdops.components.kafka.operations.reassign import throttle
 from bdops.components.kafka.operations.reassign.delay import WithConnection, led_by, replication_delay_s
 from bdops.components.kafka.operations.reassign.gate import READINGS
@@ -267,7 +267,7 @@ class Reassigner:
             raise StateUnknown("what is in flight cannot be read", where=self.deployment.name)
         flying = {s.move.partition for s in stands(state, moves_of(batch)) if s.phase == "moving"}
         flying &= {r.partition for r in state.reassignments}
-        kept = flying & without_way_back(state)
+        kept = flying & unsafe_to_cancel(state)
         flying -= kept
         if flying:
             deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from bdops.components.kafka.checks.common import down_brokers, live_brokers, required_in_sync
+from bdops.components.kafka.facts.cluster import down_brokers, live_brokers, required_in_sync
 from bdops.components.kafka.facts.volumes import copies_under_way, cordoned_brokers, volumes
 from bdops.components.kafka.operations.reassign.moves import PartitionMove, Stand, stands
 from bdops.components.kafka.state import KafkaState, Partition, partition_name

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 
-from bdops.components.kafka.checks.common import instance_names, live_brokers, short, shorts
+from bdops.components.kafka.facts.cluster import broker_label, broker_labels, instance_names, live_brokers
 from bdops.components.kafka.operations.reassign.moves import PartitionMove
 from bdops.components.kafka.state import KafkaState, LogDir, partition_name
 from bdops.core.units import format_list, plural
@@ -54,7 +54,7 @@ def offline_copies(state: KafkaState) -> frozenset[Copy]:
 def dir_lost(state: KafkaState, dirs: Sequence[LogDir], copies: Collection[Copy]) -> OperationFailed:
     """The error for offline directories. It names those of the `copies` that are on their brokers."""
     names = instance_names(state)
-    where = [f"{d.path} of broker {short(d.broker, names)} ({d.error})" for d in dirs]
+    where = [f"{d.path} of broker {broker_label(d.broker, names)} ({d.error})" for d in dirs]
     hurt = sorted({partition for partition, broker in copies if broker in {d.broker for d in dirs}})
     what = f"; {plural(len(hurt), 'partition')} lost a copy: {format_list(hurt, 4)}" if hurt else ""
     return OperationFailed(
@@ -72,7 +72,7 @@ def _copies_lost(state: KafkaState, copies: Collection[Copy]) -> OperationFailed
     down = [b for b in brokers if b not in live_brokers(state)]
     one = len(brokers) == 1
     what = ("is down" if one else "are down") if down == brokers else ("has" if one else "have") + " a failed disk"
-    why = f"{'broker' if one else 'brokers'} {shorts(brokers, names)} {what}"
+    why = f"{'broker' if one else 'brokers'} {broker_labels(brokers, names)} {what}"
     hurt = sorted({partition for partition, _ in copies})
     return OperationFailed(
         f"{plural(len(hurt), 'partition')} lost a copy meanwhile: {format_list(hurt, 4)}; {why}",

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal
 
-from bdops.components.kafka.checks.common import live_brokers
+from bdops.components.kafka.facts.cluster import live_brokers
 from bdops.components.kafka.state import KafkaState, Partition, Reassignment, partition_name, split_partition
 from bdops.core.units import format_list, plural
 

@@ -6,7 +6,7 @@ import time
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from bdops.components.kafka.checks.common import down_brokers
+from bdops.components.kafka.facts.cluster import down_brokers
 from bdops.components.kafka.operations.reassign import throttle
 from bdops.components.kafka.operations.reassign.losses import Losses
 from bdops.components.kafka.operations.reassign.moves import PartitionMove, Stand, stands

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from bdops.components.kafka.checks.common import required_in_sync
+from bdops.components.kafka.facts.cluster import required_in_sync
 from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.operations import restart
 from bdops.components.kafka.operations.reassign.execute import MOVE, THROTTLE, UNTHROTTLE

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from bdops.components.kafka.checks.common import down_brokers, live_brokers
+from bdops.components.kafka.facts.cluster import down_brokers, live_brokers
 from bdops.components.kafka.operations.reassign.moves import PartitionMove
 from bdops.components.kafka.state import KafkaState, partition_name, split_partition
 from bdops.core.units import format_list, format_size

@@ -20,10 +20,10 @@ from bdops.components.kafka.state import (
 from bdops.core.indexes import per_state
 from bdops.core.units import format_duration
 
-VOTELESS = "it follows with a log directory that has no vote: its disk was replaced"
+VOTELESS_REASON = "it follows with a log directory that has no vote: its disk was replaced"
 """Of `MetadataQuorum.voteless`."""
 
-RESTLESS = 5
+FLAPPING_ELECTIONS = 5
 """So many new controllers within the window of earlier observations are more than a rolling restart needs."""
 
 
@@ -58,7 +58,7 @@ def instance_names(state: KafkaState) -> dict[int, str]:
     return names
 
 
-def new_controllers(state: KafkaState) -> int:
+def controller_changes(state: KafkaState) -> int:
     """How often another controller was found than the time before.
 
     One outage may take many elections: these count once.
@@ -68,21 +68,21 @@ def new_controllers(state: KafkaState) -> int:
     return sum(a != b for a, b in pairwise(epochs or [t.leader_id for t in terms]))
 
 
-def led_for_s(state: KafkaState) -> float:
+def controller_tenure_s(state: KafkaState) -> float:
     """Since when the controller of today has been seen at each look, in seconds."""
     terms = state.terms or ()
     same = takewhile(lambda t: (t.leader_id, t.epoch) == (terms[-1].leader_id, terms[-1].epoch), reversed(terms))
     return max(((terms[-1].at - t.at).total_seconds() for t in same), default=0)
 
 
-def restless_words(state: KafkaState) -> str:
+def describe_controller_changes(state: KafkaState) -> str:
     """How often the controller changed, and in which time."""
     terms = state.terms or ()
     span = format_duration((terms[-1].at - terms[0].at).total_seconds()) if terms else "0 s"
-    return f"it was elected anew {new_controllers(state)} times in {span}"
+    return f"it was elected anew {controller_changes(state)} times in {span}"
 
 
-def outside(state: KafkaState, brokers: Iterable[int]) -> frozenset[int]:
+def not_in_inventory(state: KafkaState, brokers: Iterable[int]) -> frozenset[int]:
     """Those of these brokers that the inventory does not have, as far as that is known for sure.
 
     A server without `node_id` has the number of the broker at its address. While that is down it may be any.
@@ -94,23 +94,23 @@ def outside(state: KafkaState, brokers: Iterable[int]) -> frozenset[int]:
     return frozenset(brokers) - names.keys()
 
 
-def named(brokers: Iterable[int], names: dict[int, str]) -> tuple[str, ...]:
+def blamed_instances(brokers: Iterable[int], names: dict[int, str]) -> tuple[str, ...]:
     """Instances for `blames`; a broker that the inventory does not know is `broker 7`."""
     return tuple(names.get(b, f"broker {b}") for b in brokers)
 
 
-def short(broker: int, names: dict[int, str]) -> str:
+def broker_label(broker: int, names: dict[int, str]) -> str:
     """A broker for people: `3 (node3)`, or `3`."""
     return f"{broker} ({names[broker].rsplit('/', 1)[-1]})" if broker in names else str(broker)
 
 
-def shorts(brokers: Iterable[int], names: dict[int, str]) -> str:
-    return ", ".join(short(b, names) for b in brokers)
+def broker_labels(brokers: Iterable[int], names: dict[int, str]) -> str:
+    return ", ".join(broker_label(b, names) for b in brokers)
 
 
-def by_name(brokers: Collection[int], names: dict[int, str], noun: str = "broker") -> str:
+def describe_brokers(brokers: Collection[int], names: dict[int, str], noun: str = "broker") -> str:
     """`broker 3 (node3)`, or `brokers 1 (node1), 2 (node2)`."""
-    return f"{noun}{'s' if len(brokers) > 1 else ''} {shorts(brokers, names)}"
+    return f"{noun}{'s' if len(brokers) > 1 else ''} {broker_labels(brokers, names)}"
 
 
 @per_state
@@ -120,7 +120,7 @@ def down_brokers(state: KafkaState) -> frozenset[int]:
         return frozenset()
     registered = {b.id for b in state.brokers}
     named_by_inventory = {s.node_id for s in state.expected or () if s.node_id is not None and "broker" in s.roles}
-    named_by_partitions = set(replicas_of(state))
+    named_by_partitions = set(replica_counts(state))
     fenced = {b.id for b in state.brokers if b.fenced}
     return frozenset(fenced | ((named_by_inventory | named_by_partitions) - registered))
 
@@ -136,7 +136,7 @@ def live_brokers(state: KafkaState) -> tuple[int, ...]:
     return tuple(b.id for b in state.brokers or () if not b.fenced)
 
 
-def brokers_meant(state: KafkaState) -> int:
+def expected_broker_count(state: KafkaState) -> int:
     """How many there are to have a replica. One that is down for a while comes back, and topics are made then."""
     return max(
         len(state.brokers or ()),
@@ -145,7 +145,7 @@ def brokers_meant(state: KafkaState) -> int:
 
 
 @per_state
-def replicas_of(state: KafkaState) -> Counter[int]:
+def replica_counts(state: KafkaState) -> Counter[int]:
     """How many replicas each broker is to have, those that are up and those that are not."""
     return Counter(chain.from_iterable([p.replicas for t in state.topics or () for p in t.partitions]))
 
@@ -192,18 +192,18 @@ def caps_min_isr(state: KafkaState) -> bool:
     return is_capped(server.release for server in state.servers or ())
 
 
-def name_of(topic: Topic, partition: Partition) -> str:
+def partition_key(topic: Topic, partition: Partition) -> str:
     return partition_name(topic.name, partition.id)
 
 
-def not_of(state: KafkaState, reading: str) -> str:
+def missing_servers_note(state: KafkaState, reading: str) -> str:
     """For the summary of a check that compares servers, and judges those that it has: `; not known of node2`."""
     prefix = f"{reading}/"
     missing = [key.rsplit("/", 1)[-1] for key in state.unread if key.startswith(prefix)]
     return f"; not known of {', '.join(missing)}" if missing else ""
 
 
-def unread_parts(state: KafkaState, reading: str) -> tuple[Finding, ...]:
+def unavailable_findings(state: KafkaState, reading: str) -> tuple[Finding, ...]:
     """An UNKNOWN finding for each server whose part of a reading is missing."""
     prefix = f"{reading}/"
     missing = {key.removeprefix(prefix): why for key, why in state.unread.items() if key.startswith(prefix)}
@@ -224,9 +224,9 @@ def not_answering(state: KafkaState, partitions: Collection[str]) -> tuple[str, 
     for partition in (known[name] for name in partitions if name in known):
         leader = () if partition.leader is None else (partition.leader,)
         brokers.update({*partition.replicas} - {*partition.isr} or leader)
-    return named(sorted(brokers), instance_names(state))
+    return blamed_instances(sorted(brokers), instance_names(state))
 
 
 @per_state
 def _partitions_by_name(state: KafkaState) -> dict[str, Partition]:
-    return {name_of(topic, partition): partition for topic, partition in state.partitions()}
+    return {partition_key(topic, partition): partition for topic, partition in state.partitions()}
