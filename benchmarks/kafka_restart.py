@@ -14,8 +14,8 @@ import subprocess
 import sys
 import time
 
-from bdops.components.kafka.checks.partitions import under_replicated
 from bdops.components.kafka.facts.cluster import down_brokers
+from bdops.components.kafka.facts.partitions import under_replicated
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import servers as kafka
 from bdops.lab.lab import Lab

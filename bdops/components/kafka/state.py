@@ -70,6 +70,7 @@ class Server:
     error: str | None = None
     error_code: str | None = None
     refused: bool = False
+    unresponsive: bool = False
     by_zookeeper: bool = False
     release: str | None = None
     metadata_version: int | None = None

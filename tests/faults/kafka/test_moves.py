@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from bdops.components.kafka.checks.reassignments import throttles
 from bdops.components.kafka.facts.cluster import live_brokers, partition_key
+from bdops.components.kafka.facts.throttles import throttles
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import faults as kafka_faults
 from bdops.components.kafka.lab import servers as kafka

@@ -1,4 +1,4 @@
-"""Addresses: do those that brokers advertise lead clients to them?"""
+"""Check that clients can use the addresses that brokers advertise."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from bdops.components.kafka.state import KafkaState
 from bdops.core.units import plural
 
 
-def _is_own_host(host: str) -> bool:
-    """Whether a name or an address means whoever uses it: `localhost`, 127.0.0.1, 0.0.0.0."""
+def _is_local(host: str) -> bool:
+    """Return whether an address refers to the client's own host: `localhost`, 127.0.0.1 or 0.0.0.0."""
     try:
         address = ip_address(host)
     except ValueError:
@@ -21,37 +21,37 @@ def _is_own_host(host: str) -> bool:
     return address.is_loopback or address.is_unspecified
 
 
-def _shared(state: KafkaState, names: dict[int, str]) -> Iterator[Finding]:
-    """Brokers at one address. With ZooKeeper the second does not start (KAFKA-6394); with KRaft nobody minds."""
-    at: dict[tuple[str, int | None], list[int]] = defaultdict(list)
+def _duplicate_addresses(state: KafkaState) -> Iterator[Finding]:
+    """Find brokers with the same address. KRaft allows it; with ZooKeeper the second fails to start (KAFKA-6394)."""
+    names = instance_names(state)
+    by_address: dict[tuple[str, int | None], list[int]] = defaultdict(list)
     for b in state.brokers or ():
         if b.host and not b.fenced:
-            at[b.host, b.port].append(b.id)
-    for (host, port), brokers in at.items():
+            by_address[b.host, b.port].append(b.id)
+    for (host, port), brokers in by_address.items():
         if len(brokers) > 1:
-            detail = f"brokers {broker_labels(brokers, names)} advertise it: who wants one of them gets any"
+            detail = f"advertised by brokers {broker_labels(brokers, names)}, so clients reach the wrong one"
             yield Finding(f"{host}:{port}", Severity.CRITICAL, detail, blamed_instances(brokers, names))
 
 
-def _own_hosts(state: KafkaState, names: dict[int, str]) -> Iterator[Finding]:
-    """Brokers that send clients to the clients' own hosts. Where the inventory does so too, all are on one host."""
-    reached = {s.name: s.address or s.host for s in state.expected or ()}
+def _local_addresses(state: KafkaState) -> Iterator[Finding]:
+    """Find brokers that advertise localhost, unless the inventory reaches them there too."""
+    names = instance_names(state)
+    addresses = {s.name: s.address or s.host for s in state.expected or ()}
     for b in state.brokers or ():
-        address = reached.get(names.get(b.id, ""))
-        if b.host and address and _is_own_host(b.host) and not _is_own_host(address):
-            detail = f"advertises {b.host}:{b.port}, and is at {address}: clients on other hosts do not reach it"
+        address = addresses.get(names.get(b.id, ""))
+        if b.host and address and _is_local(b.host) and not _is_local(address):
+            detail = f"advertises {b.host}:{b.port} instead of {address}, so remote clients cannot reach it"
             yield Finding(names[b.id], Severity.WARNING, detail, (names[b.id],))
 
 
-def _judge_addresses(state: KafkaState, limits: Limits) -> Verdict:
-    names = instance_names(state)
-    findings = (*_shared(state, names), *_own_hosts(state, names))
-    summary = (
-        f"{plural(len(findings), 'advertised address', 'advertised addresses')} that clients cannot use"
-        if findings
-        else "each broker advertises an address of its own"
+def _check_addresses(state: KafkaState, limits: Limits) -> Verdict:
+    findings = (*_duplicate_addresses(state), *_local_addresses(state))
+    if not findings:
+        return Verdict("each broker advertises its own address")
+    return Verdict(
+        f"clients cannot use {plural(len(findings), 'advertised address', 'advertised addresses')}", findings
     )
-    return Verdict(summary, findings)
 
 
-CHECKS: tuple[Check[KafkaState], ...] = (Check("KAFKA_ADVERTISED_ADDRESS", _judge_addresses, needs=("brokers",)),)
+CHECKS: tuple[Check[KafkaState], ...] = (Check("KAFKA_ADVERTISED_ADDRESS", _check_addresses, needs=("brokers",)),)

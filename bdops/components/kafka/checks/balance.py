@@ -1,247 +1,288 @@
-"""Balance: leaders and replicas over the brokers, and leaders where they were meant to be."""
+"""Check the balance of leaders, replicas and bytes across brokers."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Mapping
+import math
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
-from math import ceil
-from math import floor as floor_of
+from functools import partial
 from typing import TypeVar
 
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.components.kafka.checks.common import labels, missing_servers_note, portion
 from bdops.components.kafka.facts.cluster import (
     blamed_instances,
     broker_label,
-    broker_labels,
     describe_brokers,
     down_brokers,
     instance_names,
     live_brokers,
+    logs_by_broker,
     partition_key,
     replica_counts,
 )
-from bdops.components.kafka.state import KafkaState
-from bdops.core.indexes import per_state
-from bdops.core.units import plural
+from bdops.components.kafka.facts.log_dirs import size_bytes
+from bdops.components.kafka.facts.partitions import catching_up, leaders_by_broker, partition_count, replicas_by_broker
+from bdops.components.kafka.state import KafkaState, Partition
+from bdops.core.units import format_size, plural
 
 K = TypeVar("K")
+
+_MAX_PREFERRED_OUT_OF_SYNC = 0.1
+"""When this share of the preferred leaders is out of sync, an election cannot balance the leaders."""
 
 
 def deviation_percent(
     values: Mapping[K, int], *, floor: float = 0, shares: Mapping[K, float] | None = None
 ) -> dict[K, float]:
-    """How far each value is off what evenness allows, in percent of the mean, with its sign.
+    """Return each value's signed deviation from its target, in percent.
 
-    Counts cannot be more even than the mean rounded up or down, so nothing within that is a deviation, and
-    neither is a difference from the mean of fewer than `floor`. One value or none has none. `shares`: what some are to
-    have instead of the mean.
+    The target is the entry in `shares`, or else the mean. A value between the target rounded down and up has no
+    deviation, nor has one that differs from the target by less than `floor`.
     """
     if len(values) < 2 or not any(values.values()):
         return dict.fromkeys(values, 0.0)
-    even = sum(values.values()) / len(values)
+    mean = sum(values.values()) / len(values)
     result = {}
     for key, value in values.items():
-        mean = (shares or {}).get(key) or even
-        over, under = value - ceil(mean), floor_of(mean) - value
-        off = over if over > 0 else -under if under > 0 else 0
-        result[key] = 100.0 * off / mean if abs(value - mean) >= floor else 0.0
+        target = (shares or {}).get(key) or mean
+        excess = max(0, value - math.ceil(target)) + min(0, value - math.floor(target))
+        result[key] = 100.0 * excess / target if abs(value - target) >= floor else 0.0
     return result
 
 
 def shares_by_rack(
-    state: KafkaState, held: Mapping[int, int], by_factor: Callable[[], Mapping[int, float]]
+    state: KafkaState, loads: Mapping[int, int], weights_by_factor: Callable[[], Mapping[int, float]]
 ) -> dict[int, float]:
-    """What brokers may hold, where racks have different numbers of them; without those that are nearer to the mean.
+    """Return each broker's expected load when racks differ in size. Brokers closer to the mean are omitted.
 
-    Copies are spread over the racks, so that few brokers of a small rack hold as much as many of a large one. `held` is
-    what brokers hold now, `by_factor` tells the weight of one copy of all partitions with so many replicas.
+    Replicas are spread across racks, so the few brokers of a small rack hold as much as the many of a large one.
+    `weights_by_factor` returns the weight of one replica of all partitions, for each replication factor.
     """
     racks = {b.id: b.rack for b in state.brokers or ()}
     sizes = Counter(racks.values())
-    if None in sizes or len(set(sizes.values())) < 2 or racks.keys() != held.keys():
+    if None in sizes or len(set(sizes.values())) < 2 or racks.keys() != loads.keys():
         return {}
-    weights = by_factor()
-    least = {
+    weights = weights_by_factor()
+    minimum = {
         rack: sum(min(size, factor // len(sizes)) * weight for factor, weight in weights.items()) / size
         for rack, size in sizes.items()
     }
-    # Who has to hold more than an even share leaves less for the others.
-    left, brokers, shares = float(sum(held.values())), len(racks), {}
-    for rack in sorted(sizes, key=lambda rack: -least[rack]):
-        shares[rack] = max(least[rack], left / brokers)
-        left, brokers = left - shares[rack] * sizes[rack], brokers - sizes[rack]
-    mean = sum(held.values()) / len(held)
-    return {b: share for b, r in racks.items() if abs(held[b] - (share := shares[r])) < abs(held[b] - mean)}
+    # A rack that must hold more than an equal share leaves less for the others.
+    remaining, brokers, shares = float(sum(loads.values())), len(racks), {}
+    for rack in sorted(sizes, key=lambda rack: -minimum[rack]):
+        shares[rack] = max(minimum[rack], remaining / brokers)
+        remaining, brokers = remaining - shares[rack] * sizes[rack], brokers - sizes[rack]
+    return _closer_than_mean(loads, {b: shares[rack] for b, rack in racks.items()})
 
 
-@per_state
-def leaders_by_broker(state: KafkaState) -> dict[int, int]:
-    """Partitions led, of every live broker."""
-    counts = Counter([p.leader for t in state.topics or () for p in t.partitions])
-    return {b: counts[b] for b in live_brokers(state)}
+def _shares_by_capacity(loads: Mapping[K, int], capacities: Mapping[K, int]) -> dict[K, float]:
+    """Return the expected loads when disks differ in size. Entries closer to the mean are omitted."""
+    if not loads or not all(capacities.get(key) for key in loads):
+        return {}
+    total, capacity = sum(loads.values()), sum(capacities[key] for key in loads)
+    return _closer_than_mean(loads, {key: total * capacities[key] / capacity for key in loads})
 
 
-@per_state
-def replicas_by_broker(state: KafkaState) -> dict[int, int]:
-    """Replicas held, of every live broker."""
-    counts = replica_counts(state)
-    return {b: counts[b] for b in live_brokers(state)}
+def _closer_than_mean(loads: Mapping[K, int], shares: Mapping[K, float]) -> dict[K, float]:
+    mean = sum(loads.values()) / len(loads)
+    return {key: share for key, share in shares.items() if abs(loads[key] - share) < abs(loads[key] - mean)}
 
 
-def _judge_skew(
-    state: KafkaState, limits: Limits, counts: dict[int, int], noun: str, shares: Mapping[int, float] | None = None
+def _count_skew(
+    state: KafkaState, limits: Limits, counts: dict[int, int], noun: str, shares: Mapping[int, float]
 ) -> Verdict:
     names = instance_names(state)
-    limit, floor = limits["skew"], limits["floor"].warning or 0
-    down = sorted(down_brokers(state) & replica_counts(state).keys())
-    if down:
-        # Leaders flee from a broker that is down, and come back with it: that is no skew to correct.
-        return Verdict(f"not judged while brokers are down: {broker_labels(down, names)}", severity=Severity.OK)
-    off = deviation_percent(counts, floor=floor, shares=shares)
+    if down := sorted(down_brokers(state) & replica_counts(state).keys()):
+        # Leadership returns with the broker, so this skew needs no correction.
+        return Verdict(f"not evaluated without {describe_brokers(down, names)}", severity=Severity.OK)
+    limit = limits["skew"]
+    deviations = deviation_percent(counts, floor=limits["floor"].warning or 0, shares=shares)
     mean = sum(counts.values()) / len(counts) if counts else 0.0
-    findings = tuple(
-        Finding(
-            f"broker {broker_label(b, names)}",
-            limit.severity(abs(percent)),
-            f"{plural(counts[b], noun)}, {percent:+.0f} % off "
-            + (f"its rack's share of {shares[b]:.1f}" if shares and b in shares else f"the mean of {mean:.1f}"),
-            blamed_instances((b,), names),
-        )
-        for b, percent in off.items()
-        if limit.severity(abs(percent)) is not Severity.OK
-    )
-    worst = max((abs(p) for p in off.values()), default=0.0)
-    spread = f"{min(counts.values())} to {max(counts.values())}" if counts else "no"
-    return Verdict(
-        f"{spread} {noun}s per broker, mean {mean:.1f}", findings, (limit.metric(round(worst, 1), f"{noun}_skew"),)
-    )
+    findings = []
+    for broker, percent in deviations.items():
+        if (severity := limit.severity(abs(percent))) is not Severity.OK:
+            target = f"its rack's share of {shares[broker]:.1f}" if broker in shares else f"the mean of {mean:.1f}"
+            detail = f"{plural(counts[broker], noun)}, {percent:+.0f} % from {target}"
+            label = f"broker {broker_label(broker, names)}"
+            findings.append(Finding(label, severity, detail, blamed_instances((broker,), names)))
+    largest = max(map(abs, deviations.values()), default=0.0)
+    spread = f"{min(counts.values(), default=0)} to {max(counts.values(), default=0)} per broker, mean {mean:.1f}"
+    summary = f"{noun}s are {'unbalanced' if findings else 'balanced'}: {spread}"
+    return Verdict(summary, tuple(findings), (limit.metric(round(largest, 1), f"{noun}_skew"),))
 
 
-_GO_BACK = "auto.leader.rebalance.enable"
-_AWAY = 0.1
-"""With so large a part of the preferred leaders out of sync an election does not even anything out."""
+def _check_leader_skew(state: KafkaState, limits: Limits) -> Verdict:
+    verdict = _count_skew(state, limits, leaders_by_broker(state), "leader", {})
+    if not verdict.findings:
+        return verdict
+    out_of_sync = sum(p.replicas[0] not in p.isr for _, p in state.partitions() if p.replicas)
+    if out_of_sync and out_of_sync >= _MAX_PREFERRED_OUT_OF_SYNC * partition_count(state):
+        return Verdict(f"not evaluated with {plural(out_of_sync, 'preferred leader')} out of sync")
+    return replace(verdict, advice=[_diagnose_leader_skew(state, limits)])
 
 
-_HINT_OF_BALANCE = (
-    "all partitions are led by their preferred leader, so an election changes nothing. `bdops kafka leaders balance` "
-    "evens them out, and copies no data"
-)
-
-
-def _held_by_replicas(state: KafkaState, limits: Limits) -> str | None:
-    """Why no choice of leaders ends the skew: a broker leads what only it holds, and nothing that it does not hold."""
-    leaders, names = leaders_by_broker(state), instance_names(state)
+def _diagnose_leader_skew(state: KafkaState, limits: Limits) -> Advice | None:
+    """Name the cause if a preferred leader election would not remove the skew."""
+    if empty := [b for b in live_brokers(state) if not replica_counts(state)[b]]:
+        return Advice("kafka.balance.empty_broker", brokers=labels(state, empty))
+    leaders = leaders_by_broker(state)
     mean = sum(leaders.values()) / len(leaders)
 
-    def too_far(by: float) -> bool:
-        return by > (limits["floor"].warning or 0) and limits["skew"].severity(100 * by / mean) is not Severity.OK
+    def is_skew(excess: float) -> bool:
+        floor = limits["floor"].warning or 0
+        return excess > floor and limits["skew"].severity(100 * excess / mean) is not Severity.OK
 
-    alone = Counter(p.replicas[0] for _, p in state.partitions() if len(p.replicas) == 1)
-    for broker, count in alone.most_common(1):
-        if too_far(count - mean):
-            return (
-                f"broker {broker_label(broker, names)} has the only replica of "
-                f"{plural(count, 'partition')}, so no other can "
-                "lead them: see KAFKA_RF_LOW, or spread them with `bdops kafka rebalance`"
-            )
-    if few := [broker for broker, count in replicas_by_broker(state).items() if too_far(mean - count)]:
-        return (
-            f"too few replicas are on {describe_brokers(few, names)} to lead a share: `bdops kafka rebalance` "
-            f"brings more"
-        )
+    single = Counter(p.replicas[0] for _, p in state.partitions() if len(p.replicas) == 1)
+    for broker, count in single.most_common(1):
+        if is_skew(count - mean):
+            return Advice("kafka.balance.single_replicas", broker=broker, partitions=count)
+    if underloaded := [broker for broker, count in replicas_by_broker(state).items() if is_skew(mean - count)]:
+        return Advice("kafka.balance.too_few_replicas", brokers=labels(state, underloaded))
+    if all(p.leader == p.replicas[0] for _, p in state.partitions() if p.replicas):
+        return Advice("kafka.balance.preferred_leaders_skewed")
     return None
 
 
-def _judge_leader_skew(state: KafkaState, limits: Limits) -> Verdict:
-    verdict = _judge_skew(state, limits, leaders_by_broker(state), "leader")
-    if not verdict.findings:
-        return verdict
-    total = sum(len(t.partitions) for t in state.topics or ())
-    away = sum(p.replicas[0] not in p.isr for _, p in state.partitions() if p.replicas)
-    if away and away >= _AWAY * total:
-        what = f"{plural(away, 'preferred leader')} are not in sync: their leaderships are elsewhere"
-        return Verdict(f"not judged while {what}")
-    held = replica_counts(state)
-    empty = [b for b in live_brokers(state) if not held[b]]
-    if not empty:
-        if hint := _held_by_replicas(state, limits):
-            return replace(verdict, hint=hint)
-        led_as_meant = all(p.leader == p.replicas[0] for _, p in state.partitions() if p.replicas)
-        return replace(verdict, hint=_HINT_OF_BALANCE) if led_as_meant else verdict
-    where = describe_brokers(empty, instance_names(state))
-    return replace(verdict, hint=f"there are no replicas on {where} yet: `bdops kafka rebalance` brings some")
-
-
-def _judge_replica_skew(state: KafkaState, limits: Limits) -> Verdict:
+def _check_replica_skew(state: KafkaState, limits: Limits) -> Verdict:
     counts = replicas_by_broker(state)
     shares = shares_by_rack(state, counts, lambda: Counter(len(p.replicas) for _, p in state.partitions()))
-    return _judge_skew(state, limits, counts, "replica", shares)
+    return _count_skew(state, limits, counts, "replica", shares)
 
 
-def _judge_off_preferred(state: KafkaState, limits: Limits) -> Verdict:
-    names = instance_names(state)
-    down = down_brokers(state)
-    off = [
+def _check_off_preferred(state: KafkaState, limits: Limits) -> Verdict:
+    displaced = [
         (partition_key(t, p), p)
         for t, p in state.partitions()
         if p.replicas and p.leader is not None and p.leader != p.replicas[0]
     ]
-    total = sum(len(t.partitions) for t in state.topics or ())
-    percent = 100.0 * len(off) / total if total else 0.0
+    total = partition_count(state)
+    percent = 100.0 * len(displaced) / total if total else 0.0
     severity = limits["off"].severity(percent)
-    findings = []
-    for name, p in off if severity is not Severity.OK else ():
-        preferred = p.replicas[0]
-        if preferred in down:
-            why = "is down"
-        else:
-            why = "is in sync: an election moves it back" if preferred in p.isr else "is not in sync yet"
-        detail = (
-            f"led by {broker_label(p.leader or 0, names)}; its preferred leader {broker_label(preferred, names)} {why}"
-        )
-        findings.append(Finding(name, severity, detail, blamed_instances((preferred,), names)))
+    reported = displaced if severity is not Severity.OK else []
     return Verdict(
-        f"{len(off)} of {plural(total, 'partition')} ({percent:.0f} %) not led by their preferred replica",
-        tuple(findings),
+        f"{portion(len(displaced), total, 'partition')} not on the preferred leader",
+        tuple(_off_preferred_finding(state, name, p, severity) for name, p in reported),
         (limits["off"].metric(round(percent, 1), "off_preferred"),),
-        hint=_hint_of_staying(state) if findings else None,
     )
 
 
-def _hint_of_staying(state: KafkaState) -> str | None:
-    """What to do where leaders never go back by themselves. It is the controllers' setting, and brokers tell theirs."""
-    if any(s.roles == ("controller",) for s in state.expected or ()):
-        return None
-    if not any(c.get(_GO_BACK) == "false" for b, c in (state.broker_configs or {}).items() if b):
-        return None
-    return (
-        f"`bdops kafka leaders elect`, when the preferred leaders are up and in sync. With {_GO_BACK}=false they do "
-        "not go back by themselves: do it after each restart, or set it to true in server.properties"
+def _off_preferred_finding(state: KafkaState, name: str, partition: Partition, severity: Severity) -> Finding:
+    names, preferred = instance_names(state), partition.replicas[0]
+    if preferred in down_brokers(state):
+        status = "down"
+    else:
+        status = "in sync" if preferred in partition.isr else "out of sync"
+    leader = broker_label(partition.leader or 0, names)
+    detail = f"led by {leader}; the preferred leader {broker_label(preferred, names)} is {status}"
+    return Finding(name, severity, detail, blamed_instances((preferred,), names))
+
+
+def _bytes_by_factor(state: KafkaState) -> dict[int, float]:
+    """Return the size of one replica of all partitions, for each replication factor."""
+    logs = logs_by_broker(state)
+    total = sum(sum(sizes.values()) for dirs in logs.values() for sizes in dirs)
+    factors = Counter(len(p.replicas) for _, p in state.partitions() if p.replicas)
+    if not factors:
+        return {}
+    # Nearly all partitions have the same factor, so only the others are looked up by name.
+    usual, _ = factors.most_common(1)[0]
+    weights: dict[int, float] = defaultdict(float)
+    for topic, p in state.partitions():
+        if p.replicas and len(p.replicas) != usual:
+            name = partition_key(topic, p)
+            size = sum(sizes.get(name, 0) for b in p.replicas for sizes in logs.get(b, ()))
+            weights[len(p.replicas)] += size / len(p.replicas)
+            total -= size
+    return {**weights, usual: total / usual}
+
+
+_Deviation = tuple[int, str, int, float]
+"""The broker, the finding's object, its bytes and its deviation in percent."""
+
+
+def _broker_deviations(state: KafkaState, sizes: Mapping[int, Mapping[str, int]], floor: float) -> Iterator[_Deviation]:
+    totals = {b: sum(paths.values()) for b, paths in sizes.items()}
+    capacities: Counter[int] = Counter()
+    for d in state.log_dirs or ():
+        capacities[d.broker] += 0 if d.error else d.total_bytes or 0
+    shares = _shares_by_capacity(totals, capacities) | shares_by_rack(state, totals, partial(_bytes_by_factor, state))
+    for broker, percent in deviation_percent(totals, floor=floor, shares=shares).items():
+        yield broker, f"broker {broker_label(broker, instance_names(state))}", totals[broker], percent
+
+
+def _log_dir_deviations(
+    state: KafkaState, sizes: Mapping[int, Mapping[str, int]], floor: float
+) -> Iterator[_Deviation]:
+    capacities = {(d.broker, d.path): d.total_bytes or 0 for d in state.log_dirs or ()}
+    for broker, paths in sizes.items():
+        shares = _shares_by_capacity(paths, {path: capacities[broker, path] for path in paths})
+        for path, percent in deviation_percent(paths, floor=floor, shares=shares).items():
+            yield broker, f"{broker_label(broker, instance_names(state))}:{path}", paths[path], percent
+
+
+def _check_disk_skew(state: KafkaState, limits: Limits) -> Verdict:
+    verdict = _disk_skew(state, limits, frozenset())
+    # A broker that is still catching up must not be given more replicas.
+    lagging = catching_up(state) if verdict.findings else None
+    return _disk_skew(state, limits, lagging) if lagging else verdict
+
+
+def _disk_skew(state: KafkaState, limits: Limits, excluded: frozenset[int]) -> Verdict:
+    sizes: dict[int, dict[str, int]] = defaultdict(dict)
+    for d in state.log_dirs or ():
+        if not d.error and d.broker not in excluded:
+            sizes[d.broker][d.path] = size_bytes(d)
+    limit, floor = limits["skew"], limits["floor"].warning or 0
+    of_brokers = list(_broker_deviations(state, sizes, floor))
+    deviations = [*of_brokers, *_log_dir_deviations(state, sizes, floor)]
+    findings = tuple(
+        Finding(
+            name,
+            severity,
+            f"{format_size(size)}, {percent:+.0f} % from its share",
+            blamed_instances((broker,), instance_names(state)),
+        )
+        for broker, name, size, percent in deviations
+        if (severity := limit.severity(abs(percent))) is not Severity.OK
+    )
+    largest = max((abs(percent) for *_, percent in deviations), default=0.0)
+    brokers_balanced = all(limit.severity(abs(percent)) is Severity.OK for *_, percent in of_brokers)
+    summary = f"disk usage is unbalanced by up to {largest:.0f} %" if largest else "disk usage is balanced"
+    return Verdict(
+        summary + missing_servers_note(state, "log_dirs"),
+        findings,
+        (limit.metric(round(largest, 1), "disk_skew"),),
+        advice=[_diagnose_log_dir_skew(state)] if brokers_balanced else [],
     )
 
 
-_FLOOR = Threshold("floor", "", 5, None)
-"""Differences of fewer than this from the mean are not skew, whatever their percentage: small clusters are lumpy."""
+def _diagnose_log_dir_skew(state: KafkaState) -> Advice:
+    if any(d.moving_in for d in state.log_dirs or ()):
+        return Advice("kafka.balance.log_dir_moves_running")
+    return Advice("kafka.balance.log_dirs_skewed")
 
+
+_COUNT_LIMITS = (Threshold("skew", "%", 30, None), Threshold("floor", "", 5, None))
+"""A difference from the mean below `floor` is not skew, whatever its percentage. This keeps small clusters quiet."""
+
+DISK_SKEW: Check[KafkaState] = Check(
+    "KAFKA_DISK_SKEW",
+    _check_disk_skew,
+    needs=("log_dirs",),
+    uses=("topics", "brokers"),
+    thresholds=(Threshold("skew", "%", 50, None), Threshold("floor", "bytes", 1 << 30, None)),
+)
 CHECKS: tuple[Check[KafkaState], ...] = (
-    Check(
-        "KAFKA_LEADER_SKEW",
-        _judge_leader_skew,
-        needs=("topics", "brokers"),
-        thresholds=(Threshold("skew", "%", 30, None), _FLOOR),
-    ),
-    Check(
-        "KAFKA_REPLICA_SKEW",
-        _judge_replica_skew,
-        needs=("topics", "brokers"),
-        thresholds=(Threshold("skew", "%", 30, None), _FLOOR),
-    ),
+    Check("KAFKA_LEADER_SKEW", _check_leader_skew, needs=("topics", "brokers"), thresholds=_COUNT_LIMITS),
+    Check("KAFKA_REPLICA_SKEW", _check_replica_skew, needs=("topics", "brokers"), thresholds=_COUNT_LIMITS),
     Check(
         "KAFKA_OFF_PREFERRED",
-        _judge_off_preferred,
+        _check_off_preferred,
         needs=("topics",),
-        uses=("brokers", "broker_configs"),
+        uses=("brokers",),
         thresholds=(Threshold("off", "%", 10, None),),
     ),
 )

@@ -1,119 +1,96 @@
-"""Brokers that came back under another number, so that their partitions miss them."""
+"""Advice for brokers that were removed, or that returned with another ID."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
+from bdops.checks.advice import Advice
+from bdops.components.kafka.checks.common import labels
+from bdops.components.kafka.checks.last_replica import diagnose_removed_last_replica
 from bdops.components.kafka.facts.cluster import (
-    broker_label,
-    broker_labels,
     instance_names,
     live_brokers,
     logs_by_broker,
+    not_in_inventory,
     partition_key,
+    replica_counts,
 )
+from bdops.components.kafka.facts.partitions import leaderless
 from bdops.components.kafka.state import KAFKAS_OWN, KafkaState, Partition
 from bdops.core.indexes import per_state
-from bdops.core.shell import command
-from bdops.core.units import format_list
 
-LOOKED_AT = 20
-"""So many partitions of a broker that is gone tell whether another one has its data."""
+_SAMPLE_SIZE = 20
+"""This many partitions of a missing broker are enough to recognize its data on another broker."""
 
 
-def _give_back(old: int, new: int) -> str:
-    return (
-        f"Has it got new partitions since? Then `{command('bdops kafka drain', new)}` first. Set broker.id={old} "
-        "again (KRaft: node.id), in server.properties and in meta.properties of each log directory, and restart it. "
-        "Delete nothing there"
-    )
+def _sample_partitions(state: KafkaState, brokers: set[int]) -> dict[int, list[tuple[str, Partition]]]:
+    samples: dict[int, list[tuple[str, Partition]]] = {b: [] for b in brokers}
+    for topic, p in state.partitions() if brokers else ():
+        for broker in brokers.intersection(p.replicas):
+            if len(samples[broker]) < _SAMPLE_SIZE:
+                samples[broker].append((partition_key(topic, p), p))
+    return samples
 
 
-def renumbered(state: KafkaState, missing: set[int]) -> dict[int, int]:
-    """Of missing brokers that are not registered, the one whose disks have what they had: it has another number now.
+def diagnose_renumbered(state: KafkaState, missing: set[int]) -> list[Advice]:
+    """Advise if a live broker holds the logs of an unregistered one.
 
-    With ZooKeeper a broker whose meta.properties is gone gets a new one (broker.id.generation.enable).
+    With ZooKeeper, a broker that has lost meta.properties gets a new ID (broker.id.generation.enable).
     """
     registered = {b.id for b in state.brokers or ()}
-    gone = missing - registered if registered else set()
-    lost: dict[int, list[tuple[str, Partition]]] = {b: [] for b in gone}
-    for t, p in state.partitions() if gone else ():
-        for b in () if gone.isdisjoint(p.replicas) else gone & {*p.replicas}:
-            if len(lost[b]) < LOOKED_AT:
-                lost[b].append((partition_key(t, p), p))
-    return {
-        old: new
-        for old, partitions in lost.items()
-        for new, dirs in logs_by_broker(state).items()
-        if partitions and all(new not in p.replicas and any(name in d for d in dirs) for name, p in partitions)
-    }
+    for old, sample in sorted(_sample_partitions(state, missing - registered if registered else set()).items()):
+        for new, dirs in logs_by_broker(state).items():
+            if sample and all(new not in p.replicas and any(name in d for d in dirs) for name, p in sample):
+                return [Advice("kafka.broker.renumbered", old=old, new=new)]
+    return []
 
 
-def hint_of_renumbered(state: KafkaState, missing: set[int], names: dict[int, str]) -> str | None:
-    """What to do where the data of a missing broker is there, on one that is up."""
-    for old, new in sorted(renumbered(state, missing).items()):
-        return (
-            f"broker {broker_label(new, names)} has the data of broker {old} on its disks: it came back "
-            f"under another number. "
-            f"{_give_back(old, new)}"
-        )
-    return None
+def diagnose_removed(state: KafkaState, missing: set[int]) -> list[Advice]:
+    """Advise if all these brokers are neither registered nor in the inventory, so that there is none to repair."""
+    registered = {b.id for b in state.brokers or ()}
+    if state.brokers is None or not missing or not missing <= not_in_inventory(state, missing) - registered:
+        return []
+    advice = []
+    if new := _new_brokers(state, missing):
+        advice.append(Advice("kafka.broker.replaced", old=sorted(missing), new=labels(state, new)))
+    if leaderless(state):
+        # A drain would wait forever for a partition that has no leader.
+        return advice or diagnose_removed_last_replica(state, missing)
+    return [*advice, Advice("kafka.broker.removed", ids=",".join(map(str, sorted(missing))))]
 
 
-def hint_of_new(state: KafkaState, gone: set[int], names: dict[int, str]) -> str | None:
-    """What to do where brokers are gone and others are new: they may be the same servers.
+def _new_brokers(state: KafkaState, removed: Iterable[int]) -> frozenset[int]:
+    """Return the live brokers that joined after the removed ones.
 
-    A broker keeps its number in meta.properties, in its log directories. Without that file it takes a new one
-    (`broker.id.generation.enable`), and has none of its replicas.
-    """
-    new = _newcomers(state, gone)
-    if not new:
-        return None
-    hint = (
-        f"gone: broker {format_list(map(str, sorted(gone)))}; new: {broker_labels(sorted(new), names)}. Is "
-        f"it the same server "
-        "under a new number? Find its old `log.dirs` (`meta.properties` there has the number), and start it with them "
-        "and its old `broker.id` or `node.id`"
-    )
-    if used := sorted(new & {b for _, p in state.partitions() for b in p.replicas}):
-        hint += f". What broker {format_list(map(str, used))} has got since is offline then: copy it first"
-    return hint
-
-
-def _newcomers(state: KafkaState, gone: set[int]) -> frozenset[int]:
-    """Brokers that serve and came after those that are gone: they have no replica yet, or none of Kafka's own topics.
-
-    Those are spread over all brokers when the first application comes. Other topics may have been made since.
+    They have no replica at all, or none of an internal topic. Those topics are spread over all brokers when the first
+    application connects.
     """
     live = frozenset(live_brokers(state))
-    if empty := live - {b for _, p in state.partitions() for b in p.replicas}:
+    if empty := live.difference(replica_counts(state)):
         return empty
-    first = {b for t, p in state.partitions() if t.name in KAFKAS_OWN for b in p.replicas}
-    return live - first if gone & first else frozenset()
+    original = {b for t, p in state.partitions() if t.name in KAFKAS_OWN for b in p.replicas}
+    return live - original if original.intersection(removed) else frozenset()
 
 
 @per_state
-def at_addresses(state: KafkaState) -> dict[int, int]:
-    """Brokers that serve and that the inventory does not have, by the number of the one that it has at that address.
+def id_mismatches(state: KafkaState) -> dict[int, int]:
+    """Map the ID of each unregistered inventory broker to the ID of the live broker at its address.
 
-    A fenced one may be what is left of a server that was there before.
+    Fenced brokers are ignored, because they may be stale registrations.
     """
     names = instance_names(state)
     registered = {b.id for b in state.brokers or ()}
-    strangers = {(b.host, b.port): b.id for b in state.brokers or () if b.id not in names and b.host and not b.fenced}
+    unknown = {(b.host, b.port): b.id for b in state.brokers or () if b.id not in names and b.host and not b.fenced}
     return {
-        server.node_id: strangers[at]
+        server.node_id: unknown[address]
         for server in state.expected or ()
         if "broker" in server.roles and server.node_id is not None and server.node_id not in registered
-        for at in dict.fromkeys(((server.host, server.port), (server.address, server.port)))
-        if at in strangers
+        for address in ((server.host, server.port), (server.address, server.port))
+        if address in unknown
     }
 
 
-def hint_of_numbers(state: KafkaState) -> str | None:
-    """What to do where the inventory has another number than the broker at that address."""
-    for old, new in sorted(at_addresses(state).items()):
-        return (
-            f"broker {new} is where the inventory has broker {old}. Do not unregister it. Is {new} right? Then set "
-            f"`node_id: {new}` in the inventory. Did it get that number by mistake (an upgrade, lost meta.properties)? "
-            f"{_give_back(old, new)}"
-        )
-    return None
+def diagnose_id_mismatch(state: KafkaState) -> list[Advice]:
+    return [
+        Advice("kafka.broker.id_mismatch", old=old, new=new) for old, new in sorted(id_mismatches(state).items())[:1]
+    ]

@@ -1,4 +1,4 @@
-"""What the checks of Kafka can explain, and what explains them."""
+"""The cause-and-effect relations between the Kafka checks."""
 
 from __future__ import annotations
 
@@ -73,13 +73,13 @@ CAUSATION = Causation(
         "KAFKA_REASSIGNMENT_STUCK": ("KAFKA_QUORUM",),
     },
     unseen={
-        "kafka": "not looked at in Kafka: what clients are told and how they are set (their own logs), how long "
-        "requests take, quotas, what is in the records, Connect and MirrorMaker"
+        "kafka": "Not examined in Kafka: client settings and logs, request latency, "
+        "quotas, record contents, Connect and MirrorMaker."
     },
 )
 
 
 def silence(state: KafkaState) -> Outage | None:
-    """That no server is reached, which explains all else; None when one is."""
+    """Return the outage if no server is reachable, which explains every other finding."""
     errors = {s.name: s.error if s.error_code in _NOT_REACHED else None for s in state.servers or ()}
     return Outage.of(errors, "KAFKA_SERVER_UNREACHABLE")

@@ -1,10 +1,12 @@
-"""The controllers: can they decide, and do all follow them?"""
+"""Check that the metadata quorum has a leader and that all servers follow it."""
 
 from __future__ import annotations
 
-from dataclasses import replace
+from collections.abc import Iterator, Sequence
 
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
+from bdops.components.kafka.checks.common import labels, portion
 from bdops.components.kafka.facts.cluster import (
     FLAPPING_ELECTIONS,
     VOTELESS_REASON,
@@ -12,168 +14,132 @@ from bdops.components.kafka.facts.cluster import (
     broker_label,
     broker_labels,
     controller_changes,
-    describe_brokers,
     describe_controller_changes,
     instance_names,
 )
-from bdops.components.kafka.state import KafkaState, Voter
+from bdops.components.kafka.state import KafkaState, MetadataQuorum, Voter
 from bdops.core.quorum import Quorum
 from bdops.core.units import format_duration, plural
 
 
 def caught_up(voter: Voter, limit_ms: float) -> bool:
-    """Whether a voter is so close behind the leader that it counts for a majority."""
+    """Return whether a voter is close enough to the leader to count toward a majority."""
     if voter.lag_ms is not None:
         return voter.lag_ms < limit_ms
-    return voter.lag is not None and voter.lag == 0
+    return voter.lag == 0
 
 
-def _judge_quorum(state: KafkaState, limits: Limits) -> Verdict:
-    names = instance_names(state)
+def _check_quorum(state: KafkaState, limits: Limits) -> Verdict:
     assert state.quorum is not None
-    restless = _restless(state, limits["elections"])
+    severity = limits["elections"].severity(controller_changes(state))
+    flapping = () if severity is Severity.OK else (Finding("controller", severity, describe_controller_changes(state)),)
     if state.quorum.by_zookeeper:
-        verdict = _judge_controller(state.quorum.leader_id, names)
-        return replace(
-            verdict, findings=(*verdict.findings, *restless), hint=verdict.hint or _hint_of_restless(restless)
-        )
+        return _zookeeper_controller_verdict(state, state.quorum.leader_id, flapping)
     if state.quorum.leader_id is None:
-        blamed = tuple(s.name for s in state.servers or () if s.error)
-        harm = "nothing can be changed and no leader elected"
-        if any(s.by_zookeeper for s in state.servers or ()):
-            harm = "the move to KRaft cannot go on; once it has begun, no leader is elected either"
+        return _no_leader_verdict(state)
+    if not state.quorum.voters:
+        return Verdict("the state lists no voters", severity=Severity.UNKNOWN)
+    return _voters_verdict(state, state.quorum, limits["behind"], flapping)
+
+
+def _zookeeper_controller_verdict(state: KafkaState, controller: int | None, flapping: tuple[Finding, ...]) -> Verdict:
+    if controller is None:
         return Verdict(
-            f"no controller leads the metadata quorum: {harm}",
-            (Finding("metadata quorum", Severity.CRITICAL, "the controllers answer and none of them leads", blamed),),
-            hint=_hint_of_no_leader(state),
+            "no broker is the controller, so no leader can be elected",
+            (Finding("controller", Severity.CRITICAL, "the brokers respond, but none is the controller"), *flapping),
+            advice=[Advice("kafka.quorum.no_zookeeper_controller")],
         )
-    voters = state.quorum.voters
-    if not voters:
-        return Verdict("the state names no voters", severity=Severity.UNKNOWN)
-    limit = limits["behind"]
-    late = [v for v in voters if not caught_up(v, limit.critical or float("inf"))]
-    quorum = Quorum.of((str(v.id) for v in voters), (str(v.id) for v in voters if v not in late))
-    severity = Severity.CRITICAL if not quorum.has_majority else Severity.WARNING
+    if flapping:
+        return Verdict(describe_controller_changes(state), flapping, advice=[Advice("kafka.quorum.flapping")])
+    return Verdict(f"broker {broker_label(controller, instance_names(state))} is the controller (ZooKeeper mode)")
+
+
+def _no_leader_verdict(state: KafkaState) -> Verdict:
+    failed = tuple(s.name for s in state.servers or () if s.error)
+    controllers = {s.name for s in state.expected or () if "controller" in s.roles}
+    responding = {s.name for s in state.servers or () if not s.error} & controllers
+    is_migrating = any(s.by_zookeeper for s in state.servers or ())
+    effect = "the KRaft migration cannot continue" if is_migrating else "no partition leader can be elected"
+    return Verdict(
+        f"the metadata quorum has no leader, so {effect}",
+        (Finding("metadata quorum", Severity.CRITICAL, "none of the responding controllers is the leader", failed),),
+        advice=[Advice("kafka.quorum.election_fails")] if 2 * len(responding) > len(controllers) else [],
+    )
+
+
+def _voters_verdict(
+    state: KafkaState, metadata: MetadataQuorum, limit: Threshold, flapping: tuple[Finding, ...]
+) -> Verdict:
+    names, voters = instance_names(state), metadata.voters
+    lagging = [v for v in voters if not caught_up(v, limit.critical or float("inf"))]
+    quorum = Quorum.of((str(v.id) for v in voters), (str(v.id) for v in voters if v not in lagging))
+    severity = Severity.WARNING if quorum.has_majority else Severity.CRITICAL
+    mismatches = tuple(_inventory_mismatches(state, metadata))
     findings = [
         Finding(
             f"voter {broker_label(v.id, names)}",
             severity,
-            VOTELESS_REASON
-            if v.id in state.quorum.voteless
-            else f"{format_duration(v.lag_ms / 1000)} behind"
-            if v.lag_ms is not None
-            else "not seen by the leader",
+            VOTELESS_REASON if v.id in metadata.voteless else _describe_lag(v),
             blamed_instances((v.id,), names),
         )
-        for v in late
+        for v in lagging
     ]
-    findings += [*_strangers(state, names), *restless]
-    summary = (
-        f"{len(quorum.caught_up)} of {plural(len(voters), 'voter')} caught up, {quorum.needed} needed; "
-        f"leader {broker_label(state.quorum.leader_id, names)}"
-    )
+    if lagging:
+        summary = f"{portion(len(lagging), len(voters), 'voter')} behind; the quorum needs {quorum.needed} in sync"
+    elif mismatches:
+        summary = "the voters differ from the controllers in the inventory"
+    elif flapping:
+        summary = describe_controller_changes(state)
+    else:
+        summary = (
+            f"{plural(len(voters), 'voter')} in sync; the leader is {broker_label(metadata.leader_id or 0, names)}"
+        )
     metrics = (
         Metric("voters", len(voters)),
         Metric("voters_caught_up", len(quorum.caught_up)),
         Metric("spare", quorum.spare),
     )
-    voteless = [v.id for v in late if v.id in state.quorum.voteless]
-    hint = (
-        f"give controller {voteless[0]} its vote back: `kafka-metadata-quorum.sh remove-controller` with the old "
-        "directory id, then `add-controller` on its host"
-        if voteless and len(voteless) == len(late)
-        else _hint_of_no_vote(state)
-        if not late
-        else _hint_of_spare(late, names)
-        if quorum.has_majority
-        else None
-    )
-    return Verdict(summary, tuple(findings), metrics, hint=hint or _hint_of_restless(restless))
-
-
-def _hint_of_spare(late: list[Voter], names: dict[int, str]) -> str:
-    return (
-        f"the quorum works. Bring {describe_brokers([v.id for v in late], names, 'controller')} back, and "
-        f"restart no other one "
-        "before all follow"
-    )
-
-
-def _restless(state: KafkaState, limit: Threshold) -> tuple[Finding, ...]:
-    """A controller that changes again and again: each time the cluster decides nothing for seconds."""
-    severity = limit.severity(controller_changes(state))
-    if severity is Severity.OK:
-        return ()
-    return (Finding("controller", severity, describe_controller_changes(state)),)
-
-
-def _hint_of_restless(restless: tuple[Finding, ...]) -> str | None:
-    if not restless:
-        return None
-    return (
-        "the log of the controllers says why they lose each other: long GC pauses, a slow disk under the metadata log, "
-        "the network; with ZooKeeper sessions that expire. Restart none while that goes on"
-    )
-
-
-def _judge_controller(leader: int | None, names: dict[int, str]) -> Verdict:
-    """Of a cluster without a quorum of its own: ZooKeeper elects one of the brokers."""
-    if leader is not None:
-        return Verdict(f"ZooKeeper elects the controller: broker {broker_label(leader, names)}")
-    return Verdict(
-        "no broker is the controller: no leader is elected, no topic made",
-        (Finding("controller", Severity.CRITICAL, "the brokers answer, and none of them is the controller"),),
-        hint="look at ZooKeeper first: `bdops zk check`. Is a move to KRaft under way? Then start its controllers. "
-        "Else, with ZooKeeper well, delete the znode `/controller` alone: it still names one that hangs, or a KRaft "
-        "controller after a move that was taken back. Then a broker takes over",
-    )
-
-
-def _hint_of_no_leader(state: KafkaState) -> str | None:
-    """What to do where enough controllers run: there is none to bring back."""
-    controllers = {s.name for s in state.expected or () if "controller" in s.roles}
-    answering = {s.name for s in state.servers or () if not s.error} & controllers
-    if 2 * len(answering) <= len(controllers):
-        return None
-    return (
-        "enough controllers run. Their logs say why they elect no leader (names that do not resolve, certificates, a "
-        "full disk). If one hangs, restart the controllers one by one"
-    )
-
-
-def _hint_of_no_vote(state: KafkaState) -> str | None:
-    """What to do where all voters are well, and the inventory has more controllers than those."""
-    voters = {v.id for v in state.quorum.voters} if state.quorum else set()
-    others = [s.node_id for s in state.expected or () if "controller" in s.roles and s.node_id not in voters]
-    if not others or others[0] is None:
-        return None
-    return (
-        f"the voters are well. Give controller {others[0]} a vote: `kafka-metadata-quorum.sh add-controller` on its "
-        "host; where controller.quorum.voters is set, that is what counts, on every server"
-    )
-
-
-def _strangers(state: KafkaState, names: dict[int, str]) -> list[Finding]:
-    """Voters that the inventory does not have as controllers, and the other way round, where numbers are known."""
-    if state.quorum is None or state.expected is None:
-        return []
-    known = {
-        s.name: s.node_id for s in state.expected if "controller" in s.roles and s.name not in state.decommissioned
-    }
-    controllers = {number: name for name, number in known.items() if number is not None}
-    if len(controllers) < len(known):
-        return []
-    ids = {v.id for v in state.quorum.voters}
-    return [
-        *(
-            Finding(f"voter {broker_label(i, names)}", Severity.WARNING, "votes, and is no controller in the inventory")
-            for i in sorted(ids - controllers.keys())
-        ),
-        *(
-            Finding(controllers[i], Severity.WARNING, f"controller {i} of the inventory has no vote", (controllers[i],))
-            for i in sorted(controllers.keys() - ids)
-        ),
+    advice = [
+        _diagnose_voters(state, metadata, [v.id for v in lagging], quorum),
+        Advice("kafka.quorum.flapping") if flapping else None,
     ]
+    return Verdict(summary, (*findings, *mismatches, *flapping), metrics, advice=advice)
+
+
+def _describe_lag(voter: Voter) -> str:
+    if voter.lag_ms is None:
+        return "has never fetched from the leader"
+    records = "" if voter.lag is None else f" ({plural(voter.lag, 'record')})"
+    return f"{format_duration(voter.lag_ms / 1000)} behind{records}"
+
+
+def _diagnose_voters(
+    state: KafkaState, metadata: MetadataQuorum, lagging: Sequence[int], quorum: Quorum
+) -> Advice | None:
+    if lagging and metadata.voteless.issuperset(lagging):
+        return Advice("kafka.quorum.disk_replaced", controller=lagging[0])
+    if lagging:
+        return Advice("kafka.quorum.voter_behind", controllers=labels(state, lagging)) if quorum.has_majority else None
+    voters = {v.id for v in metadata.voters}
+    others = [s.node_id for s in state.expected or () if "controller" in s.roles and s.node_id not in voters]
+    if others and others[0] is not None:
+        return Advice("kafka.quorum.not_a_voter", controller=others[0])
+    return None
+
+
+def _inventory_mismatches(state: KafkaState, metadata: MetadataQuorum) -> Iterator[Finding]:
+    """Compare the voters with the inventory's controllers, if all of those have a `node_id`."""
+    servers = [s for s in state.expected or () if "controller" in s.roles and s.name not in state.decommissioned]
+    controllers = {s.node_id: s.name for s in servers if s.node_id is not None}
+    if state.expected is None or len(controllers) < len(servers):
+        return
+    voters = {v.id for v in metadata.voters}
+    for node_id in sorted(voters - controllers.keys()):
+        label = broker_label(node_id, instance_names(state))
+        yield Finding(f"voter {label}", Severity.WARNING, "not a controller in the inventory")
+    for node_id in sorted(controllers.keys() - voters):
+        name = controllers[node_id]
+        yield Finding(name, Severity.WARNING, f"controller {node_id} is not a voter", (name,))
 
 
 def _is_removed(state: KafkaState, observer: int) -> bool:
@@ -186,48 +152,40 @@ def _is_removed(state: KafkaState, observer: int) -> bool:
     )
 
 
-def _judge_voter_lag(state: KafkaState, limits: Limits) -> Verdict:
-    names = instance_names(state)
+def _followers(state: KafkaState, quorum: MetadataQuorum) -> Iterator[tuple[str, Voter]]:
+    """Yield the role and status of each server whose lag matters."""
+    for voter in quorum.voters:
+        if voter.id != quorum.leader_id and voter.id not in quorum.voteless:
+            yield "voter", voter
+    for observer in quorum.observers:
+        if observer.id != quorum.leader_id and observer.lag_ms is not None and not _is_removed(state, observer.id):
+            yield "observer", observer
+
+
+def _check_voter_lag(state: KafkaState, limits: Limits) -> Verdict:
     assert state.quorum is not None
     if state.quorum.by_zookeeper:
-        return Verdict("there is no metadata log: ZooKeeper has the metadata")
+        return Verdict("there is no metadata log in ZooKeeper mode")
     if state.quorum.leader_id is None:
-        return Verdict("not known: no leader to be behind of (KAFKA_QUORUM)", severity=Severity.UNKNOWN)
-    limit = limits["lag"]
-    findings: list[Finding] = []
-    late: list[int] = []
-    metrics = []
-    for voter in (*state.quorum.voters, *(o for o in state.quorum.observers if not _is_removed(state, o.id))):
-        votes = voter in state.quorum.voters
-        if voter.id == state.quorum.leader_id or (votes and voter.id in state.quorum.voteless):
-            continue
-        what = f"{'voter' if votes else 'observer'} {broker_label(voter.id, names)}"
-        if voter.lag_ms is None:
-            if votes:
-                late.append(voter.id)
-                findings.append(
-                    Finding(
-                        what, Severity.UNKNOWN, "the leader has not heard of it", blamed_instances((voter.id,), names)
-                    )
-                )
-            continue
-        severity = limit.severity(voter.lag_ms)
-        if not votes and severity is Severity.CRITICAL:
+        advice = [Advice("kafka.partitions.no_controller")]
+        return Verdict("unknown: the metadata quorum has no leader", severity=Severity.UNKNOWN, advice=advice)
+    names, limit = instance_names(state), limits["lag"]
+    findings, lagging, metrics = [], [], []
+    for role, follower in _followers(state, state.quorum):
+        severity = Severity.UNKNOWN
+        if follower.lag_ms is not None:
+            severity = limit.severity(follower.lag_ms)
+            metrics.append(limit.metric(follower.lag_ms, f"lag_{follower.id}"))
+        if role == "observer" and severity is Severity.CRITICAL:
             severity = Severity.WARNING
-        metrics.append(limit.metric(voter.lag_ms, f"lag_{voter.id}"))
         if severity is not Severity.OK:
-            late.append(voter.id)
-            lag = f", {plural(voter.lag, 'record')}" if voter.lag is not None else ""
-            findings.append(
-                Finding(
-                    what,
-                    severity,
-                    f"{format_duration(voter.lag_ms / 1000)} behind{lag}",
-                    blamed_instances((voter.id,), names),
-                )
-            )
+            lagging.append(follower.id)
+            label = f"{role} {broker_label(follower.id, names)}"
+            findings.append(Finding(label, severity, _describe_lag(follower), blamed_instances((follower.id,), names)))
     summary = (
-        f"behind the metadata log: {broker_labels(late, names)}" if late else "all follow the metadata log closely"
+        f"behind in the metadata log: {broker_labels(lagging, names)}"
+        if lagging
+        else "no server lags in the metadata log"
     )
     return Verdict(summary, tuple(findings), tuple(metrics))
 
@@ -235,14 +193,14 @@ def _judge_voter_lag(state: KafkaState, limits: Limits) -> Verdict:
 CHECKS: tuple[Check[KafkaState], ...] = (
     Check(
         "KAFKA_QUORUM",
-        _judge_quorum,
+        _check_quorum,
         needs=("quorum",),
         uses=("brokers", "terms"),
         thresholds=(Threshold("behind", "ms", None, 5000), Threshold("elections", "", FLAPPING_ELECTIONS, None)),
     ),
     Check(
         "KAFKA_VOTER_LAG",
-        _judge_voter_lag,
+        _check_voter_lag,
         needs=("quorum",),
         uses=("brokers",),
         thresholds=(Threshold("lag", "ms", 5000, 30000),),

@@ -1,4 +1,4 @@
-"""Racks: does the loss of one leave every partition a copy?"""
+"""Check that every partition survives the loss of one rack."""
 
 from __future__ import annotations
 
@@ -11,34 +11,36 @@ from bdops.core.units import plural
 
 
 def _racks(state: KafkaState) -> dict[int, str]:
-    """Of the brokers that have one."""
+
     return {b.id: b.rack for b in state.brokers or () if b.rack}
 
 
-def _judge_one_rack(state: KafkaState, limits: Limits) -> Verdict:
+def _check_one_rack(state: KafkaState, limits: Limits) -> Verdict:
     racks = _racks(state)
     if len(set(racks.values())) < 2:
-        return Verdict("the brokers are not in several racks")
-    found: dict[str, dict[str, list[int]]] = defaultdict(lambda: defaultdict(list))
+        return Verdict("the cluster has fewer than two racks")
+    confined: dict[str, dict[str, list[int]]] = defaultdict(lambda: defaultdict(list))
     for topic, p in state.partitions():
-        # Of a broker without a rack it is not known where it is; a single copy is KAFKA_RF_LOW's matter.
+        # A broker without a rack could be anywhere. KAFKA_RF_LOW reports single replicas.
         rack = racks.get(p.replicas[0]) if len(p.replicas) > 1 else None
         if rack and racks.get(p.replicas[1]) == rack and all(racks.get(b) == rack for b in p.replicas):
-            found[topic.name][rack].append(p.id)
-    count = sum(len(numbers) for by_rack in found.values() for numbers in by_rack.values())
+            confined[topic.name][rack].append(p.id)
+    count = sum(len(ids) for by_rack in confined.values() for ids in by_rack.values())
     severity = limits["partitions"].severity(count)
     findings = tuple(
-        Finding(topic, severity, f"all copies of {plural(len(numbers), 'partition')} are in rack {rack}")
-        for topic, by_rack in found.items()
-        for rack, numbers in by_rack.items()
+        Finding(topic, severity, f"all replicas of {plural(len(ids), 'partition')} are in rack {rack}")
+        for topic, by_rack in confined.items()
+        for rack, ids in by_rack.items()
     )
     summary = (
-        f"{plural(count, 'partition')} with all copies in one rack" if count else "every partition is in several racks"
+        f"{plural(count, 'partition')} with all replicas in one rack"
+        if count
+        else "every partition is in several racks"
     )
     return Verdict(summary, findings, (limits["partitions"].metric(count, "one_rack"),))
 
 
-def _judge_rack_missing(state: KafkaState, limits: Limits) -> Verdict:
+def _check_rack_missing(state: KafkaState, limits: Limits) -> Verdict:
     names, racks = instance_names(state), _racks(state)
     without = [b.id for b in state.brokers or () if not b.rack and not b.unlisted]
     if not racks or not without:
@@ -47,7 +49,7 @@ def _judge_rack_missing(state: KafkaState, limits: Limits) -> Verdict:
         Finding(
             names.get(b, f"broker {b}"),
             Severity.WARNING,
-            "it has no rack, and others have",
+            "no rack configured",
             blamed_instances((b,), names),
         )
         for b in without
@@ -58,9 +60,9 @@ def _judge_rack_missing(state: KafkaState, limits: Limits) -> Verdict:
 CHECKS: tuple[Check[KafkaState], ...] = (
     Check(
         "KAFKA_ONE_RACK",
-        _judge_one_rack,
+        _check_one_rack,
         needs=("brokers", "topics"),
         thresholds=(Threshold("partitions", "", 1, None),),
     ),
-    Check("KAFKA_RACK_MISSING", _judge_rack_missing, needs=("brokers",)),
+    Check("KAFKA_RACK_MISSING", _check_rack_missing, needs=("brokers",)),
 )

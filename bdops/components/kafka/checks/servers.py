@@ -1,202 +1,199 @@
-"""Servers: who answers, and who is registered?"""
+"""Check that servers respond and that brokers are registered."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
-from bdops.components.kafka.checks.broker_ids import at_addresses, hint_of_numbers
-from bdops.components.kafka.checks.last_replica import hint_of_last_copies
-from bdops.components.kafka.checks.partitions import hint_of_needed
-from bdops.components.kafka.checks.versions import split_by_kraft
-from bdops.components.kafka.facts.cluster import blamed_instances, has_process, instance_names
+from bdops.components.kafka.checks.broker_ids import diagnose_id_mismatch, id_mismatches
+from bdops.components.kafka.checks.common import portion
+from bdops.components.kafka.checks.last_replica import diagnose_down_last_replica, diagnose_removed_last_replica
+from bdops.components.kafka.facts.cluster import has_process, instance_names, short_name
+from bdops.components.kafka.facts.upgrades import split_by_kraft
 from bdops.components.kafka.log_lines import LOG_RULES
-from bdops.components.kafka.state import ExpectedServer, KafkaState
-from bdops.core.shell import command
+from bdops.components.kafka.state import Broker, ExpectedServer, KafkaState, Server
 from bdops.core.units import format_list, plural
 from bdops.errors import Unreachable
-from bdops.logs.check import hint_from_logs, log_check
+from bdops.logs.check import exit_hint, log_check
+
+_STARTING = "its process is starting or recovering its logs"
+_EXPIRED = "certificate has expired"
+"""OpenSSL's message."""
 
 
-def _judge_unreachable(state: KafkaState, limits: Limits) -> Verdict:
+def _is_starting(state: KafkaState, server: Server) -> bool:
+    """Return whether a broker's port is closed while its process already fetches the metadata log."""
+    is_broker = any(s.name == server.name and "broker" in s.roles for s in state.expected or ())
+    ids = (node_id for node_id, name in instance_names(state).items() if name == server.name)
+    return server.refused and is_broker and any(has_process(state, node_id) for node_id in ids)
+
+
+def _is_unreachable(server: Server) -> bool:
+    """Return False if bdops failed to authenticate, which says nothing about the server's health."""
+    return server.error_code in (None, Unreachable.default_code)
+
+
+def _check_unreachable(state: KafkaState, limits: Limits) -> Verdict:
     servers = [s for s in state.servers or () if s.name not in state.decommissioned]
-    brokers = {s.name for s in state.expected or () if "broker" in s.roles}
-    starting = brokers & {name for number, name in instance_names(state).items() if has_process(state, number)}
+    failed = [s for s in servers if s.error]
+    metrics = (Metric("answering", len(servers) - len(failed)),)
+    if not failed:
+        return Verdict(f"{plural(len(servers), 'server')} responding", metrics=metrics)
     findings = tuple(
-        # Who is not let in, or cannot be for want of a file, does not know how the server is.
         Finding(
             s.name,
-            Severity.CRITICAL if s.error_code in (None, Unreachable.default_code) else Severity.UNKNOWN,
-            f"{s.error}, {_STARTS}" if s.refused and s.name in starting else s.error,
+            Severity.CRITICAL if _is_unreachable(s) else Severity.UNKNOWN,
+            f"{s.error}; {_STARTING}" if _is_starting(state, s) else str(s.error),
             (s.name,),
         )
-        for s in servers
-        if s.error
+        for s in failed
     )
-    good = len(servers) - len(findings)
-    silent = {s.name for s in servers if s.error}
-    by_logs = hint_from_logs(state.logs, LOG_RULES, silent)
-    last_copies = hint_of_last_copies(state, [b for b, name in instance_names(state).items() if name in silent])
-    return Verdict(
-        f"{good} of {plural(len(servers), 'server')} answer",
-        findings,
-        (Metric("answering", good),),
-        hint=(f"{by_logs}.\nThen {last_copies}" if by_logs and last_copies else by_logs)
-        or (_HINT_OF_EXPIRED if any("certificate has expired" in f.detail for f in findings) else None)
-        or (_HINT_OF_START if findings and all(_STARTS in f.detail for f in findings) else None)
-        or (_HINT_OF_HANGING if findings and all(_HANGS in f.detail for f in findings) else None)
-        or last_copies,
+    names = [s.name for s in failed]
+    summary = (
+        f"{portion(len(failed), len(servers), 'server')} {_status(failed)}: {format_list(map(short_name, names), 3)}"
     )
+    last_replica = diagnose_down_last_replica(state, [b for b, name in instance_names(state).items() if name in names])
+    if from_logs := exit_hint(state.logs, LOG_RULES, names):
+        # The warning about an empty disk comes first, because the log's advice may be to replace that disk.
+        return Verdict(summary, findings, metrics, advice=[*last_replica[:1], from_logs, *last_replica[1:]])
+    advice = _diagnose_running_process(state, failed) or last_replica or _diagnose_unreachable(failed)
+    return Verdict(summary, findings, metrics, advice=advice)
 
 
-_HANGS = "connected, but no answer"
-"""Of a server that takes connections, so that there is a process."""
-_HINT_OF_HANGING = (
-    "its process is there and hangs: do not start a second one. Is it stopped (`ps -o stat` shows T)? Does it wait for "
-    "its disk (D; `dmesg`, a network volume)? Does its log tell of long garbage collections? Mend that first. A "
-    "process that is killed recovers its logs at the next start"
-)
-_HINT_OF_EXPIRED = (
-    "renew the certificates of the servers that are named, and restart them one by one. Clients refuse them too, and "
-    "so do the other brokers"
-)
+def _status(failed: Sequence[Server]) -> str:
+    if all(s.refused for s in failed):
+        return "down"
+    if all(s.unresponsive for s in failed):
+        return "not responding"
+    return "unreachable" if any(map(_is_unreachable, failed)) else "inaccessible"
 
 
-_HINT_OF_APART = (
-    "compare with the other brokers: `node.id` (each its own), `cluster.id` in meta.properties, and "
-    "`controller.quorum.voters` or `zookeeper.connect`"
-)
+def _diagnose_running_process(state: KafkaState, failed: Sequence[Server]) -> list[Advice]:
+    """Name the cause if the servers are running, so that starting them is the wrong action."""
+    if any(_EXPIRED in str(s.error) for s in failed):
+        return [Advice("kafka.server.certificate_expired")]
+    if all(_is_starting(state, s) for s in failed):
+        return [Advice("kafka.server.starting", instance=failed[0].name)]
+    if all(s.unresponsive for s in failed):
+        return [Advice("kafka.server.hung", instance=failed[0].name)]
+    return []
 
 
-def _judge_missing(state: KafkaState, limits: Limits) -> Verdict:
+def _diagnose_unreachable(failed: Sequence[Server]) -> list[Advice]:
+    if down := [s.name for s in failed if s.refused]:
+        return [Advice("kafka.server.down", server=short_name(down[0]), instance=down[0])]
+    if unreachable := [s.name for s in failed if _is_unreachable(s)]:
+        return [Advice("kafka.server.unreachable", server=short_name(unreachable[0]), instance=unreachable[0])]
+    return []
+
+
+def _check_missing(state: KafkaState, limits: Limits) -> Verdict:
     names = instance_names(state)
     registered = {names.get(b.id) for b in state.brokers or () if not b.unlisted}
-    unlisted = {b.id for b in state.brokers or () if b.unlisted}
     brokers = [s for s in state.expected or () if "broker" in s.roles and s.name not in state.decommissioned]
     missing = [s for s in brokers if s.name not in registered]
-    refusing = {s.name for s in state.servers or () if s.refused}
-    findings = tuple(
-        Finding(
-            s.name,
-            Severity.WARNING,
-            f"broker {s.node_id} serves, and has no listener of the name that bdops asks over: clients there miss it",
-            (s.name,),
-        )
-        if s.node_id in unlisted
-        else Finding(
-            s.name,
-            Severity.CRITICAL,
-            _why_missing(state, s)
-            if s.node_id is not None
-            else f"no broker advertises {s.address or s.host}:{s.port}; set node_id if it advertises another name",
-            (s.name,),
-        )
-        for s in missing
+    summary = (
+        f"{portion(len(missing), len(brokers), 'broker')} not registered: "
+        f"{format_list((short_name(s.name) for s in missing), 3)}"
+        if missing
+        else f"{plural(len(brokers), 'broker')} registered"
     )
-    good = len(brokers) - len(findings)
     return Verdict(
-        f"{good} of {plural(len(brokers), 'broker')} of the inventory registered{_decommissioned_note(state)}",
-        findings,
-        (Metric("registered", good),),
-        hint=hint_of_numbers(state)
-        or (_HINT_OF_APART if missing and all(_is_apart(state, s) for s in missing) else None)
-        or hint_of_last_copies(state, [s.node_id for s in missing if s.node_id is not None and s.name in refusing]),
+        summary,
+        tuple(_missing_finding(state, s) for s in missing),
+        (Metric("registered", len(brokers) - len(missing)),),
+        advice=_diagnose_missing(state, missing) if missing else [],
+        notices=[Advice("kafka.broker.decommissioned", instances=state.decommissioned)] if state.decommissioned else [],
     )
 
 
-def _decommissioned_note(state: KafkaState) -> str:
-    if not state.decommissioned:
-        return ""
-    return f"; decommissioned and still in the inventory: {format_list(state.decommissioned, 3)}"
+def _missing_finding(state: KafkaState, server: ExpectedServer) -> Finding:
+    node_id = server.node_id
+    if any(b.id == node_id and b.unlisted for b in state.brokers or ()):
+        detail = f"broker {node_id} is up, but lacks the listener that bdops uses, so clients there cannot see it"
+        return Finding(server.name, Severity.WARNING, detail, (server.name,))
+    if node_id is None:
+        detail = (
+            f"no broker advertises {server.address or server.host}:{server.port}; set node_id if it uses another name"
+        )
+    elif node_id in id_mismatches(state):
+        detail = f"broker {node_id} is not registered, and broker {id_mismatches(state)[node_id]} has its address"
+    elif _is_in_other_cluster(state, server):
+        detail = f"broker {node_id} responds but is not registered, so it may belong to another cluster"
+    elif has_process(state, node_id):
+        # Before Kafka 4.0 fenced brokers are not format_list, and a starting broker is fenced.
+        detail = f"broker {node_id} is not registered; {_STARTING}"
+    else:
+        detail = f"broker {node_id} is not registered"
+    return Finding(server.name, Severity.CRITICAL, detail, (server.name,))
 
 
-_HINT_OF_START = (
-    "wait: the log of that broker says how far it is. A restart begins its recovery anew: let no liveness probe do "
-    "that. If its log has not moved for minutes, it hangs: then restart it"
-)
-_STARTS = "and its process runs: it starts, or recovers its logs after a crash; leave it alone"
+def _diagnose_missing(state: KafkaState, missing: Sequence[ExpectedServer]) -> list[Advice]:
+    if advice := diagnose_id_mismatch(state):
+        return advice
+    if all(_is_in_other_cluster(state, s) for s in missing):
+        return [Advice("kafka.broker.other_cluster")]
+    down = {s.name for s in state.servers or () if s.refused}
+    return diagnose_down_last_replica(state, [s.node_id for s in missing if s.node_id is not None and s.name in down])
 
 
-def _is_apart(state: KafkaState, server: ExpectedServer) -> bool:
-    """Whether a broker answers, and neither follows the controllers nor is registered: it has others, or is alone."""
+def _is_in_other_cluster(state: KafkaState, server: ExpectedServer) -> bool:
+    """Return whether an unregistered broker responds without following this cluster's controllers."""
     if state.quorum is None or state.quorum.leader_id is None or server.node_id is None:
         return False
-    answers = any(s.name == server.name and not s.error for s in state.servers or ())
-    return answers and (server.name in split_by_kraft(state) or not has_process(state, server.node_id))
+    responds = any(s.name == server.name and not s.error for s in state.servers or ())
+    return responds and (server.name in split_by_kraft(state) or not has_process(state, server.node_id))
 
 
-def _why_missing(state: KafkaState, server: ExpectedServer) -> str:
-    """Before Kafka 4.0 a fenced broker is not listed, and one that starts is fenced."""
-    why = f"broker {server.node_id} is not registered"
-    if server.node_id is not None and (other := at_addresses(state).get(server.node_id)) is not None:
-        return f"{why}, and at its address is broker {other}"
-    if _is_apart(state, server):
-        return f"{why}, and it answers: it may be in a cluster of its own"
-    return f"{why}, {_STARTS}" if server.node_id is not None and has_process(state, server.node_id) else why
-
-
-def _why_fenced(state: KafkaState, broker: int) -> str:
-    if has_process(state, broker):
-        return f"fenced, {_STARTS}"
-    return "registered and fenced: it leads nothing and counts in no in-sync set"
-
-
-def _judge_fenced(state: KafkaState, limits: Limits) -> Verdict:
+def _check_fenced(state: KafkaState, limits: Limits) -> Verdict:
     names = instance_names(state)
-    meant = {s.name for s in state.expected or () if "broker" in s.roles}
-    fenced = [b for b in state.brokers or () if b.fenced]
-    findings = tuple(
-        Finding(
-            names.get(b.id, f"broker {b.id}"),
-            Severity.CRITICAL if names.get(b.id) in meant else Severity.WARNING,
-            _why_fenced(state, b.id)
-            if names.get(b.id) in meant
-            else "registered and fenced, and no broker of the inventory (any more)",
-            blamed_instances((b.id,), names) if names.get(b.id) in meant else (),
-        )
-        for b in fenced
-    )
-    forgotten = [b.id for b in fenced if names.get(b.id) not in meant]
-    return Verdict(
-        f"{plural(len(findings), 'broker')} fenced" if findings else "no broker is fenced",
-        findings,
-        (Metric("fenced", len(findings)),),
-        hint=(_HINT_OF_START if fenced and all(has_process(state, b.id) for b in fenced) else None)
-        or hint_of_needed(state, forgotten)
-        or hint_of_last_copies(state, [b.id for b in fenced])
-        or (
-            f"a broker that will not come back is removed by `{command('bdops kafka decommission', forgotten[0])}`"
-            if forgotten and len(forgotten) == len(fenced)
-            else None
-        ),
-    )
+    expected = {s.name for s in state.expected or () if "broker" in s.roles}
+    fenced = [b.id for b in state.brokers or () if b.fenced]
+    removed = [b for b in fenced if names.get(b) not in expected]
+    metrics = (Metric("fenced", len(fenced)),)
+    if not fenced:
+        return Verdict("no broker is fenced", metrics=metrics)
+    findings = []
+    for broker in fenced:
+        name = names.get(broker, f"broker {broker}")
+        if broker in removed:
+            findings.append(Finding(name, Severity.WARNING, "fenced, and not a broker in the inventory"))
+        else:
+            detail = f"fenced; {_STARTING}" if has_process(state, broker) else "fenced, so it serves no partitions"
+            findings.append(Finding(name, Severity.CRITICAL, detail, (name,)))
+    summary = f"{portion(len(fenced), len(state.brokers or ()), 'broker')} fenced"
+    return Verdict(summary, tuple(findings), metrics, advice=_diagnose_fenced(state, fenced, removed))
 
 
-def _judge_unknown(state: KafkaState, limits: Limits) -> Verdict:
-    names = instance_names(state)
-    findings = tuple(
-        Finding(
-            f"broker {b.id}",
-            Severity.WARNING,
-            f"registered at {f'{b.host}:{b.port}' if b.host else 'an address that is not told'}, "
-            f"rack {b.rack or 'none'}, and not in the inventory",
-            (f"broker {b.id}",),
-        )
-        for b in state.brokers or ()
-        if b.id not in names
-    )
-    summary = (
-        f"{plural(len(findings), 'broker')} unknown to the inventory"
-        if findings
-        else "the inventory knows every broker"
-    )
-    return Verdict(summary, findings, hint=hint_of_numbers(state))
+def _diagnose_fenced(state: KafkaState, fenced: Sequence[int], removed: Sequence[int]) -> list[Advice]:
+    if all(has_process(state, b) for b in fenced):
+        return [Advice("kafka.broker.catching_up")]
+    if advice := diagnose_removed_last_replica(state, removed) or diagnose_down_last_replica(state, fenced):
+        return advice
+    return [Advice("kafka.broker.stale_registration", broker=removed[0])] if removed == fenced else []
+
+
+def _unknown_finding(broker: Broker) -> Finding:
+    address = f"{broker.host}:{broker.port}" if broker.host else "an unknown address"
+    detail = f"registered at {address}, rack {broker.rack or 'none'}"
+    return Finding(f"broker {broker.id}", Severity.WARNING, detail, (f"broker {broker.id}",))
+
+
+def _check_unknown(state: KafkaState, limits: Limits) -> Verdict:
+    findings = tuple(_unknown_finding(b) for b in state.brokers or () if b.id not in instance_names(state))
+    if not findings:
+        return Verdict("every broker is in the inventory")
+    summary = f"{portion(len(findings), len(state.brokers or ()), 'broker')} not in the inventory"
+    return Verdict(summary, findings, advice=diagnose_id_mismatch(state))
 
 
 CHECKS: tuple[Check[KafkaState], ...] = (
     Check(
-        "KAFKA_SERVER_UNREACHABLE", _judge_unreachable, needs=("servers",), uses=("logs", "quorum", "brokers", "topics")
+        "KAFKA_SERVER_UNREACHABLE", _check_unreachable, needs=("servers",), uses=("logs", "quorum", "brokers", "topics")
     ),
     log_check("KAFKA_SERVER_LOG", LOG_RULES),
-    Check("KAFKA_BROKER_MISSING", _judge_missing, needs=("brokers", "expected"), uses=("quorum", "servers", "topics")),
-    Check("KAFKA_BROKER_FENCED", _judge_fenced, needs=("brokers",), uses=("quorum", "topics")),
-    Check("KAFKA_BROKER_UNKNOWN", _judge_unknown, needs=("brokers", "expected")),
+    Check("KAFKA_BROKER_MISSING", _check_missing, needs=("brokers", "expected"), uses=("quorum", "servers", "topics")),
+    Check("KAFKA_BROKER_FENCED", _check_fenced, needs=("brokers",), uses=("quorum", "topics")),
+    Check("KAFKA_BROKER_UNKNOWN", _check_unknown, needs=("brokers", "expected")),
 )

@@ -424,7 +424,7 @@ def _over_tls(sock: socket.socket, endpoint: Endpoint, security: Security, deadl
     try:
         return context.wrap_socket(sock, server_hostname=endpoint.address)
     except TimeoutError:
-        raise Unreachable("connected, but no answer to the TLS handshake", where=str(endpoint)) from None
+        raise NoResponse("connected, but no answer to the TLS handshake", where=str(endpoint)) from None
     except ssl.SSLError as e:
         raise _tls_error(e, endpoint) from None
     except OSError as e:

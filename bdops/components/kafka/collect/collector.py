@@ -185,8 +185,15 @@ class _Reader:
                 self.connections[name] = answer
                 servers.append(_that_answers(name, answer))
             elif isinstance(answer, BdopsError):
-                refused = isinstance(answer, NothingListens)
-                servers.append(Server(name=name, error=describe_error(answer), error_code=answer.code, refused=refused))
+                servers.append(
+                    Server(
+                        name=name,
+                        error=describe_error(answer),
+                        error_code=answer.code,
+                        refused=isinstance(answer, NothingListens),
+                        unresponsive=isinstance(answer, NoResponse),
+                    )
+                )
             else:
                 servers.append(Server(name=name, error=answers.unread[name], error_code=Unreachable.default_code))
         self.found["servers"] = tuple(servers)

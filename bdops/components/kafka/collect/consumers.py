@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Any
 from kafka.protocol.consumer import ListOffsetsRequest
 
 from bdops.collect.parallel import read_all
-from bdops.components.kafka.checks.groups import group_lags
 from bdops.components.kafka.client import groups as group_questions
 from bdops.components.kafka.client import queries
+from bdops.components.kafka.facts.groups import group_lags
 from bdops.components.kafka.facts.lag import Condition, Rules
 from bdops.components.kafka.operations.offsets.commit import logs
 from bdops.components.kafka.snapshots.collect import Brokers, opened_brokers

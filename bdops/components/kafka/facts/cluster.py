@@ -1,4 +1,4 @@
-"""What several checks ask of a state."""
+"""Facts about brokers, controllers and replicas that checks, gates, views and plans share."""
 
 from __future__ import annotations
 
@@ -6,45 +6,23 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from itertools import chain, pairwise, takewhile
 
-from bdops.checks.model import Finding, Severity
 from bdops.components.kafka.facts.min_isr import effective_min_isr, is_capped
-from bdops.components.kafka.state import (
-    OFFSETS_TOPIC,
-    SHARE_STATE_TOPIC,
-    TRANSACTIONS_TOPIC,
-    KafkaState,
-    Partition,
-    Topic,
-    partition_name,
-)
+from bdops.components.kafka.state import KafkaState, Partition, Topic, partition_name
 from bdops.core.indexes import per_state
 from bdops.core.units import format_duration
 
-VOTELESS_REASON = "it follows with a log directory that has no vote: its disk was replaced"
-"""Of `MetadataQuorum.voteless`."""
+VOTELESS_REASON = "its disk was replaced, and the new metadata directory has no vote"
+"""The explanation for a controller in `MetadataQuorum.voteless`."""
 
 FLAPPING_ELECTIONS = 5
-"""So many new controllers within the window of earlier observations are more than a rolling restart needs."""
+"""This many controller changes within the sample window are more than a rolling restart causes."""
 
-
-_HARM = {
-    OFFSETS_TOPIC: "groups that are kept in it cannot join or commit",
-    TRANSACTIONS_TOPIC: "producers with transactions that are kept in it fail",
-    SHARE_STATE_TOPIC: "share groups that are kept in it cannot acknowledge records",
-}
-"""Of Kafka's own topics: what stops with a partition."""
-
-_FOLLOWS_MS = 5000
-
-
-def harm_of(topic: Topic) -> str:
-    """What else stops when a partition takes no writes, to be added to a sentence."""
-    return f"; {_HARM[topic.name]}" if topic.name in _HARM else ""
+_MAX_FETCH_LAG_MS = 5000
 
 
 @per_state
 def instance_names(state: KafkaState) -> dict[int, str]:
-    """The inventory's name of each broker and controller by its number: by `node_id`, else by what it advertises."""
+    """Map each node ID to its inventory name. A server without `node_id` is matched by its advertised address."""
     names: dict[int, str] = {}
     advertised: dict[tuple[str | None, int | None], list[int]] = defaultdict(list)
     for broker in state.brokers or ():
@@ -53,91 +31,96 @@ def instance_names(state: KafkaState) -> dict[int, str]:
         if server.node_id is not None:
             names[server.node_id] = server.name
         else:
-            numbers = {*advertised[server.host, server.port], *advertised[server.address, server.port]}
-            names |= dict.fromkeys(sorted(numbers), server.name)
+            ids = {*advertised[server.host, server.port], *advertised[server.address, server.port]}
+            names |= dict.fromkeys(sorted(ids), server.name)
     return names
 
 
-def controller_changes(state: KafkaState) -> int:
-    """How often another controller was found than the time before.
+def blamed_instances(brokers: Iterable[int], names: Mapping[int, str]) -> tuple[str, ...]:
+    """Return the instance names for `Finding.blames`. A broker that is not in the inventory is `broker 7`."""
+    return tuple(names.get(b, f"broker {b}") for b in brokers)
 
-    One outage may take many elections: these count once.
-    """
+
+def short_name(instance: str) -> str:
+    """Return `node3` for `prod/kafka/node3`."""
+    return instance.rsplit("/", 1)[-1]
+
+
+def broker_label(broker: int, names: Mapping[int, str]) -> str:
+    """Return `3 (node3)`, or `3` for a broker that is not in the inventory."""
+    return f"{broker} ({short_name(names[broker])})" if broker in names else str(broker)
+
+
+def broker_labels(brokers: Iterable[int], names: Mapping[int, str]) -> str:
+    return ", ".join(broker_label(b, names) for b in brokers)
+
+
+def describe_brokers(brokers: Collection[int], names: Mapping[int, str]) -> str:
+    """Return `broker 3 (node3)`, or `brokers 1 (node1), 2 (node2)`."""
+    return f"broker{'s' if len(brokers) > 1 else ''} {broker_labels(brokers, names)}"
+
+
+def partition_key(topic: Topic, partition: Partition) -> str:
+    """Return the partition's name, such as `orders-3`."""
+    return partition_name(topic.name, partition.id)
+
+
+def controller_changes(state: KafkaState) -> int:
+    """Count the samples whose controller differs from the previous one. Several elections between two count once."""
     terms = state.terms or ()
     epochs = [t.epoch for t in terms if t.epoch is not None]
     return sum(a != b for a, b in pairwise(epochs or [t.leader_id for t in terms]))
 
 
 def controller_tenure_s(state: KafkaState) -> float:
-    """Since when the controller of today has been seen at each look, in seconds."""
+    """Return how long the samples have shown the current controller without interruption."""
     terms = state.terms or ()
     same = takewhile(lambda t: (t.leader_id, t.epoch) == (terms[-1].leader_id, terms[-1].epoch), reversed(terms))
     return max(((terms[-1].at - t.at).total_seconds() for t in same), default=0)
 
 
 def describe_controller_changes(state: KafkaState) -> str:
-    """How often the controller changed, and in which time."""
     terms = state.terms or ()
     span = format_duration((terms[-1].at - terms[0].at).total_seconds()) if terms else "0 s"
-    return f"it was elected anew {controller_changes(state)} times in {span}"
+    return f"the controller changed {controller_changes(state)} times in {span}"
 
 
 def not_in_inventory(state: KafkaState, brokers: Iterable[int]) -> frozenset[int]:
-    """Those of these brokers that the inventory does not have, as far as that is known for sure.
+    """Return the given brokers that are certainly not in the inventory.
 
-    A server without `node_id` has the number of the broker at its address. While that is down it may be any.
+    A stopped server without `node_id` could have any ID, so the result is empty while there is one.
     """
     names = instance_names(state)
-    known = {*names.values()}
-    if not state.expected or any("broker" in s.roles and s.name not in known for s in state.expected):
+    identified = {*names.values()}
+    if not state.expected or any("broker" in s.roles and s.name not in identified for s in state.expected):
         return frozenset()
     return frozenset(brokers) - names.keys()
 
 
-def blamed_instances(brokers: Iterable[int], names: dict[int, str]) -> tuple[str, ...]:
-    """Instances for `blames`; a broker that the inventory does not know is `broker 7`."""
-    return tuple(names.get(b, f"broker {b}") for b in brokers)
-
-
-def broker_label(broker: int, names: dict[int, str]) -> str:
-    """A broker for people: `3 (node3)`, or `3`."""
-    return f"{broker} ({names[broker].rsplit('/', 1)[-1]})" if broker in names else str(broker)
-
-
-def broker_labels(brokers: Iterable[int], names: dict[int, str]) -> str:
-    return ", ".join(broker_label(b, names) for b in brokers)
-
-
-def describe_brokers(brokers: Collection[int], names: dict[int, str], noun: str = "broker") -> str:
-    """`broker 3 (node3)`, or `brokers 1 (node1), 2 (node2)`."""
-    return f"{noun}{'s' if len(brokers) > 1 else ''} {broker_labels(brokers, names)}"
-
-
 @per_state
 def down_brokers(state: KafkaState) -> frozenset[int]:
-    """Brokers that serve nothing for sure: fenced, or named by a partition or the inventory and not registered."""
+    """Return the brokers that are fenced, or are unregistered although a partition or the inventory names them."""
     if state.brokers is None:
         return frozenset()
     registered = {b.id for b in state.brokers}
-    named_by_inventory = {s.node_id for s in state.expected or () if s.node_id is not None and "broker" in s.roles}
-    named_by_partitions = set(replica_counts(state))
+    in_inventory = {s.node_id for s in state.expected or () if s.node_id is not None and "broker" in s.roles}
     fenced = {b.id for b in state.brokers if b.fenced}
-    return frozenset(fenced | ((named_by_inventory | named_by_partitions) - registered))
+    return frozenset(fenced | ((in_inventory | set(replica_counts(state))) - registered))
 
 
-def has_process(state: KafkaState, number: int) -> bool:
-    """One that follows the metadata log has a process: it is not gone, and must not be taken for that."""
+def has_process(state: KafkaState, node_id: int) -> bool:
+    """Return whether a server is fetching the metadata log, which shows that its process is running."""
     followers = (*state.quorum.voters, *state.quorum.observers) if state.quorum else ()
-    return any(v.id == number and v.lag_ms is not None and v.lag_ms < _FOLLOWS_MS for v in followers)
+    return any(v.id == node_id and v.lag_ms is not None and v.lag_ms < _MAX_FETCH_LAG_MS for v in followers)
 
 
 def live_brokers(state: KafkaState) -> tuple[int, ...]:
-    """The registered brokers that are not fenced."""
+    """Return the registered brokers that are not fenced."""
     return tuple(b.id for b in state.brokers or () if not b.fenced)
 
 
 def expected_broker_count(state: KafkaState) -> int:
-    """How many there are to have a replica. One that is down for a while comes back, and topics are made then."""
+    """Return the size of the cluster, including brokers that are temporarily down."""
     return max(
         len(state.brokers or ()),
         sum("broker" in s.roles and s.name not in state.decommissioned for s in state.expected or ()),
@@ -146,7 +129,7 @@ def expected_broker_count(state: KafkaState) -> int:
 
 @per_state
 def replica_counts(state: KafkaState) -> Counter[int]:
-    """How many replicas each broker is to have, those that are up and those that are not."""
+    """Count the replicas that are assigned to each broker, whether it is up or not."""
     return Counter(chain.from_iterable([p.replicas for t in state.topics or () for p in t.partitions]))
 
 
@@ -166,12 +149,17 @@ def replica_sizes(state: KafkaState, partition: str, brokers: Iterable[int]) -> 
 
 
 def adding_replicas(state: KafkaState) -> dict[str, frozenset[int]]:
-    """The brokers that a reassignment in flight is still adding, by partition."""
+    """Return the brokers that a running reassignment is adding, by partition."""
     return {r.partition: frozenset(r.adding) for r in state.reassignments or ()}
 
 
+def broker_setting(state: KafkaState, key: str) -> dict[int, str]:
+    """Return the value of a setting on each broker that reports one."""
+    return {int(b): configs[key] for b, configs in (state.broker_configs or {}).items() if b and configs.get(key)}
+
+
 def min_isr(state: KafkaState, topic: str) -> int | None:
-    """The min.insync.replicas that is configured for the topic; None when the state does not have it."""
+    """Return the topic's configured min.insync.replicas, or None if it is unknown."""
     value = (state.topic_configs or {}).get(topic, {}).get("min.insync.replicas")
     if value is None:
         value = (state.broker_configs or {}).get("", {}).get("min.insync.replicas")
@@ -179,7 +167,7 @@ def min_isr(state: KafkaState, topic: str) -> int | None:
 
 
 def required_in_sync(state: KafkaState, topic: str, replicas: int) -> int | None:
-    """Return how many of so many replicas must be in sync for a write with acks=all; None if that is unknown."""
+    """Return how many of a partition's replicas must be in sync for a write with acks=all, or None if unknown."""
     configured = min_isr(state, topic)
     if configured is None or configured <= replicas:
         return configured
@@ -190,43 +178,3 @@ def required_in_sync(state: KafkaState, topic: str, replicas: int) -> int | None
 def caps_min_isr(state: KafkaState) -> bool:
     """Return whether the brokers cap min.insync.replicas at the replica count."""
     return is_capped(server.release for server in state.servers or ())
-
-
-def partition_key(topic: Topic, partition: Partition) -> str:
-    return partition_name(topic.name, partition.id)
-
-
-def missing_servers_note(state: KafkaState, reading: str) -> str:
-    """For the summary of a check that compares servers, and judges those that it has: `; not known of node2`."""
-    prefix = f"{reading}/"
-    missing = [key.rsplit("/", 1)[-1] for key in state.unread if key.startswith(prefix)]
-    return f"; not known of {', '.join(missing)}" if missing else ""
-
-
-def unavailable_findings(state: KafkaState, reading: str) -> tuple[Finding, ...]:
-    """An UNKNOWN finding for each server whose part of a reading is missing."""
-    prefix = f"{reading}/"
-    missing = {key.removeprefix(prefix): why for key, why in state.unread.items() if key.startswith(prefix)}
-    names = {f"broker {n}": name for n, name in instance_names(state).items()} if missing else {}
-    return tuple(
-        Finding(who, Severity.UNKNOWN, f"not known: {why}", (names.get(who, who),)) for who, why in missing.items()
-    )
-
-
-def not_answering(state: KafkaState, partitions: Collection[str]) -> tuple[str, ...]:
-    """The instances because of which the leaders of these partitions do not answer, for `blames`.
-
-    Those out of sync: a new leader does not tell the log's end before its followers have caught up (KIP-207). Where all
-    are in sync it is the leader itself, which has just gone down.
-    """
-    known = _partitions_by_name(state) if partitions else {}
-    brokers: set[int] = set()
-    for partition in (known[name] for name in partitions if name in known):
-        leader = () if partition.leader is None else (partition.leader,)
-        brokers.update({*partition.replicas} - {*partition.isr} or leader)
-    return blamed_instances(sorted(brokers), instance_names(state))
-
-
-@per_state
-def _partitions_by_name(state: KafkaState) -> dict[str, Partition]:
-    return {partition_key(topic, partition): partition for topic, partition in state.partitions()}

@@ -179,8 +179,3 @@ class KafkaView:
             return True
         broker = self.registered.get(number) if number is not None else None
         return broker is not None and not broker.fenced
-
-
-def short_name(name: str) -> str:
-    """`node3` of `prod/kafka/node3`."""
-    return name.rsplit("/", 1)[-1]

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bdops.components.kafka.checks.logs import has_lost_metadata
-from bdops.components.kafka.checks.versions import split_by_kraft
-from bdops.components.kafka.facts.servers import KafkaView, short_name
+from bdops.components.kafka.facts.cluster import short_name
+from bdops.components.kafka.facts.log_dirs import has_lost_metadata
+from bdops.components.kafka.facts.servers import KafkaView
+from bdops.components.kafka.facts.upgrades import split_by_kraft
 from bdops.core.gate import Obstacle, Permission
 
 

@@ -12,8 +12,8 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import NamedTuple
 
-from bdops.components.kafka.facts.cluster import adding_replicas, min_isr, replica_counts
-from bdops.components.kafka.facts.servers import KafkaView, short_name
+from bdops.components.kafka.facts.cluster import adding_replicas, min_isr, replica_counts, short_name
+from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.state import Partition, partition_name
 from bdops.core.gate import Budget, Permission
 from bdops.core.units import plural

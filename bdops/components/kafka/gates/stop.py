@@ -21,8 +21,9 @@ from bdops.components.kafka.facts.cluster import (
     controller_tenure_s,
     describe_controller_changes,
     min_isr,
+    short_name,
 )
-from bdops.components.kafka.facts.servers import MAX_BEHIND_MS, KafkaView, Standing, short_name
+from bdops.components.kafka.facts.servers import MAX_BEHIND_MS, KafkaView, Standing
 from bdops.components.kafka.gates.metadata import forgotten, why_starting
 from bdops.components.kafka.gates.partitions import partition_budgets
 from bdops.components.kafka.state import KafkaState

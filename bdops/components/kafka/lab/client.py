@@ -10,9 +10,9 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
-from bdops.components.kafka.checks.partitions import leaderless, under_replicated
 from bdops.components.kafka.component import COMPONENT
 from bdops.components.kafka.facts.cluster import down_brokers
+from bdops.components.kafka.facts.partitions import leaderless, under_replicated
 from bdops.components.kafka.state import KafkaState
 from bdops.errors import OperationFailed
 from bdops.lab import security

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from bdops.components.kafka.checks.partitions import leaderless
+from bdops.components.kafka.facts.partitions import leaderless
 from bdops.components.kafka.lab import client
 from bdops.components.kafka.lab import load as kafka_load
 from bdops.components.kafka.lab import servers as kafka

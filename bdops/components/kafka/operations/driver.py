@@ -10,13 +10,13 @@ from contextlib import closing
 from functools import partial
 from typing import Any
 
-from bdops.components.kafka.checks.reassignments import BROKER_THROTTLES
 from bdops.components.kafka.client import alter, queries
 from bdops.components.kafka.client.connection import Connection
 from bdops.components.kafka.collect.collector import connected, read_state
 from bdops.components.kafka.facts import decommissioned, leaders
 from bdops.components.kafka.facts.leaders import ORDER_KEYS, ORDERS, dumped
 from bdops.components.kafka.facts.servers import KafkaView
+from bdops.components.kafka.facts.throttles import BROKER_THROTTLES
 from bdops.components.kafka.gates.stop import GATE_READINGS, gate_facts
 from bdops.components.kafka.operations import actions as operations
 from bdops.components.kafka.operations import empty_disk, losses, restart

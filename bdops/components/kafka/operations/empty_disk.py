@@ -11,8 +11,8 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import suppress
 
 from bdops.components.kafka.checks.configuration import UNCLEAN
-from bdops.components.kafka.facts.cluster import partition_key
-from bdops.components.kafka.facts.servers import KafkaView, short_name
+from bdops.components.kafka.facts.cluster import partition_key, short_name
+from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.state import split_partition
 from bdops.core.loss import Loss
 from bdops.core.model import Instance

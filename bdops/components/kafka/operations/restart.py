@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from bdops.components.kafka.facts import leaders
-from bdops.components.kafka.facts.cluster import min_isr, partition_key
-from bdops.components.kafka.facts.servers import KafkaView, Standing, short_name
+from bdops.components.kafka.facts.cluster import min_isr, partition_key, short_name
+from bdops.components.kafka.facts.servers import KafkaView, Standing
 from bdops.components.kafka.state import KafkaState
 from bdops.core.plan import Target
 from bdops.core.step_arguments import as_json

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from bdops.components.kafka.checks.reassignments import ALL_BROKERS, throttles
+from bdops.components.kafka.facts.throttles import ALL_BROKERS, throttles
 from bdops.components.kafka.state import KafkaState
 from bdops.core.units import plural
 from bdops.plugin.driver import StaleSetting

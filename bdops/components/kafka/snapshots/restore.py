@@ -10,9 +10,9 @@ from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from typing import Any, TypeVar
 
-from bdops.components.kafka.checks.reassignments import BROKER_THROTTLES, TOPIC_THROTTLES
 from bdops.components.kafka.facts.min_isr import effective_min_isr, is_capped
 from bdops.components.kafka.facts.retention import OF_BROKERS, may_delete
+from bdops.components.kafka.facts.throttles import BROKER_THROTTLES, TOPIC_THROTTLES
 from bdops.components.kafka.facts.tool_commands import set_replication
 from bdops.components.kafka.facts.topic_ids import Ids
 from bdops.components.kafka.facts.versions import FIRST_LEVEL_OF_4_0, METADATA_VERSION, release_of_level

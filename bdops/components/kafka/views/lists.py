@@ -7,10 +7,6 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from bdops.checks.engine import file_hint
-from bdops.components.kafka.checks.balance import leaders_by_broker, replicas_by_broker
-from bdops.components.kafka.checks.disks import size_bytes, used_percent
-from bdops.components.kafka.checks.groups import group_lags
-from bdops.components.kafka.checks.partitions import leaderless, under_replicated
 from bdops.components.kafka.collect.describe_output import WHOLE_OUTPUT
 from bdops.components.kafka.facts.cluster import (
     adding_replicas,
@@ -20,7 +16,10 @@ from bdops.components.kafka.facts.cluster import (
     partition_key,
     required_in_sync,
 )
+from bdops.components.kafka.facts.groups import group_lags
 from bdops.components.kafka.facts.lag import Condition, GroupLag, Rules
+from bdops.components.kafka.facts.log_dirs import size_bytes, used_percent
+from bdops.components.kafka.facts.partitions import leaderless, leaders_by_broker, replicas_by_broker, under_replicated
 from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.state import PARTIAL_TOPICS, KafkaState, Partition, Server, Topic, Voter
 from bdops.core.patterns import matcher

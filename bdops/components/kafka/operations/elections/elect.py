@@ -15,7 +15,8 @@ from bdops.components.kafka.client import alter, queries
 from bdops.components.kafka.client.connection import Connection, Unsupported
 from bdops.components.kafka.collect.collector import read_state
 from bdops.components.kafka.facts import leaders
-from bdops.components.kafka.facts.servers import KafkaView, short_name
+from bdops.components.kafka.facts.cluster import short_name
+from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.operations.elections import plan
 from bdops.components.kafka.operations.elections.plan import ELECT_STALE, Election, Remains
 from bdops.components.kafka.snapshots.collect import opened_brokers

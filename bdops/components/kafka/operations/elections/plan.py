@@ -13,8 +13,8 @@ from datetime import UTC, datetime
 from functools import partial
 
 from bdops.components.kafka.facts import leaders
-from bdops.components.kafka.facts.cluster import required_in_sync
-from bdops.components.kafka.facts.servers import KafkaView, short_name
+from bdops.components.kafka.facts.cluster import required_in_sync, short_name
+from bdops.components.kafka.facts.servers import KafkaView
 from bdops.components.kafka.facts.volumes import cordoned_brokers
 from bdops.components.kafka.state import (
     OFFSETS_TOPIC,

@@ -10,11 +10,11 @@ from functools import partial
 from itertools import product
 from typing import Any
 
-from bdops.components.kafka.checks.reassignments import unsafe_to_cancel
 from bdops.components.kafka.client import alter, queries
 from bdops.components.kafka.client.connection import Connection
 from bdops.components.kafka.collect.collector import read_state
 from bdops.components.kafka.facts.cluster import down_brokers
+from bdops.components.kafka.facts.partitions import unsafe_to_cancel
 from bdops.components.kafka.operations.reassign import throttle
 from bdops.components.kafka.operations.reassign.delay import WithConnection, led_by, replication_delay_s
 from bdops.components.kafka.operations.reassign.gate import READINGS
