@@ -14,7 +14,6 @@ from bdops.components.kafka.collect.endpoints import DOORS
 from bdops.components.kafka.facts.cluster import instance_names
 from bdops.components.kafka.gates.rules import RULES as OPERATION_RULES
 from bdops.components.kafka.gates.stop import GATE_READINGS, RULES, gate_facts
-from bdops.components.kafka.late_clients import import_clients_late
 from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.operations.reassign.gate import RULES as MOVE_RULES
 from bdops.components.kafka.settings import Settings
@@ -53,7 +52,6 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
 
     The client library is loaded here, not by those who only look at a saved state.
     """
-    import_clients_late()
     from bdops.components.kafka.collect.collector import read_state as read
 
     state = read(deployment, timeout_s=timeout_s, readings=readings)

@@ -239,7 +239,7 @@ def _transaction_finding(
     producer = f"{transaction.producer} ({transaction.name})" if transaction.name else transaction.producer
     status = "is hanging; last write" if transaction.hanging else "is open; started"
     unwritable = blocked.get(transaction.name or "")
-    note = (f"; its state partition {unwritable} rejects writes") if unwritable else ""
+    note = f"; its state partition {unwritable} rejects writes" if unwritable else ""
     detail = (
         f"a transaction of producer {producer} {status} {format_duration(age_s)} ago; "
         f"it blocks {plural(transaction.held, 'record')} from offset {transaction.start}{note}"
