@@ -20,8 +20,8 @@ from bdops.components.es.views import tables as es_lists
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.operations import restart as hdfs_order
 from bdops.components.hdfs.views import lists as hdfs_lists
-from bdops.components.kafka.facts.servers import KafkaView, Standing
 from bdops.components.kafka.facts.cluster import short_name
+from bdops.components.kafka.facts.servers import KafkaView, Standing
 from bdops.components.kafka.facts.volumes import copies_under_way, volumes_of
 from bdops.components.kafka.operations import restart as kafka_order
 from bdops.components.kafka.operations.planner.files import layout_of
