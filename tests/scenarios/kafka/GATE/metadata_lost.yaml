@@ -1,0 +1,33 @@
+description: No broker may stop while the cluster has lost its topics.
+source: https://github.com/confluentinc/cp-docker-images/issues/674
+state: healthy
+changes:
+  servers: $remove
+  cluster_id: $remove
+  quorum: $remove
+  topic_configs: $remove
+  expected: {3: $remove}
+  brokers: {3: $remove}
+  topics: []
+  log_dirs:
+  - broker: 1
+    path: /data
+    total_bytes: 1073741824000
+    usable_bytes: 1073741821000
+    replicas: {orders-0: 1000, __consumer_offsets-0: 1000, __consumer_offsets-1: 1000}
+  - broker: 2
+    path: /data
+    total_bytes: 1073741824000
+    usable_bytes: 1073741821000
+    replicas: {orders-0: 1000, __consumer_offsets-0: 1000, __consumer_offsets-1: 1000}
+  - broker: 3
+    path: /data
+    total_bytes: 1073741824000
+    usable_bytes: 1073741821000
+    replicas: {orders-0: 1000, __consumer_offsets-0: 1000, __consumer_offsets-1: 1000}
+gate:
+  prod/kafka/node1: [unknown, KAFKA_UNREAD]
+  prod/kafka/node2: [unknown, KAFKA_UNREAD]
+  prod/kafka/node3: [unknown, KAFKA_UNREAD]
+  prod/kafka/node1 prod/kafka/node2: [unknown, KAFKA_UNREAD]
+  prod/kafka/node2 prod/kafka/node3: [unknown, KAFKA_UNREAD]

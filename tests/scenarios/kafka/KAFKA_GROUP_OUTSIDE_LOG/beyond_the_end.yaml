@@ -1,0 +1,27 @@
+description: A committed offset is beyond the log end.
+state: healthy
+changes:
+  expected: $remove
+  servers: $remove
+  cluster_id: $remove
+  brokers: $remove
+  quorum: $remove
+  topics: $remove
+  topic_configs: $remove
+  reassignments: $remove
+  taken_at: '2026-11-23T12:00:00Z'
+  groups:
+  - name: g
+    state: Stable
+    protocol: consumer
+    left: []
+  group_samples:
+  - at: '2026-11-23T12:00:00Z'
+    offsets:
+      g:
+        a-0: [50000, 1000]
+checks:
+  KAFKA_GROUP_OUTSIDE_LOG:
+    severity: warning
+    objects: [g]
+    causes: [kafka.group.offset_beyond_end]

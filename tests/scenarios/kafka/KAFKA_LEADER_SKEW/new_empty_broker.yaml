@@ -1,0 +1,140 @@
+description: A new broker has no replicas.
+state: healthy
+changes:
+  servers: $remove
+  cluster_id: $remove
+  quorum: $remove
+  topic_configs: $remove
+  reassignments: $remove
+  topics:
+    0:
+      partitions:
+      - id: 0
+        leader: 1
+        replicas: [1, 2, 3]
+        isr: [1, 2, 3]
+      - id: 1
+        leader: 2
+        replicas: [2, 3, 1]
+        isr: [2, 3, 1]
+      - id: 2
+        leader: 3
+        replicas: [3, 1, 2]
+        isr: [3, 1, 2]
+      - id: 3
+        leader: 1
+        replicas: [1, 2, 3]
+        isr: [1, 2, 3]
+      - id: 4
+        leader: 2
+        replicas: [2, 3, 1]
+        isr: [2, 3, 1]
+      - id: 5
+        leader: 3
+        replicas: [3, 1, 2]
+        isr: [3, 1, 2]
+      - id: 6
+        leader: 1
+        replicas: [1, 2, 3]
+        isr: [1, 2, 3]
+      - id: 7
+        leader: 2
+        replicas: [2, 3, 1]
+        isr: [2, 3, 1]
+      - id: 8
+        leader: 3
+        replicas: [3, 1, 2]
+        isr: [3, 1, 2]
+      - id: 9
+        leader: 1
+        replicas: [1, 2, 3]
+        isr: [1, 2, 3]
+      - id: 10
+        leader: 2
+        replicas: [2, 3, 1]
+        isr: [2, 3, 1]
+      - id: 11
+        leader: 3
+        replicas: [3, 1, 2]
+        isr: [3, 1, 2]
+      - id: 12
+        leader: 1
+        replicas: [1, 2, 3]
+        isr: [1, 2, 3]
+      - id: 13
+        leader: 2
+        replicas: [2, 3, 1]
+        isr: [2, 3, 1]
+      - id: 14
+        leader: 3
+        replicas: [3, 1, 2]
+        isr: [3, 1, 2]
+      - id: 15
+        leader: 1
+        replicas: [1, 2, 3]
+        isr: [1, 2, 3]
+      - id: 16
+        leader: 2
+        replicas: [2, 3, 1]
+        isr: [2, 3, 1]
+      - id: 17
+        leader: 3
+        replicas: [3, 1, 2]
+        isr: [3, 1, 2]
+      - id: 18
+        leader: 1
+        replicas: [1, 2, 3]
+        isr: [1, 2, 3]
+      - id: 19
+        leader: 2
+        replicas: [2, 3, 1]
+        isr: [2, 3, 1]
+      - id: 20
+        leader: 3
+        replicas: [3, 1, 2]
+        isr: [3, 1, 2]
+      - id: 21
+        leader: 1
+        replicas: [1, 2, 3]
+        isr: [1, 2, 3]
+      - id: 22
+        leader: 2
+        replicas: [2, 3, 1]
+        isr: [2, 3, 1]
+      - id: 23
+        leader: 3
+        replicas: [3, 1, 2]
+        isr: [3, 1, 2]
+      - id: 24
+        leader: 1
+        replicas: [1, 2, 3]
+        isr: [1, 2, 3]
+      - id: 25
+        leader: 2
+        replicas: [2, 3, 1]
+        isr: [2, 3, 1]
+      - id: 26
+        leader: 3
+        replicas: [3, 1, 2]
+        isr: [3, 1, 2]
+      - id: 27
+        leader: 1
+        replicas: [1, 2, 3]
+        isr: [1, 2, 3]
+      - id: 28
+        leader: 2
+        replicas: [2, 3, 1]
+        isr: [2, 3, 1]
+      - id: 29
+        leader: 3
+        replicas: [3, 1, 2]
+        isr: [3, 1, 2]
+checks:
+  KAFKA_LEADER_SKEW:
+    severity: warning
+    objects: [broker 4 (node4)]
+    causes: [kafka.balance.empty_broker]
+  KAFKA_REPLICA_SKEW:
+    severity: warning
+    objects: [broker 1 (node1), broker 2 (node2), broker 3 (node3), broker 4 (node4)]
+    causes: [kafka.replica_skew]
