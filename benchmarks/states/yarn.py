@@ -10,15 +10,15 @@ from dataclasses import replace
 
 from bdops.components.yarn.state import (
     App,
-    Ended,
+    ContainerRequest,
+    EndedApps,
     ExcludeFile,
-    Expected,
+    ExpectedServer,
     Manager,
     Node,
     NodeManager,
     Queue,
     Totals,
-    Want,
     YarnState,
 )
 from benchmarks.states import NOW, scaled
@@ -57,11 +57,11 @@ def generate(scale: float, seed: int, shape: str) -> YarnState:
         taken_at=NOW,
         expected=(
             *(
-                Expected(instance=manager.instance, role="resourcemanager", names=(f"master{n}",))
+                ExpectedServer(instance=manager.instance, role="resourcemanager", names=(f"master{n}",))
                 for n, manager in enumerate(managers)
             ),
             *(
-                Expected(instance=server.instance, role="nodemanager", names=(node.host,), rack=node.rack)
+                ExpectedServer(instance=server.instance, role="nodemanager", names=(node.host,), rack=node.rack)
                 for server, node in zip(nodemanagers, nodes, strict=True)
             ),
         ),
@@ -71,7 +71,7 @@ def generate(scale: float, seed: int, shape: str) -> YarnState:
         nodes=nodes,
         queues=queues,
         apps=apps,
-        ended=Ended(window_s=3600, count=count, failed=failed, killed=(), without_logs=()),
+        ended=EndedApps(window_s=3600, count=count, failed=failed, killed=(), without_logs=()),
         excluded=tuple(ExcludeFile(instance=manager.instance) for manager in managers),
         included=(),
         logs=(),
@@ -135,5 +135,5 @@ def _app(number: int, node: Node, queue: Queue, waits: bool, rng: random.Random)
         age_s=rng.uniform(900, 9000),
     )
     if waits:
-        return replace(app, wants=(Want(count=1, mb=rng.choice((4096, 65_536, 2 * NODE_MB))),))
+        return replace(app, wants=(ContainerRequest(count=1, mb=rng.choice((4096, 65_536, 2 * NODE_MB))),))
     return replace(app, state="RUNNING", node=node.host, containers=4, used_mb=16_384, progress=50.0, wants=())

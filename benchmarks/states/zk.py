@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import random
 
-from bdops.components.zk.state import DataFolder, ExpectedServer, Member, Mode, Server, ServerFiles, ZkState
+from bdops.components.zk.state import DataDirectory, ExpectedServer, Member, Mode, Server, ServerFiles, ZkState
 from benchmarks.states import NOW, scaled
 
 SHAPES = ("healthy", "degraded")
@@ -83,5 +83,5 @@ def _server(expected: ExpectedServer, members: tuple[Member, ...], up: int, rng:
 
 
 def _files(server: ExpectedServer) -> ServerFiles:
-    folder = DataFolder(path="/data/zk", mount="/data", used_bytes=10**10, available_bytes=10**11, held_bytes=10**9)
+    folder = DataDirectory(path="/data/zk", mount="/data", used_bytes=10**10, available_bytes=10**11, held_bytes=10**9)
     return ServerFiles(name=server.name, changed=False, purge_interval_h=1, purge_keeps=3, folders=(folder,), log=())

@@ -23,7 +23,7 @@ from bdops.components.zk.collect import host_logs
 from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.component import COMPONENT
 from bdops.components.zk.log_lines import LOG_RULES
-from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
+from bdops.components.zk.state import DataDirectory, ServerFiles, ZkState
 from bdops.render.logs import log_report
 from tests.field.test_zk_ensembles import NO_QUORUM, Words, checks, deployment, found_running, read, server
 from tests.field.test_zk_servers import MODES, THREE, instances
@@ -66,7 +66,7 @@ def all_up() -> ZkState:
 
 def with_log(state: ZkState, *lines: str, number: int = 1) -> dict[str, CheckResult]:
     """What the checks say when the log of this server has these lines."""
-    folder = DataFolder(path="/data", mount="/data", used_bytes=10, available_bytes=90, held_bytes=5)
+    folder = DataDirectory(path="/data", mount="/data", used_bytes=10, available_bytes=90, held_bytes=5)
     files = ServerFiles(name=f"meta/zk/node{number}", purge_interval_h=24, folders=(folder,), log=lines)
     return checks(replace(state, files=(files,)))
 
@@ -273,7 +273,9 @@ def lines_of(folder: Path, *, lately: bool = False) -> tuple[str, ...] | None:
     """What a host tells of the logs in a folder."""
     script = f"{host_logs.FUNCTIONS}\nlog_of '{'lately' if lately else ''}' \"$logs\""
     argv = ["sh", "-c", script, "sh", "", "\n".join(log_lines.marks()), str(folder), ""]
-    return host_logs.said(subprocess.run(argv, capture_output=True, text=True, check=False).stdout.splitlines())
+    return host_logs.parse_log_lines(
+        subprocess.run(argv, capture_output=True, text=True, check=False).stdout.splitlines()
+    )
 
 
 def test_only_lines_that_are_known_leave_the_host_and_none_from_before_the_last_start(tmp_path: Path) -> None:
@@ -378,14 +380,14 @@ def test_data_in_tmp_does_not_last(all_up: ZkState) -> None:
 
     https://github.com/bitnami/bitnami-docker-kafka/issues/106
     """
-    folder = DataFolder(path="/tmp/zookeeper", mount="/", used_bytes=10, available_bytes=90, held_bytes=5)
+    folder = DataDirectory(path="/tmp/zookeeper", mount="/", used_bytes=10, available_bytes=90, held_bytes=5)
     files = ServerFiles(name="meta/zk/node1", purge_interval_h=24, folders=(folder,))
     found = checks(replace(all_up, files=(files,)))
     assert found.keys() == {"ZK_DATA_DISK"}
     assert "outside /tmp" in (found["ZK_DATA_DISK"].hint or "")
 
 
-ROOMY = DataFolder(path="/data", mount="/data", used_bytes=10, available_bytes=90, held_bytes=5)
+ROOMY = DataDirectory(path="/data", mount="/data", used_bytes=10, available_bytes=90, held_bytes=5)
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,7 @@ from bdops.components.hdfs.gates.stop import gate_facts as hdfs_facts
 from bdops.components.hdfs.state import JournalNodeState, NameNodeState
 from bdops.components.kafka.gates.stop import gate_facts as kafka_facts
 from bdops.components.kafka.state import Group, GroupSample
-from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
+from bdops.components.zk.state import DataDirectory, ServerFiles, ZkState
 from bdops.core.gate import Permission, evaluate
 from tests.field import test_reports_hdfs_datanodes as hdfs
 from tests.support.answers import check_of
@@ -155,7 +155,7 @@ def test_why_ends_with_the_gravest_cause_where_another_is_more_frequent(tmp_path
 
 def test_old_logs_of_zookeeper_are_never_removed() -> None:
     """https://github.com/dCache/dcache/issues/2442"""
-    folder = DataFolder(path="/zk", mount="/", used_bytes=45 << 30, available_bytes=5 << 30, held_bytes=38 << 30)
+    folder = DataDirectory(path="/zk", mount="/", used_bytes=45 << 30, available_bytes=5 << 30, held_bytes=38 << 30)
     files = (ServerFiles(name=zk.name_of(1), purge_interval_h=0, folders=(folder,)),)
     state = replace(zk.state_of("leader", "follower", "follower"), files=files)
     assert "autopurge.purgeInterval" in (check_of(state, "ZK_AUTOPURGE").hint or "")

@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.yarn.checks.app_failures import failure_of
+from bdops.components.yarn.checks.app_failures import failure_cause
 from bdops.components.yarn.collect import parse
-from bdops.components.yarn.state import App, Ended
+from bdops.components.yarn.state import App, EndedApps
 from bdops.logs.matcher import match_entry
 from bdops.registry import component
 from tests.support.yarn import builders as yarn
@@ -40,7 +40,7 @@ def failed(said: str, user: str = "ann") -> App:
 def test_the_deepest_cause_of_an_application_is_shown(said: str, cause: str) -> None:
     app = failed(said)
     assert len(app.diagnostics) <= parse.DIAGNOSTICS_CHARS
-    assert cause in failure_of(app)
+    assert cause in failure_cause(app)
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def test_the_deepest_cause_of_an_application_is_shown(said: str, cause: str) -> 
     [("a.OddException: odd", "abc", True), ("a.OddException: odd", "aaa", False), (EXITED, "abc", False)],
 )
 def test_an_unknown_error_counts_when_several_users_have_it(said: str, users: str, is_finding: bool) -> None:
-    ended = Ended(window_s=600, count=4, failed=tuple(failed(said, user) for user in users))
+    ended = EndedApps(window_s=600, count=4, failed=tuple(failed(said, user) for user in users))
     assert bool(yarn.not_ok(replace(yarn.HEALTHY, ended=ended))) is is_finding
 
 

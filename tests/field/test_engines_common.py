@@ -143,7 +143,7 @@ def test_what_a_running_server_writes(system: str, log: str, advice: str) -> Non
 )
 def test_what_applications_fail_of(said: str, advice: str) -> None:
     apps = tuple(yarn_state.App(id=f"a{n}", state="FAILED", diagnostics=said) for n in range(12))
-    state = replace(yarn.HEALTHY, ended=yarn_state.Ended(window_s=600, count=20, failed=apps))
+    state = replace(yarn.HEALTHY, ended=yarn_state.EndedApps(window_s=600, count=20, failed=apps))
     assert advice in hint(yarn.results(state)["YARN_APPS_FAILING"])
 
 

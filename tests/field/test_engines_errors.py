@@ -66,7 +66,7 @@ def test_what_to_do_for_an_application_that_waits(said: str, advice: str) -> Non
 
 def failing(said: str) -> CheckResult:
     apps = tuple(yarn_state.App(id=f"a{n}", state="FAILED", diagnostics=said.format(n)) for n in range(12))
-    ended = yarn_state.Ended(window_s=600, count=20, failed=apps)
+    ended = yarn_state.EndedApps(window_s=600, count=20, failed=apps)
     return yarn.results(replace(yarn.HEALTHY, ended=ended))["YARN_APPS_FAILING"]
 
 

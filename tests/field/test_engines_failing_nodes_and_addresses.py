@@ -14,7 +14,7 @@ from bdops.components.trino import log_lines as trino_log
 from bdops.components.trino.state import Ended, Failure, Query
 from bdops.components.yarn import log_lines as yarn_log
 from bdops.components.yarn.checks.app_pending import QUEUE_FULL, USER_LIMIT, Reasons, Why
-from bdops.components.yarn.state import Want, YarnState
+from bdops.components.yarn.state import ContainerRequest, YarnState
 from bdops.logs.matcher import LogRules, explain
 from tests.support.flink import builders as flink
 from tests.support.trino import builders as trino
@@ -106,7 +106,7 @@ def test_a_container_that_just_fits_is_not_held_by_the_maximum(most: int, mb: in
     assert state.totals
     app = replace(state.apps[0], queue="root.small", containers=1, used_mb=2048)
     state = replace(state, apps=(app,), totals=replace(state.totals, total_mb=4096))
-    assert Reasons(state).of_want(app, Want(count=1, mb=mb, cores=1)) == why
+    assert Reasons(state).of_want(app, ContainerRequest(count=1, mb=mb, cores=1)) == why
 
 
 def test_the_only_node_has_bad_folders() -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from bdops.components.flink.state import Checkpoint, Failure
 from bdops.components.trino import state as trino_state
-from bdops.components.yarn.state import App, Ended
+from bdops.components.yarn.state import App, EndedApps
 from bdops.logs.matcher import find_exit_cause, relevant_log_lines
 from bdops.registry import component
 from bdops.render.logs import log_report
@@ -65,7 +65,7 @@ def test_a_known_message_does_not_hide_an_unknown_error() -> None:
 
 def failing(*said: str) -> str:
     apps = tuple(App(id=f"a{n}", state="FAILED", diagnostics=one) for one in said for n in range(12))
-    ended = Ended(window_s=600, count=len(apps), failed=apps)
+    ended = EndedApps(window_s=600, count=len(apps), failed=apps)
     return hint(yarn.results(replace(yarn.HEALTHY, ended=ended))["YARN_APPS_FAILING"])
 
 

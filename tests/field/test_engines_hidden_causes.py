@@ -62,7 +62,7 @@ def test_a_master_on_a_node_that_fetches_no_files() -> None:
 
 def failing(said: str, count: int, of: int) -> CheckResult:
     apps = tuple(yarn_state.App(id=f"a{n}", state="FAILED", diagnostics=said) for n in range(count))
-    ended = yarn_state.Ended(window_s=600, count=of, failed=apps)
+    ended = yarn_state.EndedApps(window_s=600, count=of, failed=apps)
     return yarn.results(replace(yarn.HEALTHY, ended=ended))["YARN_APPS_FAILING"]
 
 
@@ -101,9 +101,9 @@ def test_a_lost_node_that_the_inventory_lacks_is_not_to_be_started() -> None:
 
 
 def test_whose_logs_are_read_while_they_run() -> None:
-    assert facts.left_out(yarn.HEALTHY) == []
-    assert facts.left_out(replace(STANDBYS, nodes=None)) == [yarn.rm(1), yarn.rm(2)]
-    assert facts.left_out(replace(yarn.HEALTHY, nodes=(yarn.HEALTHY.nodes or ())[1:])) == [yarn.nm(1)]
+    assert facts.idle_servers(yarn.HEALTHY) == []
+    assert facts.idle_servers(replace(STANDBYS, nodes=None)) == [yarn.rm(1), yarn.rm(2)]
+    assert facts.idle_servers(replace(yarn.HEALTHY, nodes=(yarn.HEALTHY.nodes or ())[1:])) == [yarn.nm(1)]
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from bdops.components.flink.state import Checkpoint, Failure
 from bdops.components.trino import state as told
 from bdops.components.trino.component import COMPONENT as TRINO
 from bdops.components.trino.state import Query, TrinoState
-from bdops.components.yarn.state import App, Want, YarnState
+from bdops.components.yarn.state import App, ContainerRequest, YarnState
 from tests.support.answers import check_of
 from tests.support.flink import builders as flink
 from tests.support.trino import builders as trino
@@ -39,7 +39,7 @@ def asking(state: str, label: str | None, *, core_mb: int, others_mb: int) -> Ya
         age_s=1800,
         label=label,
         containers=int(state == "RUNNING"),
-        wants=(Want(count=1, mb=2048, label=label),),
+        wants=(ContainerRequest(count=1, mb=2048, label=label),),
     )
     return replace(yarn.HEALTHY, nodes=nodes, apps=(HOLDER, app))
 

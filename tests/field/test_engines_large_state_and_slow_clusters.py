@@ -13,7 +13,7 @@ from bdops.components.flink.log_lines import LOG_RULES as FLINK
 from bdops.components.trino import state as trino_state
 from bdops.components.trino.checks import causation
 from bdops.components.yarn.log_lines import LOG_RULES as YARN
-from bdops.components.yarn.state import App, Ended
+from bdops.components.yarn.state import App, EndedApps
 from bdops.logs.matcher import LogRules, explain
 from tests.support.flink import builders as flink
 from tests.support.trino import builders as trino
@@ -58,7 +58,7 @@ def in_a_loop(cause: str, *outer: str) -> CheckResult:
 )
 def test_applications_fail_for_a_setting_of_the_cluster(said: str, step: str) -> None:
     failed = tuple(App(id=f"application_1_{n}", state="FAILED", user="root", diagnostics=said) for n in range(3))
-    state = replace(yarn.HEALTHY, ended=Ended(window_s=600, count=5, failed=failed))
+    state = replace(yarn.HEALTHY, ended=EndedApps(window_s=600, count=5, failed=failed))
     assert step in hint(yarn.results(state)["YARN_APPS_FAILING"])
 
 

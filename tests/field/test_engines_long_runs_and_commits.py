@@ -12,7 +12,7 @@ from bdops.components.flink.state import Failure
 from bdops.components.trino.log_lines import LOG_RULES as TRINO
 from bdops.components.trino.state import Query
 from bdops.components.yarn.log_lines import LOG_RULES as YARN
-from bdops.components.yarn.state import App, Ended, Queue
+from bdops.components.yarn.state import App, EndedApps, Queue
 from bdops.logs.matcher import find_exit_cause, relevant_log_lines
 from tests.support.flink import builders as flink
 from tests.support.trino import builders as trino
@@ -27,7 +27,9 @@ def hint(result: CheckResult) -> str:
 
 
 def failing(*apps: App) -> CheckResult:
-    return yarn.results(replace(yarn.HEALTHY, ended=Ended(window_s=600, count=12, failed=apps)))["YARN_APPS_FAILING"]
+    return yarn.results(replace(yarn.HEALTHY, ended=EndedApps(window_s=600, count=12, failed=apps)))[
+        "YARN_APPS_FAILING"
+    ]
 
 
 def test_one_failure_counts_where_the_application_had_run_for_days() -> None:

@@ -23,7 +23,7 @@ OLD_QUERY = "20260301_090000_00007_aaaaa"
 
 def failing(said: str) -> CheckResult:
     apps = tuple(parse.app({"id": f"a{n}", "state": "FAILED", "diagnostics": said}) for n in range(3))
-    ended = yarn_state.Ended(window_s=600, count=3, failed=apps)
+    ended = yarn_state.EndedApps(window_s=600, count=3, failed=apps)
     return check_of(replace(yarn.HEALTHY, ended=ended), "YARN_APPS_FAILING")
 
 

@@ -11,7 +11,7 @@ from bdops.checks.model import CheckResult
 from bdops.components.flink import state as flink_state
 from bdops.components.trino import state as trino_state
 from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.components.yarn.state import App, Ended, YarnState
+from bdops.components.yarn.state import App, EndedApps, YarnState
 from bdops.logs.matcher import explain, find_exit_cause
 from tests.support.flink import builders as flink
 from tests.support.trino import builders as trino
@@ -28,7 +28,7 @@ def hint(result: CheckResult) -> str:
 
 def failed_on(state: YarnState, number: int, said: str) -> YarnState:
     app = App(id="application_1_7", state="FAILED", node=f"node{number}.lab.test", diagnostics=said)
-    return replace(state, ended=Ended(count=20, window_s=3600, failed=(app,)))
+    return replace(state, ended=EndedApps(count=20, window_s=3600, failed=(app,)))
 
 
 def of_job(code: str, **changes: Any) -> CheckResult:

@@ -10,7 +10,7 @@ from bdops.components.trino import log_lines as trino_log
 from bdops.components.trino.checks.failures import next_step
 from bdops.components.trino.state import Failure
 from bdops.components.yarn import log_lines as yarn_log
-from bdops.components.yarn.checks.app_failures import advice_for, failure_of
+from bdops.components.yarn.checks.app_failures import advice_for, failure_cause
 from bdops.components.yarn.state import App
 from bdops.logs.matcher import LogRules, explain
 from tests.support.flink import builders as flink
@@ -37,7 +37,7 @@ def test_container_executor_refuses_a_folder(said: str, advice: str) -> None:
     app = App(
         id="application_1_1", state="FAILED", user="hive", queue="a", name="b", kind="TEZ", age_s=9, diagnostics=told
     )
-    assert failure_of(app) == said
+    assert failure_cause(app) == said
     assert advice in advice_for(app)
     assert advice in advice_in(said, yarn_log.LOG_RULES)
 

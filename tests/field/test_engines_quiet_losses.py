@@ -32,7 +32,7 @@ def starved(label: str = "", mb: int = 1024, count: int = 3, age_s: float = 7200
     """The first application has only its master. YARN lists a request for the host, and again for any host."""
     request = {"capability": {"memory": mb, "vCores": 1}, "nodeLabelExpression": label, "numContainers": count}
     page = {"app": {"resourceRequests": [{**request, "resourceName": name} for name in ("node1", "*")]}}
-    return yarn.changed(yarn.HEALTHY, "apps", 1, containers=1, age_s=age_s, wants=parse.wants(page))
+    return yarn.changed(yarn.HEALTHY, "apps", 1, containers=1, age_s=age_s, wants=parse.container_requests(page))
 
 
 def test_a_master_whose_labelled_containers_never_come_is_found() -> None:
@@ -65,7 +65,7 @@ def test_an_idle_or_young_master_is_not_starved(state: YarnState) -> None:
 @pytest.mark.parametrize(("memory_s", "alone"), [(3_600_000, True), (9_000_000, False), (5000, False)])
 def test_only_a_master_that_has_long_been_alone_is_asked_what_it_wants(memory_s: int, alone: bool) -> None:
     told = {"state": "RUNNING", "runningContainers": 1, "allocatedMB": 1000, "elapsedTime": 3_610_000}
-    assert parse.has_been_alone({**told, "memorySeconds": memory_s}) is alone
+    assert parse.runs_only_master({**told, "memorySeconds": memory_s}) is alone
 
 
 def test_a_native_library_that_ends_a_nodemanager_is_quoted() -> None:

@@ -10,7 +10,7 @@ import pytest
 from bdops.checks.model import CheckResult, Severity
 from bdops.components.flink.state import Checkpoint
 from bdops.components.trino.state import Group, Query
-from bdops.components.yarn.state import App, Queue, Totals, Want
+from bdops.components.yarn.state import App, ContainerRequest, Queue, Totals
 from tests.support.flink import builders as flink
 from tests.support.trino import builders as trino
 from tests.support.yarn import builders as yarn
@@ -37,7 +37,7 @@ def of_yarn(*apps: App, queue: Queue = QUEUE, **of_nodes: Any) -> dict[str, Chec
 def test_masters_that_have_half_of_a_full_cluster_are_named(masters_mb: int | None, is_named: bool) -> None:
     """https://github.com/microsoft/pai/issues/2376"""
     running = (app(n, containers=2, used_mb=8192) for n in range(10))
-    waits = app(10, state="ACCEPTED", wants=(Want(count=1, mb=4096),))
+    waits = app(10, state="ACCEPTED", wants=(ContainerRequest(count=1, mb=4096),))
     queue = replace(QUEUE, used_mb=81920, masters_mb=masters_mb, masters_limit_mb=81920)
     found = of_yarn(*running, waits, queue=queue, used_mb=20480, free_mb=0)["YARN_APPS_WAITING"]
     assert ("Masters have 40.0 GiB of the 80.0 GiB" in hint(found)) is is_named
@@ -46,7 +46,7 @@ def test_masters_that_have_half_of_a_full_cluster_are_named(masters_mb: int | No
 
 def test_an_application_runs_and_waits_for_a_gpu() -> None:
     """https://github.com/microsoft/pai/issues/1553"""
-    waits = app(1, age_s=400, containers=1, wants=(Want(count=1, mb=1024, gpus=1),))
+    waits = app(1, age_s=400, containers=1, wants=(ContainerRequest(count=1, mb=1024, gpus=1),))
     assert "GPUs free" in of_yarn(waits, free_gpus=0)["YARN_APPS_STARVED"].summary
 
 

@@ -27,7 +27,7 @@ from bdops.components.kafka.operations.offsets.plan import (
 )
 from bdops.components.kafka.state import Group
 from bdops.components.kafka.views.lag import outlook, pace_of
-from bdops.components.zk.operations.purge import files_in, not_needed
+from bdops.components.zk.operations.purge import parse_listing, unneeded_files
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import UsageError
 from tests.field.test_reports_hdfs_datanodes import cluster
@@ -80,7 +80,7 @@ def test_a_log_that_is_older_than_all_snapshots_stays() -> None:
     """https://community.cloudera.com/t5/Support-Questions/How-to-decide-Zookeeper-s-snapshot-file-policy/m-p/301475"""
     names = ["log.190002d2ce", "currentEpoch", "snapshot.19000371de", "snapshot.1900038053", "snapshot.190003a923"]
     listing = "@folder /zk\n" + "".join(f"-rw-r--r-- 1 0 0 12 Aug 13 13:01 {name}\n" for name in names)
-    assert [file.path for file in not_needed(files_in(listing), 0x1900038053)] == ["/zk/snapshot.19000371de"]
+    assert [file.path for file in unneeded_files(parse_listing(listing), 0x1900038053)] == ["/zk/snapshot.19000371de"]
 
 
 def test_a_peer_is_replaced_once_the_new_one_is_in_step() -> None:

@@ -21,7 +21,7 @@ from bdops.components.kafka.operations.topics.difference import differences
 from bdops.components.kafka.operations.topics.file import Wanted
 from bdops.components.kafka.operations.transactions.plan import transactions_report
 from bdops.components.kafka.state import Group, KafkaState, OpenTransaction
-from bdops.components.zk.operations.purge import files_in, not_needed
+from bdops.components.zk.operations.purge import parse_listing, unneeded_files
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import Refused
 from tests.field.test_everyday_limits_and_copies import DAYS, NOW, STOPPED, advice, going_over, offsets, with_disks
@@ -124,7 +124,7 @@ def test_logs_that_are_newer_than_the_snapshots_stay() -> None:
     """https://support.lucidworks.com/hc/en-us/articles/228753687-Zookeeper-Log-Snapshot-Maintenance"""
     names = ["log.17858cf", "log.1786897", "log.1787824", "snapshot.149945d", "snapshot.14aa871"]
     listing = "@folder /zk\n" + "".join(f"-rw-r--r-- 1 0 0 12 Aug 13 13:01 {name}\n" for name in names)
-    assert not list(not_needed(files_in(listing), 0x149945D))
+    assert not list(unneeded_files(parse_listing(listing), 0x149945D))
 
 
 @pytest.mark.parametrize("form", [None, "%Y.%m.%d"])

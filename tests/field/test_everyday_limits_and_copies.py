@@ -109,7 +109,7 @@ def test_an_observer_gets_a_vote_in_one_change() -> None:
     """https://github.com/pravega/zookeeper-operator/issues/70"""
     state = state_of("leader", "follower", "follower", "observer")
     voter = replace(members.member_named(state, "4"), role="participant")
-    assert [m.role for m in members.change_of(state, voter, None).after] == ["participant"] * 4
+    assert [m.role for m in members.plan_change(state, voter, None).after] == ["participant"] * 4
     assert upkeep.rules(state, voter) == []
 
 

@@ -18,7 +18,7 @@ from bdops.components.kafka.operations.transactions.plan import Abort, against_a
 from bdops.components.kafka.state import Group, OpenTransaction
 from bdops.components.kafka.views.lag import Pace, lag_report, pace_of
 from bdops.components.kafka.views.members import members_report
-from bdops.components.zk.operations.purge import files_in, not_needed
+from bdops.components.zk.operations.purge import parse_listing, unneeded_files
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import UsageError
 from tests.field.test_everyday import DAY_S, RUNS
@@ -116,7 +116,7 @@ def test_a_disk_that_nothing_purged_is_freed() -> None:
     """https://github.com/InsightDataScience/pegasus/issues/49"""
     names = [*(f"log.{n}1" for n in range(1, 7)), *(f"snapshot.{n}0" for n in range(2, 7))]
     listing = "@folder /zk\n" + "".join(f"-rw-r--r-- 1 0 0 12 Aug 13 13:01 {name}\n" for name in names)
-    gone = [file.path.removeprefix("/zk/") for file in not_needed(files_in(listing), 0x40)]
+    gone = [file.path.removeprefix("/zk/") for file in unneeded_files(parse_listing(listing), 0x40)]
     assert gone == ["snapshot.20", "snapshot.30", "log.11", "log.21"]
 
 

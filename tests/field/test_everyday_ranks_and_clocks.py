@@ -22,7 +22,7 @@ from bdops.components.kafka.operations.topics.file import Wanted
 from bdops.components.kafka.operations.transactions.plan import Abort, against_abort
 from bdops.components.kafka.state import Broker, OpenTransaction
 from bdops.components.zk.operations import members
-from bdops.components.zk.operations.purge import files_in, not_needed
+from bdops.components.zk.operations.purge import parse_listing, unneeded_files
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import Refused, UsageError
 from tests.field.test_everyday_last_copies import RUNNING, hint
@@ -84,7 +84,7 @@ def test_a_full_disk_is_freed_of_what_no_recovery_needs() -> None:
     """https://github.com/pravega/zookeeper-operator/issues/263"""
     names = ["log.11", "log.21", "log.31", "snapshot.20", "snapshot.30", "snapshot.40", "snapshot.50"]
     listing = "@folder /zk\n" + "".join(f"-rw-r--r-- 1 0 0 12 Aug 13 13:01 {name}\n" for name in names)
-    assert [file.path for file in not_needed(files_in(listing), 0x30)] == ["/zk/snapshot.20", "/zk/log.11"]
+    assert [file.path for file in unneeded_files(parse_listing(listing), 0x30)] == ["/zk/snapshot.20", "/zk/log.11"]
 
 
 def test_a_trash_that_nobody_empties_gets_a_checkpoint_first() -> None:

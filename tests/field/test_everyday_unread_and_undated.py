@@ -26,7 +26,7 @@ from bdops.components.kafka.state import OpenTransaction
 from bdops.components.kafka.views.lag import Pace, lag_report
 from bdops.components.kafka.views.members import members_report
 from bdops.components.zk.operations import members
-from bdops.components.zk.operations.purge import files_in, not_needed
+from bdops.components.zk.operations.purge import parse_listing, unneeded_files
 from bdops.errors import UsageError
 from tests.field.test_everyday import MIB, RUNS
 from tests.field.test_everyday_limits_and_copies import NOW, STOPPED, advice, offsets
@@ -110,7 +110,7 @@ def test_a_file_takes_away_neither_partitions_nor_replicas() -> None:
 def test_a_server_that_crashes_on_its_old_data_does_not_join() -> None:
     """https://github.com/pravega/zookeeper-operator/issues/513"""
     state, new = upkeep.with_outsider("leader", "follower", "follower", "refused")
-    first, *_ = members.against(state, members.change_of(state, new, None))
+    first, *_ = members.change_obstacles(state, members.plan_change(state, new, None))
     assert "with empty data folders" in first.harm
 
 
@@ -118,7 +118,7 @@ def test_a_server_that_never_purged_keeps_the_logs_of_three_snapshots() -> None:
     """https://github.com/mantl/mantl/issues/1294"""
     names = [*(f"log.{n}1" for n in range(3, 8)), *(f"snapshot.{n}0" for n in range(4, 8))]
     listing = "@folder /zk\n" + "".join(f"-rw-r--r-- 1 0 0 12 Aug 13 13:01 {name}\n" for name in names)
-    assert [file.path for file in not_needed(files_in(listing), 0x50)] == ["/zk/snapshot.40", "/zk/log.31"]
+    assert [file.path for file in unneeded_files(parse_listing(listing), 0x50)] == ["/zk/snapshot.40", "/zk/log.31"]
 
 
 def going(names: list[str], now: datetime, *patterns: str, **words: Any) -> list[str]:

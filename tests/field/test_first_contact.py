@@ -338,7 +338,7 @@ def test_more_connections_than_zookeeper_allows_one_machine() -> None:
     https://github.com/yahoo/CMAK/issues/923
     """
     with serving(lambda _: None) as port, pytest.raises(Unreachable) as caught:
-        four_letter.ask("srvr", ("127.0.0.1", port), timeout_s=2)
+        four_letter.send_command("srvr", ("127.0.0.1", port), timeout_s=2)
     assert "maxClientCnxns" in (caught.value.hint or "")
 
 

@@ -14,12 +14,12 @@ from bdops.collect.state_file import save_state
 from bdops.components.kafka.gates.stop import gate_facts
 from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.state import KafkaState, MetadataQuorum, Reassignment
-from bdops.components.zk.collect.host_files import read_folders
+from bdops.components.zk.collect.host_files import read_directories
 from bdops.components.zk.component import COMPONENT as ZK
 from bdops.components.zk.gates.rules import gate_facts as zk_facts
 from bdops.components.zk.log_lines import LOG_RULES as ZK_MESSAGES
 from bdops.components.zk.settings import Settings
-from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
+from bdops.components.zk.state import DataDirectory, ServerFiles, ZkState
 from bdops.core.gate import Permission, evaluate
 from bdops.core.model import Deployment, Host, Instance
 from bdops.diagnosis.causes import CauseGraph, find_problems
@@ -150,7 +150,7 @@ def test_a_zookeeper_server_with_a_full_disk_is_not_restarted() -> None:
     """
 
     def on(number: int, available: int | None) -> ServerFiles:
-        folder = DataFolder(path="/var/lib/zookeeper", available_bytes=available)
+        folder = DataDirectory(path="/var/lib/zookeeper", available_bytes=available)
         return ServerFiles(name=name_of(number), folders=(folder,))
 
     state = change(state_of("follower", "leader", "follower"), 3, data_size_bytes=GIB)
@@ -193,7 +193,7 @@ def test_the_gate_of_a_job_knows_the_room_too(tmp_path: Path) -> None:
     with subprocess.Popen(sleeping, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         assert process.stdout
         process.stdout.readline()
-        (files,) = read_folders(Here(), ensemble, timeout_s=60)
+        (files,) = read_directories(Here(), ensemble, timeout_s=60)
         process.communicate(b"\n")
     assert (files.name, files.folders[0].path) == ("prod/zk/node1", str(tmp_path))
     assert (files.folders[0].available_bytes or 0) > 0

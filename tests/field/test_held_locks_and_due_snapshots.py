@@ -18,7 +18,7 @@ from bdops.components.es.state import Decision, Explanation, Index, Unassigned
 from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.state import NameNodeState
 from bdops.components.kafka.gates.stop import gate_facts as kafka_facts
-from bdops.components.zk.state import DataFolder, ServerFiles
+from bdops.components.zk.state import DataDirectory, ServerFiles
 from bdops.core.gate import Permission, evaluate
 from bdops.logs.matcher import ServerLog, explain, relevant_log_lines
 from tests.field.test_everyday_limits_and_copies import advice
@@ -162,7 +162,7 @@ def test_a_broker_whose_connections_to_zookeeper_are_cut() -> None:
 
 def test_a_disk_that_grows_as_nothing_is_purged() -> None:
     """https://github.com/sentry-kubernetes/charts/issues/626"""
-    folder = DataFolder(path="/zk", mount="/zk", used_bytes=6 << 30, available_bytes=2 << 30, held_bytes=6 << 30)
+    folder = DataDirectory(path="/zk", mount="/zk", used_bytes=6 << 30, available_bytes=2 << 30, held_bytes=6 << 30)
     files = (ServerFiles(name=zk.name_of(1), purge_interval_h=0, folders=(folder,)),)
     assert "autopurge.purgeInterval" in (
         check_of(replace(zk.state_of("leader"), files=files), "ZK_AUTOPURGE").hint or ""

@@ -18,7 +18,7 @@ from bdops.components.hive.state import Server
 from bdops.components.trino import gates as trino_gates
 from bdops.components.yarn import gates as yarn_gates
 from bdops.components.yarn.collect import parse as yarn_parse
-from bdops.components.yarn.state import App, Expected, Node
+from bdops.components.yarn.state import App, ExpectedServer, Node
 from tests.support.flink import builders as flink
 from tests.support.trino import builders as trino
 from tests.support.yarn import builders as yarn
@@ -106,7 +106,9 @@ def test_the_gate_of_yarn_does_not_ask_each_application_about_each_node() -> Non
     hosts = [f"w{n}" for n in range(2000)]
     state = replace(
         yarn.HEALTHY,
-        expected=tuple(Expected(instance=f"prod/yarn/{h}/nodemanager", role="nodemanager", names=(h,)) for h in hosts),
+        expected=tuple(
+            ExpectedServer(instance=f"prod/yarn/{h}/nodemanager", role="nodemanager", names=(h,)) for h in hosts
+        ),
         nodes=tuple(Node(id=f"{h}:8041", state="RUNNING", containers=5) for h in hosts),
         apps=tuple(App(id=f"application_1_{n}", state="RUNNING", node=hosts[n % 2000]) for n in range(10000)),
     )

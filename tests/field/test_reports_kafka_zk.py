@@ -14,7 +14,7 @@ from bdops.checks.model import Severity
 from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.component import COMPONENT as ZK
 from bdops.components.zk.facts import ensemble
-from bdops.components.zk.facts.ensemble import short
+from bdops.components.zk.facts.ensemble import short_name
 from bdops.components.zk.facts.servers import znodes_missing
 from bdops.components.zk.gates.rules import gate_facts as zk_gate
 from bdops.components.zk.settings import Settings
@@ -189,9 +189,9 @@ def test_a_leader_that_serves_no_clients_is_not_down(with_admin_server: bool) ->
 
 def test_a_server_that_looks_for_a_leader_is_not_taken_for_one() -> None:
     """With one follower of three the others may have any of them."""
-    state = ensemble.with_leader_apart(state_of("follower", "looking", "looking"))
+    state = ensemble.with_non_serving_leader(state_of("follower", "looking", "looking"))
     assert ensemble.leader(state) is None
-    assert ensemble.leader(ensemble.with_leader_apart(state_of("follower", "looking", "silent"))) is None
+    assert ensemble.leader(ensemble.with_non_serving_leader(state_of("follower", "looking", "silent"))) is None
 
 
 def test_a_server_that_came_back_with_less_data_is_named() -> None:
@@ -203,7 +203,7 @@ def test_a_server_that_came_back_with_less_data_is_named() -> None:
     """
     found = check("zk-restarted-with-less-data", "ZK_DATA_DIFFERS")
     assert (found.severity, [f.object for f in found.objects]) == (Severity.WARNING, ["node1"])
-    assert [short(s.name) for s in in_order(load("zk-restarted-with-less-data"))] == ["node2", "node3", "node1"]
+    assert [short_name(s.name) for s in in_order(load("zk-restarted-with-less-data"))] == ["node2", "node3", "node1"]
     assert can_stop("zk-restarted-with-less-data", "node3").verdict is Permission.REFUSE
     assert can_stop("zk-restarted-with-less-data", "node1").verdict is Permission.OK
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bdops.components.yarn.checks.app_failures import failure_of
+from bdops.components.yarn.checks.app_failures import failure_cause
 from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.state import App
 from bdops.logs.matcher import explain
@@ -39,7 +39,7 @@ def test_a_log_leads_to_the_cause(text: str, advice: str) -> None:
 
 def test_a_banned_user_is_named_and_not_the_exit_code() -> None:
     said = "exited with exitCode: -1000 Diagnostics: initialization failed: Requested user hdfs is banned"
-    assert failure_of(App(id="a", state="FAILED", diagnostics=said)) == "Requested user hdfs is banned"
+    assert failure_cause(App(id="a", state="FAILED", diagnostics=said)) == "Requested user hdfs is banned"
 
 
 def test_a_nodemanager_that_runs_is_not_to_be_started() -> None:

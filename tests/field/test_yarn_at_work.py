@@ -11,7 +11,16 @@ from bdops.checks.engine import WORTH_A_LOOK
 from bdops.components.yarn import gates
 from bdops.components.yarn.collect import parse
 from bdops.components.yarn.operations import kill, restart
-from bdops.components.yarn.state import App, Ended, ExcludeFile, LabelShare, Queue, Totals, Want, YarnState
+from bdops.components.yarn.state import (
+    App,
+    ContainerRequest,
+    EndedApps,
+    ExcludeFile,
+    LabelShare,
+    Queue,
+    Totals,
+    YarnState,
+)
 from bdops.components.yarn.views import watch
 from tests.support.yarn.builders import GONE, HEALTHY, changed, nm, not_ok, results, rm, with_setting
 
@@ -54,7 +63,7 @@ def app(number: int = 1, *, age_s: int = 900, has: int = 4, gib: int = 16, wants
         "allocatedMB": gib * GIB,
         "amHostHttpAddress": "node1.lab.test:8042",
     }
-    return replace(parse.app(told | more), wants=(Want(count=9, mb=wants * GIB),) if wants else None)
+    return replace(parse.app(told | more), wants=(ContainerRequest(count=9, mb=wants * GIB),) if wants else None)
 
 
 def held(number: int, said: str, **more: Any) -> App:
@@ -75,7 +84,7 @@ def cluster(*apps: App, nodes: list[Json] | None = None, **queue: Any) -> YarnSt
         nodes=told,
         queues=(replace(whole, **queue),),
         apps=apps,
-        ended=Ended(window_s=600, count=20),
+        ended=EndedApps(window_s=600, count=20),
     )
 
 
@@ -84,7 +93,7 @@ def last_is(last: Json, **others: Any) -> YarnState:
 
 
 def ended(**how: Any) -> YarnState:
-    return replace(cluster(), ended=Ended(window_s=600, count=40, **how))
+    return replace(cluster(), ended=EndedApps(window_s=600, count=40, **how))
 
 
 def said(state: YarnState) -> str:

@@ -14,13 +14,13 @@ from typing import Any
 import pytest
 
 from bdops.components.yarn import facts, gates
-from bdops.components.yarn.checks.app_failures import advice_for, failure_of
+from bdops.components.yarn.checks.app_failures import advice_for, failure_cause
 from bdops.components.yarn.collect import parse
 from bdops.components.yarn.collect.collector import read_state
 from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.operations import drain, restart
-from bdops.components.yarn.operations.exclude_files import with_excluded
-from bdops.components.yarn.state import App, Ended, IncludeFile, LabelShare, Want, YarnState
+from bdops.components.yarn.operations.exclude_files import with_host_files
+from bdops.components.yarn.state import App, ContainerRequest, EndedApps, IncludeFile, LabelShare, YarnState
 from bdops.components.yarn.views import reports
 from bdops.core.gate import Permission, evaluate
 from bdops.core.plan import Step
@@ -57,14 +57,14 @@ def including(*names: str, manager: int = 2, error: str | None = None, state: Ya
 def test_a_drain_throws_out_no_node_that_the_include_file_lacks(names: tuple[str, ...], is_refused: bool) -> None:
     reasons = gates.drain_reasons(including(*names), [nm(4)])
     assert [r.rule for r in reasons] == [gates.EXCLUDE_DIFFERS] * is_refused
-    assert (drain.why_not_forced(including(*names), [nm(4)]) is not None) is is_refused
+    assert (drain.force_obstacle(including(*names), [nm(4)]) is not None) is is_refused
 
 
 def test_an_include_file_that_cannot_be_read_is_not_an_empty_one() -> None:
     for state in (including(error="no login"), replace(including(), included=None)):
         assert evaluate(gates.stop_facts(state), [rm(2)]).verdict is Permission.UNKNOWN
         assert gates.drain_reasons(state, [nm(4)])
-        assert drain.why_not_forced(state, [nm(4)])
+        assert drain.force_obstacle(state, [nm(4)])
 
 
 def test_the_include_file_of_the_standby_holds_a_failover_and_no_drain() -> None:
@@ -100,7 +100,7 @@ def test_the_include_file_is_read_from_the_host(tmp_path: Path, eventually: Call
     with running_sshd(folder, "127.77.34.2", eventually) as host, SshPool([host]) as pool:
         instance = replace(DEPLOYMENT.instances[0], host=host)
         state = replace(HEALTHY, managers=(replace(manager, instance=instance.name),))
-        found = with_excluded(pool, replace(DEPLOYMENT, instances=(instance,)), state, timeout_s=60)
+        found = with_host_files(pool, replace(DEPLOYMENT, instances=(instance,)), state, timeout_s=60)
     assert (found.included, found.excluded) == ((IncludeFile(instance=instance.name, names=("Node1", "node2")),), ())
 
 
@@ -152,12 +152,12 @@ WAITS = {
     "capacity.root.team.maximum-capacity": waits(base=queue(full_above="root.team")),
     "max-parallel-apps": waits("", queue(most_apps=2)),
     "needs 4.0 GiB: no node is that large": waits("(Resource request: <memory:4096, vCores:1> exceeds the available"),
-    "cpu-vcores": waits(base=nodes(free_cores=1), wants=(Want(count=1, mb=512, cores=2),)),
-    "resource-plugins": waits(base=nodes(free_gpus=0), wants=(Want(count=1, mb=512, gpus=1),)),
-    "certain hosts or racks": waits(wants=(Want(count=1, mb=512, placed=True),)),
+    "cpu-vcores": waits(base=nodes(free_cores=1), wants=(ContainerRequest(count=1, mb=512, cores=2),)),
+    "resource-plugins": waits(base=nodes(free_gpus=0), wants=(ContainerRequest(count=1, mb=512, gpus=1),)),
+    "certain hosts or racks": waits(wants=(ContainerRequest(count=1, mb=512, placed=True),)),
     "an earlier master": waits(f"{ACTIVATED} Skipped scheduling for this Node as its black listed."),
     "outside YARN": waits("User launched the Application Master, since it's unmanaged."),
-    "app-activities/w": waits(base=nodes(free_cores=-3), wants=(Want(count=1, mb=512, cores=2),)),
+    "app-activities/w": waits(base=nodes(free_cores=-3), wants=(ContainerRequest(count=1, mb=512, cores=2),)),
     "Only a master runs": waits("Queue's AM resource limit exceeded.", changed(HEALTHY, "apps", 1, containers=1)),
     "The largest is": waits(base=nodes(free_mb=0)),
     "preemption": waits(base=changed(nodes(free_mb=0), "queues", 2, used_percent=80)),
@@ -205,7 +205,7 @@ def test_a_server_is_asked_what_a_waiting_master_wants_and_who_was_killed() -> N
         state = read_state(deployment, timeout_s=30, readings=frozenset({"apps", "ended"}))
     assert state.apps
     assert state.ended
-    assert state.apps[0].wants == (Want(count=1, mb=1, gpus=2),)
+    assert state.apps[0].wants == (ContainerRequest(count=1, mb=1, gpus=2),)
     assert [a.id for a in state.ended.killed or ()] == ["k"]
 
 
@@ -214,14 +214,14 @@ def failed(said: str, **more: Any) -> App:
 
 
 def ended(*apps: App, killed: tuple[App, ...] = ()) -> YarnState:
-    return replace(HEALTHY, ended=Ended(window_s=600, count=40, failed=apps, killed=killed))
+    return replace(HEALTHY, ended=EndedApps(window_s=600, count=40, failed=apps, killed=killed))
 
 
 LIFETIME = failed("Application is killed by ResourceManager as it has exceeded the lifetime period.")
 LOOKS = {
     "root.default.maximum-am": waits("Queue's AM resource limit exceeded.", age_s=90),
     "has not come back": waits("Attempt recovered after RM restart"),
-    "has 5 containers": changed(HEALTHY, "apps", 1, age_s=9000, wants=(Want(count=90, mb=2000),)),
+    "has 5 containers": changed(HEALTHY, "apps", 1, age_s=9000, wants=(ContainerRequest(count=90, mb=2000),)),
     "waits for 70 containers: the queue's maximum": queue(pending=70, most_percent=18.8),
     "takes no new application": queue(state="STOPPED"),
     "lost 40 containers": changed(HEALTHY, "apps", 1, preempted=40),
@@ -245,7 +245,7 @@ def test_what_is_worth_a_look_is_told_and_pages_nobody(words: str) -> None:
 
 def test_a_quiet_cluster_has_nothing_to_look_at() -> None:
     later = HEALTHY.taken_at + timedelta(days=1)
-    state = replace(nodes(health_at=later), taken_at=later, ended=Ended(window_s=600, count=9))
+    state = replace(nodes(health_at=later), taken_at=later, ended=EndedApps(window_s=600, count=9))
     assert not [r.summary for r in results(state).values() if "worth a look" in r.summary]
 
 
@@ -283,14 +283,14 @@ TRACEBACK = 'a.OddError: outer\nFile "a.py", line 3, in f\n g()\nFile "b.py", li
     ids=["long", "wrapped", "in the middle", "after noise", "before the launch", "Python", "the shell", "Hadoop 2"],
 )
 def test_the_cause_is_quoted_and_not_what_is_around_it(said: str) -> None:
-    assert failure_of(failed(said)).endswith("the cause")
+    assert failure_cause(failed(said)).endswith("the cause")
 
 
 def test_long_diagnostics_of_many_applications_are_read_quickly() -> None:
     began = time.process_time()
     for text in ("a." * 9000, "Caused by: " * 900, ", line " * 900, "xError: " * 900):
         for _ in range(20):
-            failure_of(failed(text))
+            failure_cause(failed(text))
     assert time.process_time() - began < 2
 
 

@@ -16,12 +16,12 @@ from bdops.checks.model import State
 from bdops.collect.state_file import load_state, save_state
 from bdops.components.flink.state import FlinkState
 from bdops.components.yarn import facts
-from bdops.components.yarn.checks.app_failures import advice_for, failure_of
+from bdops.components.yarn.checks.app_failures import advice_for, failure_cause
 from bdops.components.yarn.collect import parse
 from bdops.components.yarn.collect.collector import read_state
 from bdops.components.yarn.component import COMPONENT
 from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.components.yarn.state import App, Ended, IncludeFile
+from bdops.components.yarn.state import App, EndedApps, IncludeFile
 from bdops.logs.evidence import LogTail, new_log_lines
 from bdops.render.logs import log_report
 from tests.support import servers
@@ -158,7 +158,7 @@ def test_a_master_that_never_ran_is_not_sent_to_its_log() -> None:
 
 def test_a_timeout_without_a_text_yields_to_what_wraps_it() -> None:
     text = thrown(f"{SPARK}.SparkException: Could not execute broadcast", f"{SPARK}.sql.A.b")
-    assert "broadcast" in failure_of(failed(f"{text}\nCaused by: java.util.concurrent.TimeoutException"))
+    assert "broadcast" in failure_cause(failed(f"{text}\nCaused by: java.util.concurrent.TimeoutException"))
 
 
 @pytest.mark.parametrize(
@@ -220,7 +220,7 @@ def test_why_says_that_nothing_is_wrong_with_a_healthy_job(tmp_path: Path) -> No
 @pytest.mark.parametrize("count", [1, 60])
 def test_why_does_not_call_a_failed_application_well(tmp_path: Path, count: int) -> None:
     apps = tuple(replace(failed(FAILURES["hive-site.xml"]), id=f"application_1_{n}") for n in range(count))
-    state = replace(HEALTHY, ended=Ended(window_s=600, count=99, failed=apps))
+    state = replace(HEALTHY, ended=EndedApps(window_s=600, count=99, failed=apps))
     for app in {apps[0], apps[-1]}:
         said = why(tmp_path, state, app.id)[1]
         assert "Table or view not found" in said

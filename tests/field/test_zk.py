@@ -12,7 +12,7 @@ from bdops.collect.state_file import load_state
 from bdops.components.zk.collect import host_files
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.gates.rules import gate_facts
-from bdops.components.zk.state import DataFolder, Member, ServerFiles, ZkState
+from bdops.components.zk.state import DataDirectory, Member, ServerFiles, ZkState
 from bdops.components.zk.views import reports
 from bdops.core.gate import Permission, evaluate
 from tests.support.answers import checks_of
@@ -117,7 +117,7 @@ def test_a_server_may_spell_itself_in_another_way_than_the_others_do(own: str) -
     state = spelled_by_each(1, own)
     assert checks_of(state)["ZK_CONFIG"].objects == ()
     assert evaluate(gate_facts(state), [name_of(2)]).verdict is Permission.OK
-    assert ensemble.spelled(state) == ensemble.spelled(spelled_by_each(3, own))
+    assert ensemble.voter_fingerprint(state) == ensemble.voter_fingerprint(spelled_by_each(3, own))
 
 
 def test_other_voters_are_still_found() -> None:
@@ -139,7 +139,7 @@ def test_a_healthy_ensemble_with_unknown_names_is_not_said_to_have_no_vote() -> 
 
 def test_a_disk_that_fills_is_seen_without_data_dirs_in_the_inventory() -> None:
     """Autopurge was off and the log's disk at 94 %: all checks were OK, until the server could write no more."""
-    folder = DataFolder(
+    folder = DataDirectory(
         path="/data/zk", mount="/data", used_bytes=94 << 30, available_bytes=6 << 30, held_bytes=90 << 30
     )
     files = (ServerFiles(name=name_of(1), config="/etc/zoo.cfg", changed=False, purge_interval_h=0, folders=(folder,)),)
@@ -169,7 +169,7 @@ HOST_SAYS = """@now 1000000.5 5000.00 100
 
 
 def test_the_file_that_a_server_was_started_with_tells_members_id_and_folders() -> None:
-    (running,) = host_files.parse(HOST_SAYS)
+    (running,) = host_files.parse_processes(HOST_SAYS)
     told = running.membership()
     assert ([m.id for m in told["members"]], told["myid"], told["config_version"]) == ([1, 2], 2, "0")
     assert running.folders[0].mount == "/"
@@ -177,7 +177,7 @@ def test_the_file_that_a_server_was_started_with_tells_members_id_and_folders() 
 
 
 def test_a_file_changed_after_the_start_is_not_what_runs() -> None:
-    (running,) = host_files.parse(HOST_SAYS.replace("@config 900000", "@config 999999"))
+    (running,) = host_files.parse_processes(HOST_SAYS.replace("@config 900000", "@config 999999"))
     assert running.changed
     assert running.membership() == {}
 
@@ -189,5 +189,5 @@ def test_a_file_changed_after_the_start_is_not_what_runs() -> None:
 def test_a_config_may_be_written_in_the_second_of_the_start(at: str, changed: bool) -> None:
     """`cp zoo.cfg; systemctl restart`. It began at 999000.5; busybox tells whole seconds, which leave it open."""
     told = f"@now 1000000.5 5000.00 100\n@process 42 400000\n@config {at} /conf/zoo.cfg\n clientPort=2181\n@end\n"
-    (running,) = host_files.parse(told)
+    (running,) = host_files.parse_processes(told)
     assert running.changed is changed

@@ -87,13 +87,13 @@ def seeming_server(config: Path, *options: str, apart: Sequence[str] = ()) -> It
         process.communicate(b"\n")
 
 
-def told_by_its_host(*own: str) -> list[host_files.Running]:
+def told_by_its_host(*own: str) -> list[host_files.ServerProcess]:
     """What the script tells here; `own`: the address and the ports of the instance that is asked about."""
     argv = ["sh", "-c", host_files.SCRIPT, "sh", "", "\n".join(log_lines.marks()), "", "", *own]
-    return host_files.parse(subprocess.run(argv, capture_output=True, text=True, check=True).stdout)
+    return host_files.parse_processes(subprocess.run(argv, capture_output=True, text=True, check=True).stdout)
 
 
-def found_running(config: Path, *options: str, apart: Sequence[str] = ()) -> host_files.Running:
+def found_running(config: Path, *options: str, apart: Sequence[str] = ()) -> host_files.ServerProcess:
     """What a host tells of such a process."""
     with seeming_server(config, *options, apart=apart) as pid:
         (found,) = (r for r in told_by_its_host() if r.pid == pid)
@@ -259,7 +259,7 @@ def files_of(says: str) -> ServerFiles:
         settings=Settings(),
     )
     pool: Any = SimpleNamespace(run=lambda *_, **__: SimpleNamespace(stdout=says))
-    return host_files.files_of(pool, node, timeout_s=1)
+    return host_files.read_server_files(pool, node, timeout_s=1)
 
 
 # Who may ask

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from bdops.components.zk.log_lines import LOG_RULES
-from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
+from bdops.components.zk.state import DataDirectory, ServerFiles, ZkState
 from bdops.core.gate import Permission
 from bdops.logs.matcher import explain
 from bdops.render.logs import log_report
@@ -252,7 +252,9 @@ def test_a_large_heap_and_some_watches_are_no_trouble() -> None:
 def test_autopurge_that_removes_nothing_is_told(
     interval_h: int, keeps: int, old: int, days_up: int, found: bool
 ) -> None:
-    folder = DataFolder(path="/data", mount="/data", used_bytes=10, available_bytes=90, held_bytes=5, old_snapshots=old)
+    folder = DataDirectory(
+        path="/data", mount="/data", used_bytes=10, available_bytes=90, held_bytes=5, old_snapshots=old
+    )
     files = tuple(
         ServerFiles(
             name=f"meta/zk/node{n}",

@@ -200,7 +200,7 @@ def test_a_server_whose_name_means_its_own_host_is_called_by_nobody() -> None:
 def test_a_server_behind_a_proxy_of_its_own_is_called_through_it() -> None:
     """Each pod has a sidecar for TLS, and knows the others by a port of that one."""
     members = "server.1=127.0.0.1:28880:38880\nserver.2=zk-1.zk:2888:3888\nserver.3=127.0.0.1:28882:38882"
-    (found,) = host_files.parse(host(members, 2).replace("@end", f"@listens 00000000:0885 {ITSELF}\n@end"))
+    (found,) = host_files.parse_processes(host(members, 2).replace("@end", f"@listens 00000000:0885 {ITSELF}\n@end"))
     assert found.election_port == "to all"
 
 
@@ -393,7 +393,7 @@ def test_elections_without_an_end_have_their_cause_in_the_log(thrown: str, advic
 def test_elections_without_tcp_have_no_port() -> None:
     """`electionAlg=0` of ZooKeeper 3.4, whose `server.N` lines may have one port alone."""
     for text in (THREE.replace(":3888", ""), f"electionAlg=0\n{THREE}"):
-        (found,) = host_files.parse(host(text, 1).replace("@end", "@listens 00000000:0885\n@end"))
+        (found,) = host_files.parse_processes(host(text, 1).replace("@end", "@listens 00000000:0885\n@end"))
         assert found.election_port is None
 
 

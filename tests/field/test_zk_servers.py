@@ -152,9 +152,9 @@ def test_members_are_read_from_the_dynamic_file_too() -> None:
 
 def test_a_dynamic_file_that_zookeeper_wrote_is_what_runs() -> None:
     """It writes one at each reconfiguration, with the version in its name; one of an operator may not be what runs."""
-    (own,) = host_files.parse(dynamic(1, name="zoo.cfg.dynamic.1000000b4", changed=True))
+    (own,) = host_files.parse_processes(dynamic(1, name="zoo.cfg.dynamic.1000000b4", changed=True))
     assert (own.membership()["config_version"], own.unsure) == ("1000000b4", None)
-    (edited,) = host_files.parse(dynamic(1, changed=True))
+    (edited,) = host_files.parse_processes(dynamic(1, changed=True))
     assert (edited.membership(), edited.unsure) == ({}, "/conf/zoo.cfg.dynamic")
 
 

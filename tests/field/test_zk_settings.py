@@ -9,7 +9,7 @@ import pytest
 from bdops.checks.engine import run_checks
 from bdops.checks.pages import with_texts
 from bdops.components.zk.checks.config_files import CHECKS
-from bdops.components.zk.collect.zoo_cfg import instead
+from bdops.components.zk.collect.zoo_cfg import replacement_key
 from tests.field.test_zk_ensembles import alone, checks, files_of, host, read, server
 
 
@@ -48,7 +48,7 @@ def test_limits_of_hours_hold_up_clients_and_elections() -> None:
 )
 def test_a_setting_that_nothing_reads_is_named(key: str, meant: str | None) -> None:
     """QuorumPeerConfig takes each key that it does not know for a property `zookeeper.KEY`, without a word."""
-    assert instead(key) == meant
+    assert replacement_key(key) == meant
     assert said_of(f"{key}=1") == ([f"node1: nothing reads `{key}` (`{meant}` is meant)"] if meant else [])
 
 

@@ -30,7 +30,7 @@ def files(zoo_cfg: str, *, myid: int = 1, is_down: bool = True, data_dirs: tuple
         roles=frozenset({"participant"}),
         settings=Settings(myid=1, data_dirs=data_dirs),
     )
-    return host_files.files_of(pool, instance, timeout_s=1, is_down=lambda name: is_down)
+    return host_files.read_server_files(pool, instance, timeout_s=1, is_down=lambda name: is_down)
 
 
 def needs_no_start(found: ServerFiles) -> bool:

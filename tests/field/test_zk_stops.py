@@ -10,7 +10,7 @@ from dataclasses import replace
 import pytest
 
 from bdops.components.zk.operations.restart import consequences
-from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
+from bdops.components.zk.state import DataDirectory, ServerFiles, ZkState
 from bdops.core.gate import Permission
 from tests.field.test_zk_ensembles import NO_QUORUM, can_stop, lines, read, server
 from tests.field.test_zk_joining import may_stop
@@ -113,7 +113,7 @@ def test_servers_with_other_members_are_told() -> None:
 
 def filled(held: int, *, interval_h: int, old: int = 0) -> ZkState:
     """Three servers whose disk of 20 GiB is nearly full, with so much of it their own."""
-    folder = DataFolder(
+    folder = DataDirectory(
         path="/data", mount="/", used_bytes=19 * GIB, available_bytes=GIB, held_bytes=held * GIB, old_snapshots=old
     )
     files = (

@@ -12,7 +12,7 @@ import yaml
 from kazoo.security import make_acl
 
 from bdops.components.kafka.lab import client as kafka_client
-from bdops.components.zk.client.permissions import missing_right
+from bdops.components.zk.client.permissions import missing_permission
 from bdops.components.zk.client.session import session
 from bdops.inventory.load import load_inventory
 from bdops.lab.lab import Lab
@@ -74,10 +74,10 @@ def test_the_right_to_create_a_znode_is_found_out_without_creating_one(lab: Lab)
     with session(zk.instances, timeout_s=20) as client:
         client.create(under)
         try:
-            assert missing_right(stranger, "restart", 20) is None
+            assert missing_permission(stranger, "restart", 20) is None
             client.sync(under)
             assert client.exists(under).cversion == 0
             client.set_acls(under, [make_acl("world", "anyone", read=True)])
-            assert f"CREATE on {under}" in (missing_right(stranger, "restart", 20) or "")
+            assert f"CREATE on {under}" in (missing_permission(stranger, "restart", 20) or "")
         finally:
             client.delete(under)

@@ -1,4 +1,4 @@
-"""What bdops asks and tells YARN's servers: REST for all but the reading of the exclude file, which is RPC."""
+"""Calls to YARN's servers. All use REST, except `refreshNodes`, which only exists as an RPC."""
 
 from __future__ import annotations
 
@@ -15,57 +15,58 @@ CLUSTER = "/ws/v1/cluster"
 NODE = "/ws/v1/node"
 ADMIN = "org.apache.hadoop.yarn.server.api.ResourceManagerAdministrationProtocolPB"
 _JSON = {"Accept": "application/json", "Content-Type": "application/json"}
-_CHANGES = {"X-XSRF-HEADER": "bdops"}
-"""What a server with `webapp.rest-csrf.enabled` wants of a call that changes something."""
+_CSRF_HEADER = {"X-XSRF-HEADER": "bdops"}
+"""A server with `webapp.rest-csrf.enabled` requires this header for calls that change something."""
 
 
 class NotActive(StateUnknown):
-    """The ResourceManager is a standby, and sends the caller on."""
+    """The ResourceManager is a standby, and redirected the request."""
 
     default_code = "YARN_NOT_ACTIVE"
 
 
-def answer(web: HttpServer, path: str, *, method: str = "GET", body: object = None, **query: object) -> Any:
-    """The JSON of one page; {} for none. Raises NotActive, Unreachable for no JSON, and what `Http.ask` does."""
-    said = web.ask(
+def request_json(web: HttpServer, path: str, *, method: str = "GET", body: object = None, **query: object) -> Any:
+    """Return the JSON body of a request, or {} if it is empty. Raises NotActive for a standby."""
+    response = web.ask(
         f"{path}?{urlencode({**query, 'user.name': web.user})}",
         method=method,
         body=None if body is None else json.dumps(body).encode(),
-        headers=_JSON if method == "GET" else _JSON | _CHANGES,
+        headers=_JSON if method == "GET" else _JSON | _CSRF_HEADER,
     )
-    # Hadoop 2 answers 200 with a header Refresh, as does a standby that knows no active one.
-    if said.status == 307 or said.headers.get("Refresh"):
+    # Hadoop 2 returns 200 with a Refresh header, as does a standby that knows no active one.
+    if response.status == 307 or response.headers.get("Refresh"):
         raise NotActive("this ResourceManager is not the active one", where=web.where, hint="bdops yarn status")
-    if said.status != 202:
-        said.expect()
+    if response.status != 202:
+        response.expect()
     try:
-        found = json.loads(said.body or b"{}")
+        parsed = json.loads(response.body or b"{}")
     except (ValueError, RecursionError):
-        found = None
-    if not isinstance(found, Mapping):
-        raise Unreachable(f"the answer to {path} is not what YARN says", where=web.where, hint="is http_port right?")
-    return found
+        parsed = None
+    if not isinstance(parsed, Mapping):
+        raise Unreachable(
+            f"the response to {path} is not from YARN", where=web.where, hint="Check `http_port` in the inventory."
+        )
+    return parsed
 
 
-def setting(web: HttpServer, key: str) -> str | None:
-    """One value that a server runs with; None when it has none. Raises what `answer` does."""
-    said = web.ask(f"/conf?{urlencode({'format': 'json', 'name': key, 'user.name': web.user})}", headers=_JSON)
-    if said.status == 404:
+def read_setting(web: HttpServer, key: str) -> str | None:
+    """Return a value of the server's running configuration, or None if it is not set."""
+    response = web.ask(f"/conf?{urlencode({'format': 'json', 'name': key, 'user.name': web.user})}", headers=_JSON)
+    if response.status == 404:
         return None
     try:
-        found = json.loads(said.expect().body)
-        # Before 2.8 the answer has all of them.
-        each = found["properties"] if "properties" in found else [found["property"]]
-        return next((str(p["value"]).strip() for p in each if p["key"] == key), None)
+        parsed = json.loads(response.expect().body)
+        # Before 2.8 the response has all settings.
+        properties = parsed["properties"] if "properties" in parsed else [parsed["property"]]
+        return next((str(p["value"]).strip() for p in properties if p["key"] == key), None)
     except (ValueError, TypeError, KeyError):
-        raise Unreachable("the answer to /conf is not what YARN says", where=web.where) from None
+        raise Unreachable("the response to /conf is not from YARN", where=web.where) from None
 
 
 def refresh_nodes(manager: Instance, *, wait_s: int | None, timeout_s: float) -> None:
-    """Have the active ResourceManager read its exclude file: who is in it leaves when its applications have ended.
+    """Make the active ResourceManager reread its host files, and decommission excluded nodes gracefully.
 
-    `wait_s`: after that its containers are killed; -1 never; None: the server's own time. It counts for all nodes that
-    are leaving. Raises what `Connection.call` does.
+    Containers are killed after `wait_s`, on all draining nodes. -1 means never, and None the server's default.
     """
     from bdops.components.yarn.proto import admin_pb2 as admin
     from bdops.transport.hadoop import connections

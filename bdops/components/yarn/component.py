@@ -1,4 +1,4 @@
-"""What YARN tells the rest of bdops about itself."""
+"""The YARN component."""
 
 from __future__ import annotations
 
@@ -8,12 +8,13 @@ from bdops.checks.pages import with_texts
 from bdops.components.yarn.checks import CHECKS
 from bdops.components.yarn.checks.causation import CAUSATION
 from bdops.components.yarn.collect.collector import read_state
-from bdops.components.yarn.collect.endpoints import DOORS
+from bdops.components.yarn.collect.endpoints import ENDPOINTS
 from bdops.components.yarn.facts import serving
 from bdops.components.yarn.gates import READINGS, RULES, stop_facts
 from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.state import YarnState
-from bdops.components.yarn.views.watch import LISTS, TRACES, work
+from bdops.components.yarn.views.describe import describe_work
+from bdops.components.yarn.views.watch import CHANGE_TRACKING, LISTS
 from bdops.core.model import Deployment, Instance
 from bdops.plugin.component import Component
 from bdops.plugin.discovery import Discoverer, Discovery
@@ -24,17 +25,17 @@ if TYPE_CHECKING:
 
 
 def driver(deployment: Deployment, pool: SshPool) -> Driver[YarnState]:
-    """The side of a job; imported when there is one."""
-    from bdops.components.yarn.operations.driver import YarnActor
+    """Return the driver for jobs. It is imported late, because checks do not need it."""
+    from bdops.components.yarn.operations.driver import YarnDriver
 
-    return YarnActor(deployment, pool)
+    return YarnDriver(deployment, pool)
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
-    """The cluster of one server. Its client is loaded here."""
-    from bdops.components.yarn.collect.discovery import discover as ask
 
-    return ask(instance, timeout_s)
+    from bdops.components.yarn.collect.discovery import discover as discover_cluster
+
+    return discover_cluster(instance, timeout_s)
 
 
 COMPONENT = Component(
@@ -52,8 +53,8 @@ COMPONENT = Component(
     driver=driver,
     messages=LOG_RULES,
     discoverer=Discoverer(ask=discover, port="http_port", role="resourcemanager"),
-    endpoints=DOORS,
+    endpoints=ENDPOINTS,
     lists=LISTS,
-    changes=TRACES,
-    work=work,
+    changes=CHANGE_TRACKING,
+    work=describe_work,
 )

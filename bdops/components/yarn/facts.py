@@ -1,16 +1,16 @@
-"""Who is up, who is which node, and what a restart keeps: one answer for status, checks, gates and plans. Pure."""
+"""Facts derived from a YARN state. Status, checks, gates and plans all use them, so they agree."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 
+from bdops.checks.advice import Advice
 from bdops.components.yarn.settings import NODE
-from bdops.components.yarn.state import Expected, IncludeFile, Manager, Node, NodeManager, Server, YarnState
+from bdops.components.yarn.state import App, ExpectedServer, IncludeFile, Manager, Node, NodeManager, Server, YarnState
 from bdops.core.model import is_ip
-from bdops.core.units import format_list
 from bdops.transport.hadoop.hosts_file import CLOUDERA
 
 RM, NM = "yarn.resourcemanager", "yarn.nodemanager"
@@ -25,14 +25,25 @@ NODE_KEYS = (*NODE_RECOVERY, NODE_ADDRESS)
 
 DRAINING, DRAINED = "DECOMMISSIONING", "DECOMMISSIONED"
 REGISTERED = ("RUNNING", DRAINING, "UNHEALTHY", "NEW")
-_TELLING_FIRST = (*REGISTERED, DRAINED, "LOST")
+_STATE_PRIORITY = (*REGISTERED, DRAINED, "LOST")
+
+MANY_EVENTS = 10_000
+"""A ResourceManager with this many queued events is overloaded."""
+RECENT_START_S = 600
+"""A start within this time is reported as a notice."""
+LONG_RUN_S = 6 * 3600
+"""An application that has run this long is usually a stream or a session."""
+ANONYMOUS_USER = "dr.who"
+"""The default of hadoop.http.staticuser.user, which YARN uses for unauthenticated requests to its web port."""
+LOGS_LOST = ("RUNNING_WITH_FAILURE", "FAILED", "TIME_OUT")
+_LAUNCHERS = ("oozie:launcher", "TempletonControllerJob")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Worker:
-    """A NodeManager as the inventory has it, as the ResourceManager does, and as it tells itself. Each may lack."""
+    """A NodeManager as the inventory, the ResourceManager and the NodeManager itself describe it."""
 
-    expected: Expected | None = None
+    expected: ExpectedServer | None = None
     node: Node | None = None
     own: NodeManager | None = None
 
@@ -42,7 +53,7 @@ class Worker:
 
     @property
     def name(self) -> str:
-        """Its host in the inventory, else in YARN."""
+        """The host's name in the inventory, or else in YARN."""
         return host_of(self.expected.instance) if self.expected else self.node.host if self.node else ""
 
     @property
@@ -55,7 +66,7 @@ class Worker:
 
     @property
     def ended(self) -> bool:
-        """Its process is gone. YARN has it as RUNNING for ten more minutes."""
+        """Whether its process is gone. YARN lists it as RUNNING for ten more minutes."""
         return self.own is not None and self.own.error_kind == "not_running"
 
     @property
@@ -63,13 +74,13 @@ class Worker:
         return self.state == "RUNNING" and not self.ended
 
     @property
-    def spellings(self) -> frozenset[str]:
-        """The names by which an exclude file may have it, in small letters."""
+    def aliases(self) -> frozenset[str]:
+        """The lowercase names under which an exclude file may list it."""
         names = (*(self.expected.names if self.expected else ()), *((self.node.host,) if self.node else ()))
         return frozenset(name.lower() for name in (*names, *(self.node.addresses if self.node else ())))
 
-    def is_lacking_in(self, file: IncludeFile) -> bool:
-        """YARN looks for the very name that the node has registered with, and for its address (NodesListManager)."""
+    def is_missing_from(self, file: IncludeFile) -> bool:
+        """YARN matches only the exact registered name and its address (NodesListManager)."""
         known = self.expected.names if self.expected else ()
         if self.node is None:
             own = (self.own.node_id.rpartition(":")[0],) if self.own and self.own.node_id else ()
@@ -78,193 +89,219 @@ class Worker:
         return bool(file.names) and not {self.node.host, *addresses}.intersection(file.names)
 
 
-def short(instance: str) -> str:
-    """`node1/resourcemanager` of `prod/yarn/node1/resourcemanager`."""
+def short_name(instance: str) -> str:
+    """Return `node1/resourcemanager` for `prod/yarn/node1/resourcemanager`."""
     return "/".join(instance.split("/")[2:]) or instance
 
 
 def host_of(instance: str) -> str:
-    return short(instance).partition("/")[0]
+    return short_name(instance).partition("/")[0]
 
 
 def servers(state: YarnState) -> tuple[Server, ...]:
     return (*(state.managers or ()), *(state.nodemanagers or ()))
 
 
-def actives(state: YarnState) -> list[Manager]:
+def active_managers(state: YarnState) -> list[Manager]:
     return [m for m in state.managers or () if m.ha_state == "active"]
 
 
-MANY_EVENTS = 10_000
-"""A ResourceManager in which so many events wait is behind."""
-YOUNG_S = 600
-"""A server that started so short a while ago is worth a look."""
-BY_HAND = "automatic failover is off"
+def has_manual_failover(manager: Manager) -> bool:
+    """Return whether a standby reports that automatic failover is off. The second text is Hadoop 2's."""
+    status = manager.zookeeper or ""
+    return manager.ha_state == "standby" and ("leader elector" in status.lower() or "Failover is not enabled" in status)
 
 
-def why_no_heir(manager: Manager) -> str | None:
-    """Why a ResourceManager would not take over by itself; None when it would, or does not tell."""
+def lacks_zookeeper(manager: Manager) -> bool:
+    """Return whether a standby is disconnected from ZooKeeper, as ActiveStandbyElector or Curator reports it.
+
+    TERMINATED means nothing: a healthy standby keeps that initial value if ZooKeeper responded early (seen on 3.5.0).
+    """
+    status = manager.zookeeper or ""
+    is_disconnected = status == "DISCONNECTED" or status.endswith("false")
+    return manager.ha_state == "standby" and is_disconnected and not has_manual_failover(manager)
+
+
+def failover_obstacle(manager: Manager) -> str | None:
+    """Return why a ResourceManager would not take over automatically, or None if nothing is known against it."""
     if manager.ha_state != "standby":
         return manager.error or f"it is {manager.ha_state}"
-    said = manager.zookeeper or ""
-    if "leader elector" in said.lower() or "Failover is not enabled" in said:  # the latter in Hadoop 2
-        return BY_HAND
-    # ActiveStandbyElector's word, and that of the elector that uses Curator. TERMINATED says nothing: a standby that
-    # is in the election keeps that first value when ZooKeeper answered before the elector was ready (seen on 3.5.0).
-    if said == "DISCONNECTED" or said.endswith("false"):
-        return "it has no connection to ZooKeeper"
-    return None
+    if has_manual_failover(manager):
+        return "automatic failover is off"
+    return "it has no connection to ZooKeeper" if lacks_zookeeper(manager) else None
 
 
 def workers(state: YarnState) -> list[Worker]:
-    """The inventory's NodeManagers, then the nodes that only YARN knows.
-
-    A NodeManager without a fixed port leaves a LOST entry at each restart. Those of a host that is back are left out.
-    """
+    """Return the inventory's NodeManagers, then the nodes that only YARN knows."""
     own = {nodemanager.instance: nodemanager for nodemanager in state.nodemanagers or ()}
     expected = [e for e in state.expected if e.role == NODE]
-    whose = _names(expected, own)
-    mine: dict[str, Node] = {}
-    others: dict[str, Node] = {}
-    namesakes = Counter(map(_first_label, {n.host.lower() for n in state.nodes or () if "." in n.host}))
-    for node in sorted(state.nodes or (), key=_telling):
-        host = node.host.lower()
-        # node1.dc1 and node1.dc2: the first part tells neither.
-        label = _first_label(host) if namesakes[_first_label(host)] < 2 else host
-        instance = node.instance or whose.get(node.id) or whose.get(host) or whose.get(label)
-        if instance and instance not in mine:
-            mine[instance] = node
-        elif node.state in REGISTERED:
-            others[node.id if host in others else host] = node
-        elif not instance:
-            others.setdefault(host, node)
+    listed, unlisted = _match_nodes(state.nodes or (), _instances_by_name(expected, own))
     return [
-        *(Worker(expected=e, node=mine.get(e.instance), own=own.get(e.instance)) for e in expected),
-        *(Worker(node=node) for _, node in sorted(others.items())),
+        *(Worker(expected=e, node=listed.get(e.instance), own=own.get(e.instance)) for e in expected),
+        *(Worker(node=node) for _, node in sorted(unlisted.items())),
     ]
 
 
-LONG_RUN_S = 6 * 3600
-"""What has run for so long is mostly a stream or a session."""
+def _match_nodes(nodes: Collection[Node], instances: Mapping[str, str]) -> tuple[dict[str, Node], dict[str, Node]]:
+    """Return the nodes of the inventory by instance, and the others by name.
+
+    A NodeManager without a fixed port leaves a LOST entry at each restart. These are dropped once its host is back.
+    """
+    listed: dict[str, Node] = {}
+    unlisted: dict[str, Node] = {}
+    label_counts = Counter(map(_first_label, {n.host.lower() for n in nodes if "." in n.host}))
+    for node in sorted(nodes, key=_state_priority):
+        host = node.host.lower()
+        # The first label is ambiguous for node1.dc1 and node1.dc2.
+        label = _first_label(host) if label_counts[_first_label(host)] < 2 else host
+        instance = node.instance or instances.get(node.id) or instances.get(host) or instances.get(label)
+        if instance and instance not in listed:
+            listed[instance] = node
+        elif node.state in REGISTERED:
+            unlisted[node.id if host in unlisted else host] = node
+        elif not instance:
+            unlisted.setdefault(host, node)
+    return listed, unlisted
 
 
-def long_runs(state: YarnState, among: Iterable[Worker]) -> str:
-    """The end of a sentence on a drain: the applications that it may wait for in vain; "" for none."""
+def workers_of(state: YarnState, instances: Collection[str]) -> list[Worker]:
+    return [worker for worker in workers(state) if worker.instance in instances]
+
+
+def drain_blockers(state: YarnState, among: Iterable[Worker]) -> Advice | None:
+    """Name the long-running applications that a drain of these nodes may wait for in vain."""
     hosts = {w.node.host for w in among if w.node}
     old = [a for a in state.apps or () if a.state == "RUNNING" and (a.age_s or 0) >= LONG_RUN_S]
     if ids := [a.id for a in old if a.node in hosts]:
-        return f"; the master of {format_list(ids, 3)} is there, which has run for hours and may never end by itself"
+        return Advice("yarn.node.long_running_master", apps=ids)
     ids = [a.id for a in old if a.containers != 1]
-    if not ids or not hosts:
-        return ""
-    return f"; {format_list(ids, 3)} has run for hours, and holds the drain to its end if it has had a container there"
+    return Advice("yarn.node.long_running_apps", apps=ids) if ids and hosts else None
 
 
-def left_out(state: YarnState) -> list[str]:
-    """The servers that answer and do not serve: standbys while none is active, and NodeManagers that YARN lacks."""
-    standbys = [m.instance for m in state.managers or () if m.ha_state == "standby" and not actives(state)]
+def idle_servers(state: YarnState) -> list[str]:
+    """Return the servers that respond but do not serve: standbys while none is active, and unregistered nodes."""
+    standbys = [m.instance for m in state.managers or () if m.ha_state == "standby" and not active_managers(state)]
     outside = [w.own for w in workers(state) if state.nodes is not None and w.state not in (*REGISTERED, DRAINED)]
     return standbys + [own.instance for own in outside if own and own.error is None]
 
 
-def _telling(node: Node) -> int:
-    return _TELLING_FIRST.index(node.state) if node.state in _TELLING_FIRST else len(_TELLING_FIRST)
+def _state_priority(node: Node) -> int:
+    return _STATE_PRIORITY.index(node.state) if node.state in _STATE_PRIORITY else len(_STATE_PRIORITY)
 
 
 def _first_label(name: str) -> str:
     return name if is_ip(name) else name.partition(".")[0]
 
 
-def _names(expected: list[Expected], own: Mapping[str, NodeManager]) -> dict[str, str]:
-    """The instance of each name. The first part of a name counts where only one instance has it."""
+def _instances_by_name(expected: list[ExpectedServer], own: Mapping[str, NodeManager]) -> dict[str, str]:
+    """Map host names to instances. The first label of a name counts only if it is unique."""
     labels: dict[str, set[str]] = {}
-    for one in expected:
-        for name in (host_of(one.instance), *one.names):
-            labels.setdefault(_first_label(name.lower()), set()).add(one.instance)
+    for item in expected:
+        for name in (host_of(item.instance), *item.names):
+            labels.setdefault(_first_label(name.lower()), set()).add(item.instance)
     return {
-        **{label: min(those) for label, those in labels.items() if len(those) == 1},
+        **{label: min(instances) for label, instances in labels.items() if len(instances) == 1},
         **{name.lower(): e.instance for e in expected for name in e.names},
-        **{one.node_id: one.instance for one in own.values() if one.node_id},
+        **{item.node_id: item.instance for item in own.values() if item.node_id},
     }
 
 
-def lacks(server: Server | None, managers: int = 1) -> tuple[str, ...] | None:
-    """The settings that a server lacks to keep running work over its restart; None when it has not told them.
+def missing_recovery_settings(server: Server | None, managers: int = 1) -> tuple[str, ...] | None:
+    """Return the settings that a server lacks for a work-preserving restart, or None if they are unknown.
 
-    `managers`: how many ResourceManagers there are. LevelDB is a local folder, which no other one can take over.
+    `managers` is the number of ResourceManagers. With several, LevelDB does not work, because it is local.
     """
     if server is None or server.settings is None:
         return None
     keys = MANAGER_RECOVERY if isinstance(server, Manager) else NODE_RECOVERY
-    found = [f"{key}=true" for key in keys if server.settings.get(key, "").lower() != "true"]
+    missing = [f"{key}=true" for key in keys if server.settings.get(key, "").lower() != "true"]
     if isinstance(server, NodeManager) and server.settings.get(NODE_ADDRESS, "").endswith(":0"):
-        found.append(f"a fixed port in {NODE_ADDRESS}")
+        missing.append(f"a fixed port in {NODE_ADDRESS}")
     store = server.settings.get(STORE, "").rpartition(".")[2]
     if store.startswith(("Memory", "Null")) or (store.startswith("Leveldb") and managers > 1):
-        found.append(f"another {STORE} than {store}")
-    return tuple(found)
+        missing.append(f"another {STORE} than {store}")
+    return tuple(missing)
 
 
 def version_of(server: Server) -> tuple[int, ...] | None:
-    """(3, 1) of `3.1.1.7.1.7.0-551`."""
-    found = re.match(r"(\d+)\.(\d+)", server.version or "")
-    return (int(found[1]), int(found[2])) if found else None
+    """Return (3, 1) for `3.1.1.7.1.7.0-551`."""
+    match = re.match(r"(\d+)\.(\d+)", server.version or "")
+    return (int(match[1]), int(match[2])) if match else None
 
 
 def serving(state: YarnState) -> Mapping[str, bool | None]:
-    """Whether each instance serves on its own API; a NodeManager that was not asked by what YARN says of it."""
-    found: dict[str, bool | None] = {e.instance: None for e in state.expected}
+    """Return whether each instance serves. YARN's node list decides for a NodeManager that was not queried."""
+    by_instance: dict[str, bool | None] = {e.instance: None for e in state.expected}
     if state.nodes is not None:
-        found |= {w.instance: w.state in REGISTERED for w in workers(state) if w.instance}
-    return found | {s.instance: s.error is None for s in servers(state) if s.error_kind != "refused"}
+        by_instance |= {w.instance: w.state in REGISTERED for w in workers(state) if w.instance}
+    return by_instance | {s.instance: s.error is None for s in servers(state) if s.error_kind != "refused"}
 
 
 def exclude_paths(state: YarnState) -> dict[str, str]:
-    """Each ResourceManager's exclude file; "" for none. One that does not tell is taken to have the same as another."""
+    """Return each ResourceManager's exclude file, or "". One that does not report it gets another's path."""
     return _paths(state, EXCLUDE_PATH)
 
 
 def include_paths(state: YarnState) -> dict[str, str]:
-    """The same of their include files."""
+
     return _paths(state, INCLUDE_PATH)
 
 
 def include_file(state: YarnState, manager: str) -> IncludeFile:
-    """What a ResourceManager would let in if it read its include file now. To have none is to have an empty one."""
+    """Return a ResourceManager's include file. Having none is the same as having an empty one."""
     error = "not read" if include_paths(state).get(manager) else None
     return next((f for f in state.included or () if f.instance == manager), IncludeFile(instance=manager, error=error))
 
 
 def not_included(state: YarnState, among: Iterable[Worker]) -> list[Worker]:
-    """Those that the include file of the active ResourceManager lacks."""
-    files = [include_file(state, m.instance) for m in actives(state)]
-    return [w for w in among if any(map(w.is_lacking_in, files))]
+    """Return the workers that the active ResourceManager's include file lacks."""
+    files = [include_file(state, m.instance) for m in active_managers(state)]
+    return [w for w in among if any(map(w.is_missing_from, files))]
 
 
 def _paths(state: YarnState, key: str) -> dict[str, str]:
-    told = {m.instance: m.settings.get(key, "") for m in state.managers or () if m.settings is not None}
-    usual = next(iter(told.values()), None)
-    return {} if usual is None else {m.instance: told.get(m.instance, usual) for m in state.managers or ()}
+    paths = {m.instance: m.settings.get(key, "") for m in state.managers or () if m.settings is not None}
+    usual = next(iter(paths.values()), None)
+    return {} if usual is None else {m.instance: paths.get(m.instance, usual) for m in state.managers or ()}
 
 
-def why_no_drain(state: YarnState) -> str | None:
-    """Why bdops cannot drain a node of this cluster; None when it can."""
-    active = actives(state)
+def drain_obstacle(state: YarnState) -> str | None:
+    """Return why bdops cannot drain nodes of this cluster, or None if it can."""
+    active = active_managers(state)
     if len(active) != 1:
-        return "not exactly one ResourceManager is active"
+        return f"{len(active)} ResourceManagers are active"
     if active[0].settings is None:
-        return f"the ResourceManager does not tell its settings: {active[0].untold}"
+        return f"the ResourceManager does not report its settings: {active[0].untold}"
     path = exclude_paths(state)[active[0].instance]
     if (version_of(active[0]) or (0,)) < (2, 9):
         return f"a drain needs Hadoop 2.9, and this is {active[0].version}"
     if not path:
-        return f"{EXCLUDE_PATH} is not set: set it to an empty file, and restart the ResourceManagers"
+        return f"{EXCLUDE_PATH} is not set; set it to an empty file, and restart the ResourceManagers"
     if CLOUDERA in path:
-        return f"{path} is Cloudera Manager's: drain the node there"
+        return f"{path} belongs to Cloudera Manager; drain the node there"
     if shared := next((file for file in state.excluded or () if file.shared), None):
         return (
-            f"{shared.shared} goes by the exclude file of {short(shared.instance)} too, and would take the host out as "
-            f"well: set {EXCLUDE_PATH} to a file of its own"
+            f"{shared.shared} uses the same exclude file as {short_name(shared.instance)}, and would "
+            f"exclude the host too; "
+            f"set {EXCLUDE_PATH} to a separate file"
         )
     xml = next((path for path in exclude_paths(state).values() if path.lower().endswith(".xml")), None)
     return f"bdops changes only plain exclude files, and {xml} is XML" if xml else None
+
+
+def is_launcher(app: App) -> bool:
+    """Return whether the application only starts another one and waits for it."""
+    return app.name.startswith(_LAUNCHERS)
+
+
+def is_mapreduce(app: App) -> bool:
+    return app.kind.upper() == "MAPREDUCE"
+
+
+def describe_progress(app: App) -> str | None:
+    """Only MapReduce reports real progress. Spark always reports 10 %, and Flink 100 %."""
+    return f"{app.progress:.0f}% done" if app.progress is not None and is_mapreduce(app) else None
+
+
+def failed_or_killed(state: YarnState) -> list[App]:
+    return [*state.ended.failed, *(state.ended.killed or ())] if state.ended else []

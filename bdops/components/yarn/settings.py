@@ -1,4 +1,4 @@
-"""What the inventory may say of YARN: its two roles, their ports, and who bdops is there."""
+"""YARN's inventory keys."""
 
 from __future__ import annotations
 
@@ -15,30 +15,30 @@ NODE: Final = "nodemanager"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class YarnRules(RestartRules):
-    """The numbers of the gates and drains of YARN."""
+    """The limits of YARN's restarts and drains."""
 
     drain_timeout_s: float = 3600.0
-    """How long a drain waits for a node's applications. Then the job pauses, and nothing is killed."""
+    """How long a drain waits for a node's applications. After that the job pauses without killing anything."""
     nodes_share: float = 0.1
-    """The part of the NodeManagers that may be restarted together, in one rack; always at least one."""
+    """The fraction of the NodeManagers that may restart together, within one rack. At least one always may."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Settings:
-    """One type for both roles. Ports are Hadoop's defaults."""
+    """The settings of both roles. The ports are Hadoop's defaults."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = {"extra": "forbid"}
 
     user: str = "yarn"
-    """The name that RPC and HTTP calls state: one of `yarn.admin.acl`."""
+    """The user name for RPC and HTTP calls. It must be in `yarn.admin.acl`."""
     security: Literal["simple", "kerberos"] = "simple"
     """`hadoop.security.authentication`."""
     kerberos: Kerberos | None = None
-    """Who bdops is, with `security: kerberos`; null: whoever ran `kinit`."""
+    """The credentials for `security: kerberos`. If null, the ticket from `kinit` is used."""
     server_name: str | None = None
-    """The host's name in YARN's list of nodes and in its principals; null: its name or address in the inventory."""
+    """The host's name in YARN's node list and principals. If null, its inventory name or address is used."""
     tls: Tls | None = None
-    """TLS of the web servers, where `yarn.http.policy` is HTTPS_ONLY; null: they speak plain text."""
+    """TLS for the web servers, if `yarn.http.policy` is HTTPS_ONLY. If null, plain HTTP is used."""
     http_port: int = 8088
     """The port of the role's web server. With TLS it is usually 8090, and 8044 for a NodeManager."""
     admin_port: int = 8033
@@ -46,19 +46,19 @@ class Settings:
     site_file: str = "/etc/hadoop/conf/yarn-site.xml"
     """The server's yarn-site.xml on its host. It is parsed before a stop."""
     data_dirs: tuple[str, ...] = ()
-    """A NodeManager's local and log folders on the host: their disks are checked."""
+    """A NodeManager's local and log directories. Their disks are checked."""
     LOGS: ClassVar = LogFiles(
         places=("/var/log/hadoop-yarn", "/var/log/hadoop-yarn/yarn", "/var/log/hadoop/yarn", "/var/log/hadoop"),
         names={MANAGER: MANAGER, NODE: NODE},
     )
     log_dir: str | None = None
-    """The folder on the host with the servers' own log files: its disk is checked, and `bdops logs` reads them."""
+    """The directory of the server's log files. Its disk is checked, and `bdops logs` reads it."""
     ask_nodes: bool = True
-    """Whether checks ask each NodeManager too; false where their web ports are shut. Restarts always ask them."""
+    """Whether checks query each NodeManager. Set it to false if their web ports are blocked. Restarts always do."""
     failures_window_s: float = 600.0
     """How far back YARN_APPS_FAILING looks."""
     restart: YarnRules = YarnRules()
-    """How patient a restart or a drain is, and how many nodes go at once."""
+    """The timeouts of restarts and drains, and how many nodes restart at once."""
 
     @property
     def web_tls(self) -> Tls | None:

@@ -1,4 +1,7 @@
-"""What was seen of YARN, as plain frozen data. None is always "not told"; memory is in MB, as YARN counts it."""
+"""The observed state of a YARN cluster. None means "not reported". Memory is in MB, as in YARN.
+
+The field names are the keys of saved states.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +13,7 @@ from typing import ClassVar, Literal
 from bdops.logs.rules import ServerLog
 
 ErrorKind = Literal["not_running", "silent", "refused"]
-"""Nothing listens on its port; no answer in time; an answer of no use (a login, TLS, another server), or no name."""
+"""`not_running`: the connection was refused. `silent`: it timed out. `refused`: any other error, such as TLS or DNS."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -19,8 +22,8 @@ class _Strict:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Expected(_Strict):
-    """An instance of the inventory. `names`: its host's name, address and `server_name`."""
+class ExpectedServer(_Strict):
+    """An instance of the inventory. `names` has its host's name, its address and `server_name`."""
 
     instance: str
     role: Literal["resourcemanager", "nodemanager"]
@@ -30,10 +33,10 @@ class Expected(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Server(_Strict):
-    """What a server says of itself, or why it does not.
+    """What a server reports about itself, or the `error` of the request.
 
-    `settings`: the few that bdops asks for, as it runs with them; "" for one that is not set. `untold`: why these, or
-    its JMX figures, are missing though it answers.
+    `settings` has the few keys that bdops reads, with "" for an unset key. `untold` is the reason why the settings or
+    JMX metrics of a responding server are missing.
     """
 
     instance: str
@@ -47,10 +50,10 @@ class Server(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Manager(Server):
-    """A ResourceManager. `ha_state`: active, standby, initializing or stopping; one without HA is active.
+    """A ResourceManager. `ha_state` is active, standby, initializing or stopping; without HA it is active.
 
-    `zookeeper`: its own words on its connection for the election. `heap_percent`: of the old generation.
-    `gc_s_per_min`: of the last minute where it tells that, else since its start.
+    `zookeeper` is the reported state of its election connection. `heap_percent` refers to the old generation.
+    `gc_s_per_min` covers the last minute if the server reports that, and otherwise its uptime.
     """
 
     ha_state: str | None = None
@@ -71,12 +74,11 @@ class NodeManager(Server):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Node(_Strict):
-    """A node as the active ResourceManager has it. `id` is host:port, `state` YARN's word in capitals.
+    """A node in the active ResourceManager's list. `id` is host:port.
 
-    `instance`: where the reader has found it out otherwise than by the name. `health_at` is by the node's clock.
-    `addresses`: of its host, by DNS; asked only where an exclude or include file has addresses.
-    `free_cores` is below 0 where the scheduler does not count cores. `busy_cores`: what its whole host really uses.
-    `real_mb`: what its containers really use.
+    `instance` is set if DNS was needed to match the node. `health_at` uses the node's clock. `addresses` are resolved
+    only if a host file lists addresses. `free_cores` is negative if the scheduler ignores cores. `busy_cores` is the
+    host's actual CPU use, and `real_mb` the containers' actual memory use.
     """
 
     id: str
@@ -108,7 +110,7 @@ class Node(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LabelShare(_Strict):
-    """What a queue has of the nodes with one label. The percentages are of these nodes."""
+    """A queue's capacity, maximum (`most_percent`) and usage, in percent of the nodes with one label."""
 
     label: str
     share_percent: float | None = None
@@ -118,11 +120,11 @@ class LabelShare(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Queue(_Strict):
-    """A queue that takes applications, in the default partition. The percentages are of the whole cluster.
+    """A leaf queue in the default partition. Percentages refer to the whole cluster.
 
-    `user_limit_factor`: one user may have so many times its share; -1 is no limit. Only the capacity scheduler has it.
-    `most_apps`: so many may run at once. `pending`: containers that are asked for. `full_above`: a queue above it that
-    is at its maximum. `ordering`: how it serves its applications, such as fifo or fair.
+    `share_percent` is its capacity and `most_percent` its maximum. `user_limit_factor` is -1 for no limit. `most_apps`
+    limits the running applications. `pending` counts requested containers. `full_above` names a parent queue that is at
+    its maximum. `ordering` is the ordering policy.
     """
 
     path: str
@@ -142,11 +144,8 @@ class Queue(_Strict):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Want(_Strict):
-    """Containers that a master has asked for, and does not have. `mb`, `cores` and `gpus` are of each.
-
-    `placed`: they may only be on hosts or racks that it has named.
-    """
+class ContainerRequest(_Strict):
+    """An outstanding container request. `mb`, `cores` and `gpus` are per container. `placed` means strict locality."""
 
     count: int
     mb: int
@@ -158,13 +157,12 @@ class Want(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class App(_Strict):
-    """An application. `age_s`: since it was submitted. `attempt_age_s`: of its last attempt, where it has had several.
+    """An application. `age_s` counts from its submission, and `attempt_age_s` from its latest attempt, if it has
+    several.
 
-    `node`: the host of its master. `label`: of the nodes that its master wants. `restarts`: how often its master was
-    started anew in the last hour; None where its attempts were not asked for. `wants`: asked only of some that have
-    waited or run for minutes. `preempted`: containers that it had to give up. `logs`: YARN's word on collecting them.
-    `attempt`: the number of the one that runs. `reserved_mb`: held for containers that do not fit yet. `progress`: in
-    percent. `left_s`: of its lifetime, if it has one. `outcome`: what its master has said of an end that is not stored.
+    `node` and `label` belong to its master. `restarts` counts new attempts in the last hour. It and `wants` are
+    collected only for some applications. `logs` is the log aggregation status. `progress` is in percent. `left_s` is
+    its remaining lifetime. `outcome` is a final status that the master reported but YARN has not stored.
     """
 
     id: str
@@ -181,7 +179,7 @@ class App(_Strict):
     label: str | None = None
     containers: int | None = None
     used_mb: int | None = None
-    wants: tuple[Want, ...] | None = None
+    wants: tuple[ContainerRequest, ...] | None = None
     preempted: int | None = None
     logs: str | None = None
     attempt: int | None = None
@@ -193,10 +191,10 @@ class App(_Strict):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Ended(_Strict):
-    """The applications that ended in the last `window_s`: how many, and those that failed or were killed.
+class EndedApps(_Strict):
+    """The applications that ended in the last `window_s`.
 
-    `cut`: there were more. `without_logs`: the ids of some whose logs could not be collected.
+    `cut` means that the list was truncated. `without_logs` has some IDs whose log aggregation failed.
     """
 
     window_s: float
@@ -209,7 +207,7 @@ class Ended(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Totals(_Strict):
-    """The whole cluster. `events`: how many wait in the longer of the ResourceManager's two queues (from 3.3.5)."""
+    """Cluster metrics. `events` is the length of the ResourceManager's longer event queue (since 3.3.5)."""
 
     total_mb: int | None = None
     used_mb: int | None = None
@@ -221,9 +219,10 @@ class Totals(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExcludeFile(_Strict):
-    """The names in one ResourceManager's exclude file, in small letters; `error` where it could not be read.
+    """The lowercase names in a ResourceManager's exclude file, or the `error` of reading it.
 
-    `shared`: the server of another system that goes by the same file. `doubt`: why one may. Only jobs ask for these.
+    `shared` names a server of another system that uses the same file, and `doubt` says why one might. Only jobs collect
+    these two.
     """
 
     instance: str
@@ -235,7 +234,7 @@ class ExcludeFile(_Strict):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class IncludeFile(_Strict):
-    """The names in one ResourceManager's include file, as they are written. An empty one lets all nodes in."""
+    """The names in a ResourceManager's include file, in their original case. An empty file admits all nodes."""
 
     instance: str
     names: tuple[str, ...] = ()
@@ -256,14 +255,14 @@ class YarnState(_Strict):
     taken_at: datetime
     unread: Mapping[str, str] = field(default_factory=dict)
     kept_back: tuple[str, ...] = ()
-    expected: tuple[Expected, ...] = ()
+    expected: tuple[ExpectedServer, ...] = ()
     managers: tuple[Manager, ...] | None = None
     nodemanagers: tuple[NodeManager, ...] | None = None
     totals: Totals | None = None
     nodes: tuple[Node, ...] | None = None
     queues: tuple[Queue, ...] | None = None
     apps: tuple[App, ...] | None = None
-    ended: Ended | None = None
+    ended: EndedApps | None = None
     excluded: tuple[ExcludeFile, ...] | None = None
     included: tuple[IncludeFile, ...] | None = None
     logs: tuple[ServerLog, ...] | None = None

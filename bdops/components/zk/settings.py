@@ -1,4 +1,4 @@
-"""What the inventory may say of ZooKeeper. The defaults are those of ZooKeeper 3.9's own zoo.cfg."""
+"""ZooKeeper's inventory keys. The defaults are those of ZooKeeper 3.9."""
 
 from __future__ import annotations
 
@@ -15,35 +15,34 @@ MAX_BEHIND = 1000
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ZkRestartRules(RestartRules):
-    """How patient a job is, and what it asks of a server before and after its restart."""
+    """The timeouts of a restart, and what it requires of a server before and after."""
 
     max_behind: int = MAX_BEHIND
-    """So much may a server be behind the leader and still count as caught up."""
+    """How many transactions a server may be behind the leader and still count as in sync."""
     verify_write: bool = True
     """Whether a znode is created, read and deleted on each restarted server, below `probe_under`."""
     probe_under: str = "/"
-    """A znode that the inventory's `user` may create children of."""
+    """A znode under which the inventory's `user` may create children."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sasl:
-    """Who a session says it is: what the section `Client` of a JAAS file has."""
+    """The SASL credentials of a session, as in the `Client` section of a JAAS file."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = {"extra": "forbid"}
 
     mechanism: Literal["GSSAPI", "DIGEST-MD5"] = "GSSAPI"
-    """What the section `Server` of the servers' JAAS file has: Krb5LoginModule is GSSAPI (Kerberos),
-    DigestLoginModule is DIGEST-MD5."""
+    """GSSAPI (Kerberos) if the servers use Krb5LoginModule, or DIGEST-MD5 if they use DigestLoginModule."""
     user: str = ""
     """The user's name, with DIGEST-MD5."""
     password: SecretRef | None = None
     """The user's password, with DIGEST-MD5."""
     kerberos: Kerberos | None = None
-    """Who bdops is, with GSSAPI; null: whoever ran `kinit`."""
+    """The credentials for GSSAPI. If null, the ticket from `kinit` is used."""
     kerberos_service: str = "zookeeper"
     """The first part of the servers' principals (`zookeeper.sasl.client.username` of Java's clients)."""
     server_name: str | None = None
-    """The host's name in the server's principal; null: its address, or that one's name."""
+    """The host name in the server's principal. If null, it is derived from the host's address."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,46 +52,44 @@ class Settings:
     __pydantic_config__: ClassVar[dict[str, str]] = {"extra": "forbid"}
 
     client_port: int = 2181
-    """`clientPort`, or `secureClientPort` where there is `tls`."""
+    """`clientPort`, or `secureClientPort` with `tls`."""
     admin_port: int | None = 8080
-    """The AdminServer's port (`admin.serverPort`); null where it is off."""
+    """The AdminServer's port (`admin.serverPort`), or null if it is off."""
     admin_path: str = "/commands"
     """The AdminServer's `admin.commandURL`."""
     admin_tls: bool = False
-    """Whether the AdminServer speaks TLS, as `tls` says."""
+    """Whether the AdminServer uses TLS, with the settings in `tls`."""
     four_letter_words: bool = True
-    """false where none are whitelisted, and bdops is not to miss them."""
+    """Set this to false if no four-letter commands are allowed, so that bdops does not warn about them."""
     peer_port: int = 2888
     """The port at which followers reach the leader."""
     election_port: int = 3888
-    """The port of the leader's election."""
+    """The port for leader elections."""
     myid: int | None = None
     """The server's id in the ensemble."""
     tls: Tls | None = None
-    """TLS of the client port, and of the AdminServer where `admin_tls` is set; null: the client port has none."""
+    """TLS for the client port, and for the AdminServer if `admin_tls` is set. If null, plain text is used."""
     user: str | None = None
     """The user of a digest identity, for commands that read or write znodes, and for snapshots."""
     password: SecretRef | None = None
     """The password of that identity."""
     sasl: Sasl | None = None
-    """The login of sessions, where the servers ask for one (SASL); null: there is none."""
+    """The SASL credentials, if the servers require them."""
     data_dirs: tuple[str, ...] = ()
-    """`dataDir` and `dataLogDir` on the host: whose disks are checked."""
+    """`dataDir` and `dataLogDir` on the host. Their disks are checked."""
     LOGS: ClassVar = LogFiles(places=("/var/log/zookeeper", "/var/log/kafka"), names={"": "zoo|^zk"})
     log_dir: str | None = None
-    """The folder on the host with the server's own log files: its disk is checked, and `bdops host look` brings
-    their ends."""
+    """The directory of the server's log files. Its disk is checked, and `bdops host look` reads it."""
     snapshot_dir: str | None = None
-    """The folder, on the machine that bdops runs on, of the ensemble's snapshots; null: one below bdops' own state
-    folder."""
+    """The local directory for the ensemble's snapshots. If null, bdops' state directory is used."""
     snapshot_max_age_h: float = 26.0
-    """How old the newest good snapshot may be, where there is a `snapshot_dir`; critical at twice the age."""
+    """The maximum age of the newest good snapshot in `snapshot_dir`. Twice this age is critical."""
     backup_proved_max_age_d: float | None = None
-    """How old the last drill that proved a snapshot may be; null: none is asked for."""
+    """The maximum age of the last successful restore test. If null, none is required."""
     zookeeper_home: str | None = None
-    """An unpacked ZooKeeper on the machine that bdops runs on, whose jars a drill runs; null: the lab's jars."""
+    """A local ZooKeeper installation, whose jars restore tests use. If null, the lab's jars are used."""
     restart: ZkRestartRules = ZkRestartRules()
-    """How patient a restart is, and what it asks for."""
+    """The timeouts and requirements of a restart."""
 
 
 PORTS = ("client_port", "admin_port", "peer_port", "election_port")

@@ -1,7 +1,7 @@
-"""The state of a ZooKeeper ensemble: what was observed of every server, and what the inventory expects.
+"""The observed state of a ZooKeeper ensemble. None means unknown, never zero.
 
-Everything that a check judges is here, and nothing else. A value that was not read is None: unknown, never
-zero. Zxids are written as ZooKeeper prints them, `0x1000000a2`: epoch in the high 32 bits, counter in the low.
+Zxids are written as ZooKeeper prints them: `0x1000000a2` has the epoch in its high 32 bits and a counter in the low
+ones. The field names are the keys of saved states.
 """
 
 from __future__ import annotations
@@ -16,15 +16,15 @@ from bdops.snapshots.status import SnapshotStatus
 
 Role = Literal["participant", "observer"]
 Mode = Literal["leader", "follower", "observer", "standalone", "read-only"]
-Listens = Literal["to all", "to itself", "not"]
-"""Whether the others can call a server at its election port, as far as its own host tells."""
+PortBinding = Literal["to all", "to itself", "not"]
+"""How the election port is bound: to a reachable address, to loopback only, or not at all."""
 
 FORBID = {"extra": "forbid"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpectedServer:
-    """A server as the inventory has it. `name` is the instance's, `prod/zk/node1`."""
+    """A server in the inventory. `name` is the instance's name, such as `prod/zk/node1`."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
 
@@ -39,10 +39,10 @@ class ExpectedServer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Member:
-    """A server as the ensemble's configuration has it.
+    """A server in the ensemble's configuration.
 
-    `address` is `host:peer_port:election_port` (several separated by `|`), `client` the client address.
-    `weight` and `group`: of its vote, where the ensemble has groups or weights (`Server.weighted`) and tells them.
+    `address` is `host:peer_port:election_port`, with `|` between several. `client` is the client address. `weight` and
+    `group` are set if the ensemble uses and reports them.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -57,39 +57,28 @@ class Member:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Server:
-    """What was observed of one server of the inventory. `name` is the instance's.
+    """What was observed of one server. `name` is the instance's name.
 
-    serving: whether it serves clients; None when bdops could not tell, and `error` says why, `error_code` in a
-        word: ZK_REFUSED (no process listens), ZK_NOT_SERVING (it has no quorum, or joins it), ZK_SILENT (it
-        accepts and does not answer), ...
-    admin_error, words_error: why the AdminServer or a four-letter word did not answer; None when it did.
-    zxid: the last transaction applied. Of a server that seemed to be behind the leader it was read again,
-        after the leader's: what is missing then is missing, not an effect of the order of reading.
-    members: the ensemble's configuration as this server has it, `config_version` the zxid that set it (hex);
-        `observers_known` is false when only the voters could be read (AdminServer without `conf`).
-    closed: interfaces that are off by its configuration: `admin` (nothing listens there), `words` (not whitelisted).
-        With both it tells no more than the word `srvr`, and what any client may read.
-    session: whether a client's session could be opened on this very server, which is a write that its quorum commits;
-        tried only where other interfaces leave something open. `session_error`: why it was of no use, as for want of a
-        login.
-    weighted: whether that configuration has groups or weights (hierarchical quorums), so that votes are no
-        plain majority.
-    changed_file: the file with the members, where that alone tells them and somebody changed it after the start of the
-        server, which may run with others.
-    election_port: told by its host, where that was asked for its members.
-    apart: it leads and tells nothing, as it serves no clients (`leaderServes=no`); all else is what its followers show.
-    synced_followers, synced_non_voters, synced_observers, pending_syncs: known by the leader alone. The first has the
-        second in it: followers that the configuration does not have.
-    connections_refused: since the start, because of `maxClientCnxns` or `maxCnxns`; told from 3.6 on.
-    connections_limit: `maxClientCnxns`: so many may one client address have; 0 is no limit.
-    busiest_client, busiest_client_connections: the client address with most connections; asked for only where one may
-        be near the limit.
-    largest_write_bytes: the largest transaction since it leads, known by the leader alone; write_limit_bytes: its
-        `jute.maxbuffer`, asked for only where that is near the default.
-    slow_syncs: writes to its log for which the disk took over a second (`fsync.warningthresholdms`), since its start.
-    elections: how often it looked for a leader since its start (from 3.6 on).
-    digest_mismatches: transactions after which its tree had another digest than the leader's (from 3.6 on).
-    latencies: of requests, in ms, since the start or the last reset; p99 of the recent ones.
+    serving: whether it serves clients, or None if that is unknown. `error` has the reason, and `error_code` is
+        ZK_REFUSED (nothing listens), ZK_NOT_SERVING (no quorum), ZK_SILENT (no response), or another code.
+    admin_error, words_error: why the AdminServer or a four-letter command failed.
+    closed: the interfaces that its configuration disables: `admin`, and `words` for the four-letter commands.
+    session: whether a session could be opened on it, which is a committed write. This is tried only if the other
+        interfaces leave something open. `session_error` says why a granted session was useless.
+    apart: it leads without serving clients (`leaderServes=no`), so its fields come from its followers.
+    zxid: the last applied transaction. A server that seemed behind was queried again after the leader.
+    members, config_version: its copy of the configuration, and the zxid that set it. `observers_known` is false if
+        only the voters could be read. `weighted` says whether it has groups or weights.
+    changed_file: the only source of its members, if that file was changed after the server's start.
+    synced_followers, synced_non_voters, synced_observers, pending_syncs: reported only by the leader. The first
+        includes the second, which counts followers outside the configuration.
+    connections_limit: `maxClientCnxns`, where 0 is no limit. `connections_refused` counts since the start (3.6).
+    busiest_client, busiest_client_connections: collected only near that limit.
+    latency_*: in ms, since the start or the last reset. The percentiles cover recent requests.
+    slow_syncs: the fsyncs since its start that exceeded `fsync.warningthresholdms` (one second).
+    largest_write_bytes: the leader's largest transaction. `write_limit_bytes` is `jute.maxbuffer`, collected only if
+        that transaction is near the default limit.
+    elections, digest_mismatches: counts since its start (3.6).
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -117,7 +106,7 @@ class Server:
     config_version: str | None = None
     weighted: bool | None = None
     changed_file: str | None = None
-    election_port: Listens | None = None
+    election_port: PortBinding | None = None
     synced_followers: int | None = None
     synced_non_voters: int | None = None
     synced_observers: int | None = None
@@ -147,12 +136,11 @@ class Server:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class DataFolder:
-    """dataDir or dataLogDir of a server, and the filesystem that it is on. What the host did not tell is None.
+class DataDirectory:
+    """A server's dataDir or dataLogDir, and its file system.
 
-    held_bytes: the size of what is in it. available_bytes: what is left on its filesystem to ordinary users.
-    old_snapshots: how many of its snapshots are older than two days.
-    passing: whether it is in a container, and on no volume: it is gone when that is made anew.
+    `held_bytes` is the size of its files. `available_bytes` is the space left for ordinary users. `old_snapshots`
+    counts snapshots older than two days. `passing` means that it is in a container without a volume.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -168,19 +156,18 @@ class DataFolder:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ServerFiles:
-    """What the host of a server tells of its files. `name` is the instance's; `error` says why it tells nothing.
+    """What was found on a server's host, or the `error` that prevented it. `name` is the instance's name.
 
-    config: the path of the zoo.cfg that the process was started with; changed: whether it was changed since.
-    uptime_s: since the start of its process.
-    election_port: whether the others can call it there; none of a server that stands alone.
-    purge_interval_h: `autopurge.purgeInterval`; 0 is off. purge_keeps: `autopurge.snapRetainCount`.
-    sync_limit_s, init_limit_s: `syncLimit` and `initLimit`, which are in ticks.
-    syncs: whether it waits until a write is on the disk (`forceSync`).
-    write_limit_bytes: the `jute.maxbuffer` that its process was started with.
-    prometheus: whether it has metrics for that.
-    unread_settings: keys of its zoo.cfg that do nothing there.
-    log: lines of its own log that tell of trouble, as they are, each with the exception below it: of the last quarter
-        of an hour while its process runs, else since its last start. None where no log was found.
+    config: the path of the process's zoo.cfg. `changed` says whether it was changed after the start.
+    uptime_s: the age of the process.
+    purge_interval_h, purge_keeps: `autopurge.purgeInterval` (0 is off) and `autopurge.snapRetainCount`.
+    sync_limit_s, init_limit_s: `syncLimit` and `initLimit`, converted from ticks.
+    syncs: `forceSync`.
+    write_limit_bytes: the `jute.maxbuffer` of the process.
+    prometheus: whether the Prometheus metrics provider is on.
+    unread_settings: the keys in zoo.cfg that ZooKeeper ignores.
+    log: the known lines of its log, each with its exception, or None if no log was found. They cover the last 15
+        minutes of a running process, and otherwise its last run.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -190,7 +177,7 @@ class ServerFiles:
     config: str | None = None
     changed: bool | None = None
     uptime_s: float | None = None
-    election_port: Listens | None = None
+    election_port: PortBinding | None = None
     purge_interval_h: int | None = None
     purge_keeps: int | None = None
     sync_limit_s: float | None = None
@@ -199,13 +186,13 @@ class ServerFiles:
     write_limit_bytes: int | None = None
     prometheus: bool | None = None
     unread_settings: tuple[str, ...] = ()
-    folders: tuple[DataFolder, ...] = ()
+    folders: tuple[DataDirectory, ...] = ()
     log: tuple[str, ...] | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SnapshotMark:
-    """How far the ensemble was when a good snapshot was taken. `znodes` does not count ephemeral znodes."""
+    """The ensemble's position when a good snapshot was taken. `znodes` does not count ephemeral znodes."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
 
@@ -217,13 +204,11 @@ class SnapshotMark:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ZkState:
-    """An ensemble at one moment (UTC). `unread` maps `servers/HOST` or `servers/HOST/FIELD` to the reason.
+    """An ensemble at one moment. `unread` maps `servers/HOST` or `servers/HOST/FIELD` to an error.
 
-    files: None where the hosts were not asked.
-    max_behind: so many transactions may a server be behind the leader and still count as caught up
-        (`restart.max_behind` of the inventory).
-    snapshot_marks: the newest good snapshot, then the one with the highest zxid if that is another.
-    removed: servers of the inventory that a job of `bdops zk members` has taken out of the ensemble.
+    `files` is None if the hosts were not queried. `max_behind` is the inventory's `restart.max_behind`.
+    `snapshot_marks` has the newest good snapshot, then the one with the highest zxid if that is another. `removed`
+    names the inventory's servers that `bdops zk members` has removed.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -244,7 +229,7 @@ class ZkState:
 
 @dataclass(frozen=True, slots=True, order=True)
 class Zxid:
-    """A transaction id: the epoch of the leader that issued it, and its place in that epoch."""
+    """A transaction ID: the epoch of the leader that issued it, and a counter within that epoch."""
 
     LAST_COUNTER: ClassVar[int] = 0xFFFFFFFF
 
@@ -253,16 +238,15 @@ class Zxid:
 
     @classmethod
     def of(cls, text: str) -> Zxid:
-        """Of `0x1000000a2`, with or without the 0x. Raises ValueError otherwise."""
+        """Parse `0x1000000a2`, with or without the prefix. Raises ValueError."""
         number = int(text, 16)
         return cls(number >> 32, number & 0xFFFFFFFF)
 
     def behind(self, leader: Zxid) -> int:
-        """How many of the leader's transactions are missing here, at least; 0 when none.
+        """Return a lower bound of the leader's transactions that are missing here.
 
-        Counters start over with each epoch: of a server that is still in an older one only the leader's
-        transactions in its own epoch can be counted, and there may be none yet. A follower in step with a
-        new leader that has not written is in that state, rightly.
+        Counters restart with each epoch, so for a server in an older epoch only the transactions of the leader's epoch
+        count. There are none if a new leader has not written yet.
         """
         if self >= leader:
             return 0

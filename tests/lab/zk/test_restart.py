@@ -16,7 +16,7 @@ from bdops.components.zk.client.session import session
 from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.lab import servers as zk
-from bdops.components.zk.operations.driver import ZkActor
+from bdops.components.zk.operations.driver import ZkDriver
 from bdops.core.model import Deployment
 from bdops.errors import BdopsError
 from bdops.lab.lab import Lab
@@ -76,7 +76,7 @@ class TestWrite:
 
 class TestLeftovers:
     def test_a_probe_of_a_live_session_is_found_and_can_be_removed(self, deployment: Deployment) -> None:
-        actor = ZkActor(deployment, SshPool())
+        actor = ZkDriver(deployment, SshPool())
         state = actor.read(timeout_s=10)
         assert actor.stale_settings(state) == ()
         with session(deployment.instances, timeout_s=10) as client:
@@ -90,7 +90,7 @@ class TestLeftovers:
 
     def test_what_cannot_be_read_is_told_and_not_taken_for_nothing(self, deployment: Deployment) -> None:
         settings = replace(deployment.settings.restart, probe_under="/no/such")
-        actor = ZkActor(with_settings(deployment, restart=settings), SshPool())
+        actor = ZkDriver(with_settings(deployment, restart=settings), SshPool())
         (found,) = actor.stale_settings(actor.read(timeout_s=10))
         assert (found.value, found.fixable) == ("unknown", False)
         assert "/no/such" in found.harm
@@ -169,7 +169,7 @@ def test_an_observer_goes_first_and_two_voters_only_when_that_is_accepted(
     done = bdops("zk", "restart", "--yes", "--accept-risk", "ZK_NO_SPARE", "-o", "json", timeout_s=300, **mine)
     assert done.returncode == 0, done.stderr
     state = read_state(lab.deployment("zk"), timeout_s=10)
-    assert ensemble.configured(state, "observer") == {f"{lab.name}/zk/{observer}"}
+    assert ensemble.configured_members(state, "observer") == {f"{lab.name}/zk/{observer}"}
 
 
 @pytest.mark.thorough  # tests/faults/test_jobs.py stops and starts one

@@ -24,7 +24,9 @@ RISK = ("--accept-risk", "ZK_MEMBERS_NO_SPARE")
 
 
 def voters(lab: Lab) -> set[str]:
-    return set(map(ensemble.short, ensemble.configured(read_state(lab.deployment("zk"), timeout_s=30)) or ()))
+    return set(
+        map(ensemble.short_name, ensemble.configured_members(read_state(lab.deployment("zk"), timeout_s=30)) or ())
+    )
 
 
 def leader(lab: Lab) -> str:

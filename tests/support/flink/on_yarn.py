@@ -116,7 +116,7 @@ class OnYarn:
 
     def told(self, id: str) -> Mapping[str, Any]:
         """What YARN says of an application."""
-        found: Mapping[str, Any] = yarn.asked(yarn.active(yarn.managers_of(self.lab)), f"/ws/v1/cluster/apps/{id}")
+        found: Mapping[str, Any] = yarn.request(yarn.active(yarn.managers_of(self.lab)), f"/ws/v1/cluster/apps/{id}")
         return dict(found["app"])
 
     def rest(self, id: str) -> Rest:

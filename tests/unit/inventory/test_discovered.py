@@ -11,7 +11,7 @@ import yaml
 from bdops.__main__ import run
 from bdops.components.es.collect.discovery import found as es_node
 from bdops.components.kafka.collect.discovery import controllers_of
-from bdops.components.zk.collect.discovery import found as zk_member
+from bdops.components.zk.collect.discovery import discovered_server as zk_member
 from bdops.components.zk.state import Member
 from bdops.errors import ConfigError, ExitCode, UsageError
 from bdops.inventory import discovered

@@ -37,7 +37,7 @@ def by_elasticsearch(port: int, tls: Tls) -> object:
 
 
 def by_zookeeper(port: int, tls: Tls) -> object:
-    return four_letter.ask("srvr", ("127.0.0.1", port), timeout_s=5, tls=tls_context(tls))
+    return four_letter.send_command("srvr", ("127.0.0.1", port), timeout_s=5, tls=tls_context(tls))
 
 
 def by_http(port: int, tls: Tls) -> object:

@@ -1,7 +1,7 @@
-"""The checks of YARN: pure functions of a state. Their texts are in checks.md."""
+"""YARN's checks. Their pages are in data/checks.md, and their advice in data/advice.yaml."""
 
 from __future__ import annotations
 
-from bdops.components.yarn.checks import apps, logs, managers, nodes
+from bdops.components.yarn.checks import apps, containers, logs, managers, nodes
 
-CHECKS = (*managers.CHECKS, *nodes.CHECKS, *apps.CHECKS, *logs.CHECKS)
+CHECKS = (*managers.CHECKS, *nodes.CHECKS, *containers.CHECKS, *apps.CHECKS, *logs.CHECKS)

@@ -1,20 +1,19 @@
-"""What an application failed of, and the next step. Pure.
-
-`families.yaml` has the errors that name their cause, and `parts.yaml` tells all others.
-"""
+"""Extracts the cause from a failed application's diagnostics, and advises on it."""
 
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 
-from bdops.components.yarn.checks.app_running import NOBODY, STRANGER
+from bdops.checks.advice import Advice, Hint
+from bdops.components.yarn.facts import ANONYMOUS_USER, Worker
 from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.components.yarn.state import App
+from bdops.components.yarn.state import App, YarnState
+from bdops.core.indexes import group_by, per_state
 from bdops.core.shell import quote
-from bdops.logs.matcher import interpret_unknown_error, match_job_error
-from bdops.logs.rules import LogRule
+from bdops.logs.check import rule_hint
+from bdops.logs.matcher import interpret_unknown_error, match_job_error, resolve_wrapped_error
 
-LOGS = "`yarn logs -applicationId ID`"
 QUOTE_CHARS = 300
 _THROWN = r"[\w.$]*(?:Exception|Error)"
 _END = r"(?= at [\w.$/<>]+\(| ?For more detailed| \.\.\. \d+ more| \[\d{4}-\d\d-| ?\.? ?Failing th[ei]|$)"
@@ -29,12 +28,12 @@ _CAUSES = (
     r"Permission mismatch for \S+ for caller uid: \d+, owner uid: \d+",
     r"Error checking file stats for \S+ -?\d+ [A-Z][a-z ]+[a-z]\b",
     r"Path \S+ has permission \d+ but needs permission \d+",
-    # Below it is the same without the host.
+    # The nested exception repeats this without the host.
     r"Call From \S+ to \S+ failed on [\w ]+ exception: [\w.]+: [A-Z][a-z ]+[a-z]\b",
-    # A last cause without a text says less than what wraps it.
+    # An innermost cause without a message says less than its wrapper.
     rf"(?<=Caused by: )(?!.*Caused by: )(?![\w.$]*(?:Timeout|Interrupted)Exception{_END}).+?{_END}",
     # Python has the cause at the end of its traceback.
-    rf"(?<=, line )(?!.*, line \d).*? (?P<said>{_THROWN}: .+?){_END}",
+    rf"(?<=, line )(?!.*, line \d).*? (?P<error>{_THROWN}: .+?){_END}",
     rf"(?<![\w.$]){_THROWN}: .+?{_END}",
     rf"(?<![\w.$])(?:\w+\.)+[\w$]*(?:Exception|Error)\b{_END}",
     rf"Diagnostics: (?:\[[^\]]*\] ?)?(?!Exception from container-launch|Container exited with a non-zero)\w.+?{_END}",
@@ -51,21 +50,21 @@ _NOISE = re.compile(
     r"|org\.apache\.hadoop\.util\.Shell\$ExitCodeException: "
     r"|Picked up \w*JAVA\w*:(?: -\S+)* ?"
 )
-"""What nearly every container writes to stderr, and what wraps each exit code."""
+"""The lines that nearly every container writes to stderr, and the wrapper around every exit code."""
 
 
-def failure_of(app: App) -> str:
-    """What an application failed of, in words that others with the same cause share."""
-    said = _NOISE.sub("", " ".join(app.diagnostics.split()))
-    found = (m.groupdict().get("said") or m[0] for cause in _CAUSES if (m := re.search(cause, said)))
-    text = next((one for one in found if not one.startswith(("log4j:", "SLF4J:"))), said)
+def failure_cause(app: App) -> str:
+    """Return the error of an application, without the IDs that would keep equal errors apart."""
+    diagnostics = _NOISE.sub("", " ".join(app.diagnostics.split()))
+    candidates = (m.groupdict().get("error") or m[0] for cause in _CAUSES if (m := re.search(cause, diagnostics)))
+    text = next((one for one in candidates if not one.startswith(("log4j:", "SLF4J:"))), diagnostics)
     text = re.sub(r"^Diagnostics: |\[\d{4}-[^\]]*\] ?| (?:Shell output:|Stack trace:|Last \d+ bytes)$", "", text)
     text = re.sub(r"\b(application|appattempt|container|job|task|attempt)_\w+", r"\1_*", text)
-    return _cut(text) or "no diagnostics"
+    return _shorten(text) or "no diagnostics"
 
 
-def _cut(text: str) -> str:
-    """A wrapper repeats what it wraps, and a message ends with its reason: the middle goes."""
+def _shorten(text: str) -> str:
+    """Shorten an error to its innermost exception, then drop the middle: the reason is usually at the end."""
     if len(text) <= QUOTE_CHARS:
         return text
     inner = [m.start() for m in re.finditer(rf"(?<![\w.$]){_THROWN}: ", text)]
@@ -74,37 +73,38 @@ def _cut(text: str) -> str:
     return text if len(text) <= QUOTE_CHARS else f"{text[:half]} ... {text[-half:]}"
 
 
-_NO_LOGS = {
-    "DISABLED": "Logs are not collected here (yarn.log-aggregation-enable)",
-    "FAILED": "Its logs could not be collected",
-    "TIME_OUT": "Its logs were not collected in time",
-}
+def advise_failure(app: App) -> list[Advice | Hint]:
+    """Advise on an application that failed or was killed."""
+    advice: list[Advice | Hint] = [Advice("yarn.app.anonymous", app=app.id)] if app.user == ANONYMOUS_USER else []
+    if rule := match_job_error(app.diagnostics, LOG_RULES):
+        hint = rule_hint(resolve_wrapped_error(rule, _NOISE.sub("", app.diagnostics), LOG_RULES))
+        advice.append(replace(hint, text=hint.text.replace(" ID`", f" {quote(app.id)}`")))
+    else:
+        advice += _advise_unknown_error(app)
+    if app.logs in ("DISABLED", "FAILED", "TIME_OUT"):
+        advice.append(Advice("yarn.failure.logs_not_aggregated", app=app.id, status=app.logs))
+    return advice
 
 
-def advice_for(app: App) -> str:
-    """The next step for an application that failed or was killed."""
-    known = match_job_error(app.diagnostics, LOG_RULES)
-    advice = known.full_advice if known and not known.is_wrapper else _by_evidence(app, known)
-    if app.user == NOBODY:
-        advice = f"{STRANGER}\nIf it is yours: {advice}"
-    if "yarn logs" in advice and (lack := _NO_LOGS.get(app.logs or "")):
-        advice += f"\n{lack}: look in yarn.nodemanager.log-dirs on {app.node or 'its nodes'}, before they are deleted"
-    return advice.replace(" ID`", f" {quote(app.id)}`")
-
-
-def _by_evidence(app: App, wrapper: LogRule | None) -> str:
-    if not app.diagnostics:
-        return f"YARN was told no reason. {LOGS} has what its master wrote"
-    read = interpret_unknown_error(_NOISE.sub("", app.diagnostics), LOG_RULES.system)
-    if wrapper:
-        return "\n".join((wrapper.full_advice, *read.advice))
-    if read.has_lead:
-        return "\n".join(read.advice).replace(". ", ".\n", 1)
-    rest = f"{LOGS} has what its master wrote. If it never had one, look for its id in the ResourceManager's log"
+def _advise_unknown_error(app: App) -> list[Advice | Hint]:
     if "submitted by user" in app.diagnostics:
-        rest = "It was refused, and has no log: look for its id in the ResourceManager's"
-    if re.search(r"exitCode: -1\b", app.diagnostics):
-        rest = (
-            f"Its master never ran, and has no log: the NodeManager's on {app.node or 'its node'} has the whole error"
-        )
-    return "\n".join(("bdops does not know this error", *read.advice, rest))
+        advice = Advice("yarn.failure.rejected", app=app.id)
+    elif re.search(r"exitCode: -1\b", app.diagnostics):
+        advice = Advice("yarn.failure.master_never_ran", app=app.id)
+    else:
+        advice = Advice("yarn.failure.unknown", app=app.id)
+    inferred = interpret_unknown_error(_NOISE.sub("", app.diagnostics), "yarn") if app.diagnostics else None
+    if inferred and inferred.sentences:
+        return [Hint(inferred.id, " ".join(inferred.sentences).replace(" ID`", f" {quote(app.id)}`")), advice]
+    return [advice]
+
+
+def failed_on_node(state: YarnState, worker: Worker) -> list[App]:
+    """Return the failed applications whose last master ran on this node."""
+    return [app for name in sorted(worker.aliases) for app in _failed_by_host(state).get(name, ())]
+
+
+@per_state
+def _failed_by_host(state: YarnState) -> dict[str, list[App]]:
+    failed = (app for app in (state.ended.failed if state.ended else ()) if app.node)
+    return group_by(failed, lambda app: str(app.node).lower())

@@ -1,93 +1,90 @@
-"""What is worth a look of the applications together. None of it is an alarm."""
+"""Notices about running and killed applications. None of them changes a severity."""
 
 from __future__ import annotations
 
 import re
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from bdops.components.yarn.checks.app_pending import memory
-from bdops.components.yarn.checks.app_running import noticed
-from bdops.components.yarn.checks.notices import look
-from bdops.components.yarn.facts import LONG_RUN_S
+from bdops.checks.advice import Advice
+from bdops.components.yarn.facts import ANONYMOUS_USER, LOGS_LOST, LONG_RUN_S, RECENT_START_S, is_launcher, is_mapreduce
 from bdops.components.yarn.state import App, YarnState
-from bdops.core.units import format_duration, format_list, plural
+from bdops.core.indexes import group_by
 
-IDLE_SHARE = 0.25
 HOUR_S = 3600
-FEWEST_TWINS = 3
+IDLE_SHARE = 0.25
+MIN_DUPLICATES = 3
 MANY_KILLED = 10
-_SESSIONS = (
-    "if they are idle sessions, end them, or let them end: tez.session.am.dag.submit.timeout.secs, "
-    "hive.server2.idle.session.timeout, livy.server.session.timeout. A pool of HiveServer2 is meant to stay"
-)
-_GHOSTS = (
-    "containers end some seconds after their application. If it lasts, does bdops's user see all applications? Then "
-    "`yarn node -status NODE` and the node's page show what it holds; a failover makes YARN count anew. "
-    "Without recovery it ends all applications: see YARN_RECOVERY_OFF first"
-)
-_TWINS = (
-    "does a schedule start it anew before the last has ended, or a client that gives up without a kill? Find what "
-    "holds the oldest: `bdops why APPLICATION`"
-)
+MANY_PREEMPTED = 10
 _SESSION_NAMES = re.compile(r"(?i)shell|zeppelin|livy|jupyter|thrift|kyuubi|session")
 
 
-def of_running(state: YarnState) -> Iterator[str]:
-    """Of the applications that run, and of memory that none of them has."""
+def running_app_notices(state: YarnState) -> list[Advice]:
+    """Return one notice of each kind, for the oldest application that it applies to."""
     running = sorted((a for a in state.apps or () if a.state == "RUNNING"), key=lambda a: -(a.age_s or 0))
-    yield from _each_kind_once(running)
-    yield from _twins(running)
-    if not state.totals or not (total_mb := state.totals.total_mb):
+    notices = [notice for app in running for notice in (*_lifecycle_notices(app), *_progress_notices(app))]
+    notices += [*_duplicates(running), *_idle_memory(state, running)]
+    return [same_kind[0] for same_kind in group_by(notices, lambda notice: notice.id).values()]
+
+
+def _lifecycle_notices(app: App) -> Iterator[Advice]:
+    if app.user == ANONYMOUS_USER:
+        yield Advice("yarn.app.anonymous", app=app.id)
+    if app.outcome:
+        yield Advice("yarn.app.result_not_stored", app=app.id, outcome=app.outcome)
+    if app.left_s is not None and app.left_s <= HOUR_S:
+        yield Advice("yarn.app.lifetime_ends", app=app.id, left=app.left_s)
+    if app.containers == 0 and (app.age_s or 0) >= RECENT_START_S:
+        yield Advice("yarn.app.no_master", app=app.id)
+    if app.masters_preempted:
+        yield Advice("yarn.app.master_preempted", app=app.id, count=app.masters_preempted, queue=app.queue)
+    if (app.preempted or 0) >= MANY_PREEMPTED:
+        yield Advice("yarn.app.preempted", app=app.id, count=app.preempted, queue=app.queue)
+    if app.logs in LOGS_LOST:
+        yield Advice("yarn.app.log_aggregation_failed", apps=[app.id])
+
+
+def _progress_notices(app: App) -> Iterator[Advice]:
+    """Only MapReduce jobs are known to be meant to finish."""
+    if not is_mapreduce(app) or is_launcher(app):
         return
-    idle = [a for a in running if a.containers == 1 and not a.wants and (a.age_s or 0) >= HOUR_S]
-    if (idle_mb := sum(a.used_mb or 0 for a in idle)) >= IDLE_SHARE * total_mb:
-        detail = f"only masters run of these old applications, and hold {memory(idle_mb)} of {memory(total_mb)}"
-        yield look(format_list((a.id for a in idle), 2), detail, _SESSIONS)
-    for app in running:
-        is_old_session = (app.age_s or 0) >= LONG_RUN_S and _SESSION_NAMES.search(app.name)
-        if is_old_session and (app.containers or 0) > 1 and (app.used_mb or 0) >= IDLE_SHARE * total_mb:
-            detail = (
-                f"{app.name} of {app.user} seems to be a session, and holds {memory(app.used_mb or 0)} of "
-                f"{memory(total_mb)} after {format_duration(app.age_s or 0)}"
-            )
-            advice = (
-                "ask its owner whether it works. Spark gives idle executors back only with "
-                "spark.dynamicAllocation.enabled, and those with cached data only with .cachedExecutorIdleTimeout"
-            )
-            yield look(app.id, detail, advice)
-    if state.apps == () and state.totals.used_mb:
-        yield look("the cluster", f"{memory(state.totals.used_mb)} are in use, and no application runs", _GHOSTS)
+    if (app.age_s or 0) >= LONG_RUN_S:
+        yield Advice("yarn.app.long_job", app=app.id, age=app.age_s)
+    elif (app.age_s or 0) >= HOUR_S and app.containers in (2, 3) and not app.wants:
+        yield Advice("yarn.app.stragglers", app=app.id, tasks=(app.containers or 0) - 1, age=app.age_s)
 
 
-def _each_kind_once(running: Sequence[App]) -> Iterator[str]:
-    """A hundred applications with the same must not hide another."""
-    alike: dict[str, list[tuple[str, str]]] = defaultdict(list)
-    for app in running:
-        for detail, advice in noticed(app):
-            alike[advice.replace(app.id, "")].append((app.id, look(app.id, detail, advice)))
-    for (_, first), *others in alike.values():
-        yield first + (f". The same of {format_list((name for name, _ in others), 2)}" if others else "")
-
-
-def _twins(running: Sequence[App]) -> Iterator[str]:
-    """Sessions and Flink's clusters have one name by default."""
-    named: dict[tuple[str, str], list[App]] = defaultdict(list)
-    for app in running:
-        if app.name and not _SESSION_NAMES.search(app.name) and not app.name.startswith("Flink "):
-            named[app.user, app.name].append(app)
-    for (_, name), apps in named.items():
+def _duplicates(running: Sequence[App]) -> Iterator[Advice]:
+    """Sessions and Flink clusters are skipped, because they share a default name."""
+    jobs = (a for a in running if a.name and not _SESSION_NAMES.search(a.name) and not a.name.startswith("Flink "))
+    for apps in group_by(jobs, lambda app: (app.user, app.name)).values():
         oldest_s = apps[0].age_s or 0
-        if len(apps) >= FEWEST_TWINS and oldest_s - (apps[-1].age_s or 0) >= HOUR_S:
-            yield look(apps[0].id, f"{name} runs {len(apps)} times, the oldest for {format_duration(oldest_s)}", _TWINS)
+        if len(apps) >= MIN_DUPLICATES and oldest_s - (apps[-1].age_s or 0) >= HOUR_S:
+            yield Advice("yarn.app.duplicates", app=apps[0].id, name=apps[0].name, count=len(apps), age=oldest_s)
 
 
-def of_killed(killed: Sequence[App]) -> Iterator[str]:
-    """Who has killed one application knows why. Many are a script's work, or a client's that gives up."""
-    killers = Counter(
-        m[1] for a in killed if (m := re.search(r"killed by user (\S+(?: at [\w.:]*\w)?)", a.diagnostics))
-    )
-    for who, count in killers.most_common(1):
+def _idle_memory(state: YarnState, running: Sequence[App]) -> Iterator[Advice]:
+    if not state.totals or not state.totals.total_mb:
+        return
+    limit_mb = IDLE_SHARE * state.totals.total_mb
+    idle = [a for a in running if a.containers == 1 and not a.wants and (a.age_s or 0) >= HOUR_S]
+    if (idle_mb := sum(a.used_mb or 0 for a in idle)) >= limit_mb:
+        yield Advice("yarn.app.idle_masters", apps=[a.id for a in idle], memory=idle_mb << 20)
+    for app in filter(_is_old_session, running):
+        if app.used_mb and app.used_mb >= limit_mb:
+            yield Advice("yarn.app.large_session", app=app.id, user=app.user, memory=app.used_mb << 20)
+    if state.apps == () and state.totals.used_mb:
+        yield Advice("yarn.app.orphaned_memory", memory=state.totals.used_mb << 20)
+
+
+def _is_old_session(app: App) -> bool:
+    return (app.age_s or 0) >= LONG_RUN_S and (app.containers or 0) > 1 and bool(_SESSION_NAMES.search(app.name))
+
+
+def mass_kill_notice(killed: Sequence[App]) -> Advice | None:
+    """Many kills by one user point to a script, or to a client with a timeout."""
+    matches = (re.search(r"killed by user (\S+(?: at [\w.:]*\w)?)", app.diagnostics) for app in killed)
+    for user, count in Counter(match[1] for match in matches if match).most_common(1):
         if count >= MANY_KILLED:
-            advice = "if no person did that, look there for a script, or a scheduler or client with a timeout"
-            yield look(who, f"it has killed {plural(count, 'application')}", advice)
+            return Advice("yarn.app.mass_kill", user=user, count=count)
+    return None

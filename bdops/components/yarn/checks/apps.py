@@ -1,293 +1,278 @@
-"""Checks of the applications."""
+"""Checks of applications that are pending, starved, restarting or failing."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import timedelta
 
+from bdops.checks.advice import Advice, Hint
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict, worst
-from bdops.components.yarn.checks.app_failures import advice_for, failure_of
-from bdops.components.yarn.checks.app_notices import of_killed, of_running
+from bdops.components.yarn.checks.app_failures import advise_failure, failure_cause
+from bdops.components.yarn.checks.app_notices import mass_kill_notice, running_app_notices
 from bdops.components.yarn.checks.app_pending import (
-    LASTING,
-    LAUNCHING,
-    RECOVERED,
-    STARTING,
-    TOO_LARGE,
-    Reasons,
-    Why,
-    apps_by_queue,
-    names_of,
-    size_of,
+    PERMANENT,
+    PendingAnalysis,
+    Reason,
+    describe_size,
+    pending_apps,
     waited_s,
-    waiting,
 )
-from bdops.components.yarn.checks.app_running import COLLECT_LOGS
-from bdops.components.yarn.checks.notices import look, one_line, worth_a_look
+from bdops.components.yarn.checks.pending_advice import advise_app
 from bdops.components.yarn.facts import LONG_RUN_S, workers
 from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.components.yarn.state import App, Queue, YarnState
-from bdops.core.shell import command
+from bdops.components.yarn.state import App, ContainerRequest, EndedApps, YarnState
+from bdops.core.indexes import group_by
 from bdops.core.units import format_duration, format_list, plural
 from bdops.logs.matcher import match_job_error
 
-HELD_S = 30.0
-"""An application counts as pending after so long: a burst that is served at once does not."""
-FEWEST_FAILED = 10
-"""With fewer failures their share says nothing."""
-FEWEST_ALIKE = 3
-"""So many are enough with one cause that bdops knows, or that so many users share: a quiet cluster never has ten."""
-SHOWN_CAUSES = 5
-SOONER = 5
-"""Before it is accepted an application waits for no room: that takes a moment, and counts so many times."""
-MANY_WANTED = 100
-ASKED_FOR = "/ws/v1/cluster/apps/ID shows the size, label and hosts that an application asks for"
+PENDING_AFTER_S = 30.0
+"""An application counts as pending after this time, so that a burst which is served at once does not."""
+MIN_FAILURES = 10
+"""With fewer failures, their share means nothing."""
+MIN_SAME_CAUSE = 3
+"""This many failures with one known cause, or of different users, are enough. A quiet cluster never has ten."""
+MAX_CAUSES = 5
+MAX_NOTICES = 3
+UNACCEPTED_FACTOR = 5
+"""Accepting an application needs no resources and takes a moment, so waiting for it counts this many times."""
 
 
-def _weight_s(app: App) -> float:
-    return (waited_s(app) or 0) * (1 if app.state == "ACCEPTED" else SOONER)
+def _weighted_wait_s(app: App) -> float:
+    return (waited_s(app) or 0) * (1 if app.state == "ACCEPTED" else UNACCEPTED_FACTOR)
 
 
-def apps_waiting(state: YarnState, limits: Limits) -> Verdict:
-    reasons, limit = Reasons(state), limits["waited"]
-    # How long one has waited since a failover is not told, and YARN gives its master ten minutes.
-    held = [a for a in waiting(state) if reasons.of(a) is not RECOVERED]
-    longest_s = (waited_s(held[0]) or 0) if held else 0
-    groups: dict[tuple[str, str], list[App]] = defaultdict(list)
-    for app in held:
-        if limit.severity(_weight_s(app)) is not Severity.OK:
-            groups[app.queue, reasons.words(app)].append(app)
-    findings = tuple(
-        Finding(
-            queue,
-            limit.severity(_weight_s(apps[0])),
-            f"{why}: {format_list((a.id for a in apps), 2)}, for up to {format_duration(waited_s(apps[0]) or 0)}",
-            _their_node(state, apps) if reasons.of(apps[0]) in (LAUNCHING, STARTING) else (),
-            since=state.taken_at - timedelta(seconds=waited) if (waited := waited_s(apps[0])) else None,
-        )
-        for (queue, why), apps in groups.items()
-    )
-    summary = f"{plural(len(held), 'application')} waiting, the first for {format_duration(longest_s)}"
+def _blocked_apps(analysis: PendingAnalysis) -> list[App]:
+    """YARN does not report how long an application has waited since a failover, and gives its master ten minutes."""
+    return [app for app in pending_apps(analysis.state) if analysis.app_reason(app) is not Reason.RECOVERED]
+
+
+def check_apps_waiting(state: YarnState, limits: Limits) -> Verdict:
+    analysis, limit = PendingAnalysis(state), limits["waited"]
+    apps = _blocked_apps(analysis)
+    longest_s = (waited_s(apps[0]) or 0) if apps else 0
     metrics = (limit.metric(longest_s),)
-    if findings:
-        # Each reason has its own cure.
-        firsts = {reasons.of(apps[0]): apps[0] for apps in reversed(groups.values())}
-        first, *others = sorted(firsts.values(), key=lambda app: -_weight_s(app))[:SHOWN_CAUSES]
-        lines = (f"{app.queue}: {reasons.remedy(app).splitlines()[0]}" for app in others)
-        return Verdict(summary, findings, metrics, hint="\n".join((reasons.remedy(first), *lines)))
-    young: dict[tuple[str, Why], App] = {}
-    for app in (a for a in waiting(state) if (waited_s(a) or 0) >= HELD_S):
-        young.setdefault((app.queue, reasons.of(app)), app)
-    looks = (look(a.id, f"it waits in {a.queue}: {reasons.words(a)}", reasons.remedy(a)) for a in young.values())
-    return Verdict((summary if held else "no application waits") + worth_a_look(looks), metrics=metrics)
+    summary = f"{plural(len(apps), 'application')} waiting to start, for up to {format_duration(longest_s)}"
+    late = (app for app in apps if limit.severity(_weighted_wait_s(app)) is not Severity.OK)
+    groups = list(group_by(late, lambda app: (app.queue, analysis.describe(app))).values())
+    if not groups:
+        notices = _pending_notices(analysis)
+        return Verdict(summary if apps else "no application is waiting", metrics=metrics, notices=notices)
+    by_reason = {analysis.app_reason(group[0]): group[0] for group in reversed(groups)}
+    first, *others = sorted(by_reason.values(), key=lambda app: -_weighted_wait_s(app))[:MAX_CAUSES]
+    advice = [*advise_app(analysis, first), *(advise_app(analysis, app)[0] for app in others)]
+    return Verdict(summary, tuple(_waiting_finding(analysis, limit, group) for group in groups), metrics, advice=advice)
+
+
+def _waiting_finding(analysis: PendingAnalysis, limit: Threshold, apps: Sequence[App]) -> Finding:
+    first, wait_s = apps[0], waited_s(apps[0]) or 0
+    on_node = analysis.app_reason(first) in (Reason.LAUNCHING, Reason.STARTING)
+    return Finding(
+        first.queue,
+        limit.severity(_weighted_wait_s(first)),
+        f"{analysis.describe(first)}: {format_list((a.id for a in apps), 2)}, for up to {format_duration(wait_s)}",
+        _common_node(analysis.state, apps) if on_node else (),
+        since=analysis.state.taken_at - timedelta(seconds=wait_s) if wait_s else None,
+        cause=advise_app(analysis, first)[0].id,
+    )
+
+
+def _pending_notices(analysis: PendingAnalysis) -> list[Advice]:
+    apps = (app for app in pending_apps(analysis.state) if (waited_s(app) or 0) >= PENDING_AFTER_S)
+    groups = group_by(apps, lambda app: (app.queue, analysis.app_reason(app)))
+    return [
+        Advice("yarn.app.waiting", app=app.id, queue=app.queue, reason=analysis.describe(app))
+        for app, *_ in list(groups.values())[:MAX_NOTICES]
+    ]
+
+
+def check_pending(state: YarnState, limits: Limits) -> Verdict:
+    analysis = PendingAnalysis(state)
+    apps = [app for app in _blocked_apps(analysis) if (waited_s(app) or 0) >= PENDING_AFTER_S]
+    severity, metrics = limits["apps"].severity(len(apps)), (limits["apps"].metric(len(apps)),)
+    summary = f"{plural(len(apps), 'application')} waiting for more than {format_duration(PENDING_AFTER_S)}"
+    if severity is Severity.OK or not apps:
+        return Verdict(summary, metrics=metrics)
+    findings = tuple(
+        Finding(queue, severity, f"{plural(count, 'application')} waiting")
+        for queue, count in Counter(app.queue for app in apps).most_common()
+    )
+    most_common = max(group_by(apps, analysis.app_reason).values(), key=len)
+    return Verdict(summary, findings, metrics, advice=advise_app(analysis, most_common[0]))
 
 
 def _without_details(state: YarnState) -> Verdict | None:
     """Return UNKNOWN if the requests about single applications were skipped."""
-    why = state.unread.get(YarnState.APP_DETAILS)
-    return Verdict(f"not known: {why}", severity=Severity.UNKNOWN, hint="run the check again later") if why else None
+    if reason := state.unread.get(YarnState.APP_DETAILS):
+        return Verdict(f"unknown: {reason}", severity=Severity.UNKNOWN, advice=[Advice("yarn.app.details_skipped")])
+    return None
 
 
-def apps_starved(state: YarnState, limits: Limits) -> Verdict:
-    reasons, findings, hint = Reasons(state), [], None
-    looks = []
-    for app in state.apps or ():
-        if not app.wants or app.state != "RUNNING":
-            continue
-        want = next((want for want in app.wants if reasons.of_want(app, want) in LASTING), app.wants[0])
-        why, is_alone = reasons.of_want(app, want), (app.containers or 0) <= 1
-        label = f" with the label {want.label}" if want.label else ""
-        has = "only its master" if is_alone else plural(app.containers or 0, "container")
-        detail = (
-            f"{app.name} has {has} after {format_duration(app.age_s or 0)}, and waits for "
-            f"{plural(want.count, 'container')} of {size_of(want)}{label}: {why.limit}"
-        )
-        # Each large job of a busy cluster waits for more containers.
-        severity = limits["age"].severity(app.age_s or 0) if is_alone or why is TOO_LARGE else Severity.OK
+def check_apps_starved(state: YarnState, limits: Limits) -> Verdict:
+    analysis = PendingAnalysis(state)
+    findings: list[Finding] = []
+    advice: list[Advice] = []
+    notices: list[Advice] = []
+    for app, request, reason in _open_requests(analysis):
+        # Every large job on a busy cluster waits for more containers.
+        is_stuck = (app.containers or 0) <= 1 or reason is Reason.TOO_LARGE
+        severity = limits["age"].severity(app.age_s or 0) if is_stuck else Severity.OK
         if severity is Severity.OK:
-            looks.append(look(app.id, detail, reasons.remedy(app, want)))
+            notices.append(Advice("yarn.app.wants_containers", app=app.id, count=request.count, reason=reason.value))
         else:
-            findings.append(Finding(app.id, severity, detail))
-            hint = hint or reasons.remedy(app, want)
+            findings.append(Finding(app.id, severity, _describe_request(app, request, reason)))
+            advice = advice or advise_app(analysis, app, request)
     if findings:
-        return Verdict(f"{plural(len(findings), 'application')} running without containers", tuple(findings), hint=hint)
-    if unknown := _without_details(state):
-        return unknown
-    # In a busy cluster many wait for more: these must not hide what is rare.
-    rare = worth_a_look(of_running(state))
-    return Verdict("no master has long waited alone" + rare + worth_a_look((*looks, *_held_back(state, reasons))))
+        return Verdict(
+            f"{plural(len(findings), 'running application')} without containers", tuple(findings), advice=advice
+        )
+    notices = running_app_notices(state) + [*notices, *_queue_notices(analysis)][:MAX_NOTICES]
+    return _without_details(state) or Verdict("no application is starved of containers", notices=notices)
 
 
-def _held_back(state: YarnState, reasons: Reasons) -> Iterator[str]:
-    """Why applications that run may be slow, and why none can be submitted."""
-    for queue in state.queues or ():
-        if queue.state in ("STOPPED", "DRAINING"):
-            advice = f"if that is not meant, set yarn.scheduler.capacity.{queue.path}.state to RUNNING"
-            yield look(queue.path, "it is stopped, and takes no new application", advice)
-        elif queue.pending and (why := reasons.of_queue(queue)):
-            detail = f"it waits for {plural(queue.pending, 'container')}: {why.limit}"
-            yield look(queue.path, detail, reasons.remedy_of_queue(queue, why))
-        elif (queue.pending or 0) >= MANY_WANTED and _is_half_free(state) and not _is_told(state, queue):
-            detail = f"it waits for {plural(queue.pending or 0, 'container')}, and half of the memory is free"
-            yield look(queue.path, detail, f"right for a job that has just begun. If it lasts: {ASKED_FOR}")
+def _open_requests(analysis: PendingAnalysis) -> Iterator[tuple[App, ContainerRequest, Reason]]:
+    """Yield one request of each running application, preferring one that can never be granted."""
+    for app in analysis.state.apps or ():
+        if app.wants and app.state == "RUNNING":
+            request = next((r for r in app.wants if analysis.request_reason(app, r) in PERMANENT), app.wants[0])
+            yield app, request, analysis.request_reason(app, request)
 
 
-def _is_half_free(state: YarnState) -> bool:
-    totals = state.totals
-    return totals is not None and totals.used_mb is not None and 2 * totals.used_mb <= (totals.total_mb or -1)
-
-
-def _is_told(state: YarnState, queue: Queue) -> bool:
-    """Whether it is known what one of its applications waits for: that says more."""
-    return any(app.wants for name in names_of(queue) for app in apps_by_queue(state).get(name, ()))
-
-
-def pending(state: YarnState, limits: Limits) -> Verdict:
-    reasons = Reasons(state)
-    held = [a for a in waiting(state) if (waited_s(a) or 0) >= HELD_S and reasons.of(a) is not RECOVERED]
-    severity = limits["apps"].severity(len(held))
-    findings = tuple(
-        Finding(queue, severity, f"{plural(count, 'application')} waiting")
-        for queue, count in Counter(a.queue for a in held).most_common()
-        if severity is not Severity.OK
+def _describe_request(app: App, request: ContainerRequest, reason: Reason) -> str:
+    label = f" with the label {request.label}" if request.label else ""
+    return (
+        f"{app.name} has {plural(app.containers or 0, 'container')} after {format_duration(app.age_s or 0)}, and waits "
+        f"for {request.count} more of {describe_size(request)}{label}: {reason.value}"
     )
-    summary = f"{plural(len(held), 'application')} waiting for more than {format_duration(HELD_S)}"
-    hint = None
+
+
+def _queue_notices(analysis: PendingAnalysis) -> Iterator[Advice]:
+    for queue in analysis.state.queues or ():
+        if queue.state in ("STOPPED", "DRAINING"):
+            yield Advice("yarn.queue.stopped", queue=queue.path)
+        elif queue.pending and (reason := analysis.queue_reason(queue)):
+            yield Advice("yarn.queue.at_limit", queue=queue.path, count=queue.pending, reason=reason.value)
+
+
+def check_apps_restarting(state: YarnState, limits: Limits) -> Verdict:
+    limit = limits["restarts"]
+    apps = sorted(filter(_has_restarted, state.apps or ()), key=lambda app: -(app.restarts or 0))
+    findings = tuple(
+        Finding(app.id, severity, f"the master of {app.name} restarted {plural(app.restarts or 0, 'time')} in an hour")
+        for app in apps
+        if (severity := limit.severity(app.restarts or 0)) is not Severity.OK
+    )
+    metrics = (limit.metric(max((app.restarts or 0 for app in apps), default=0)),)
+    advice = [Advice("yarn.app.restarted", app=app.id) for app in apps[:MAX_NOTICES]]
     if findings:
-        ((why, count),) = Counter(map(reasons.of, held)).most_common(1)
-        hint = f"{count} of them: {why.limit}\n{reasons.remedy(next(a for a in held if reasons.of(a) is why))}"
-    return Verdict(summary, findings, (limits["apps"].metric(len(held)),), hint=hint)
+        return Verdict(
+            f"{plural(len(findings), 'application')} in a restart loop", findings, metrics, advice=advice[:1]
+        )
+    return _without_details(state) or Verdict("no application is in a restart loop", metrics=metrics, notices=advice)
 
 
-def _began_anew(app: App) -> bool:
-    """The attempts of most are not asked for. In a stream of weeks a second one is no news."""
+def _has_restarted(app: App) -> bool:
+    """Most applications have no restart count. A second attempt is normal for a stream that has run for weeks."""
     return bool(app.restarts) or ((app.attempt or 1) > 1 and (app.age_s or 0) < LONG_RUN_S)
 
 
-def apps_restarting(state: YarnState, limits: Limits) -> Verdict:
-    limit = limits["restarts"]
-    again = sorted(filter(_began_anew, state.apps or ()), key=lambda a: -(a.restarts or 0))
-    findings = tuple(
-        Finding(a.id, severity, f"the master of {a.name} was started anew {plural(a.restarts or 0, 'time')} in an hour")
-        for a in again
-        if (severity := limit.severity(a.restarts or 0)) is not Severity.OK
+def check_apps_failing(state: YarnState, limits: Limits) -> Verdict:
+    ended = state.ended
+    assert ended is not None
+    severity = _failure_severity(ended, limits)
+    # An application that ran very long is a stream or a service. No share of failures shows that it is gone.
+    reported = (
+        a
+        for a in ended.failed
+        if severity is not Severity.OK or limits["ran_for"].severity(a.age_s or 0) is not Severity.OK
     )
-    summary = f"{plural(len(findings), 'application')} starting again and again"
-    most = max((a.restarts or 0 for a in again), default=0)
-    if findings:
-        return Verdict(summary, findings, (limit.metric(most),))
-    if unknown := _without_details(state):
-        return unknown
-    looks = (
-        look(
-            a.id,
-            f"the master of {a.name} was started anew",
-            f"`{command('yarn logs -applicationId', a.id, '-am', 'ALL')}` says why",
-        )
-        for a in again
-    )
-    return Verdict("no application starts again and again" + worth_a_look(looks), metrics=(limit.metric(most),))
+    groups = sorted(group_by(reported, failure_cause).values(), key=lambda apps: -len(apps))[:MAX_CAUSES]
+    total = f"more than {ended.count} applications" if ended.cut else plural(ended.count, "application")
+    summary = f"{len(ended.failed)} of {total} failed in the last {format_duration(ended.window_s)}"
+    metrics = (limits["failed"].metric(len(ended.failed)),)
+    if not groups:
+        return Verdict(summary, metrics=metrics, notices=_failure_notices(ended))
+    findings = tuple(_failure_finding(state, apps, severity, limits["ran_for"]) for apps in groups)
+    return Verdict(summary, findings, metrics, advice=_distinct_advice([apps[-1] for apps in groups]))
 
 
-def apps_failing(state: YarnState, limits: Limits) -> Verdict:
-    assert state.ended is not None
-    failed, count = state.ended.failed, state.ended.count
-    share = 100 * len(failed) / count if count else 0
-    by_share = limits["share"].severity(share) if _are_many(failed) else Severity.OK
-    severity = worst((limits["failed"].severity(len(failed)), by_share))
-    # What has run for so long is a stream or a service: no share of failures shows that it is gone.
-    by_age = {app.id: limits["ran_for"].severity(app.age_s or 0) for app in failed}
-    groups: dict[str, list[App]] = defaultdict(list)
-    for app in failed:
-        if severity is not Severity.OK or by_age[app.id] is not Severity.OK:
-            groups[failure_of(app)].append(app)
-    most = sorted(groups.items(), key=lambda group: -len(group[1]))[:SHOWN_CAUSES]
-    summary = f"{len(failed)} of {plural(count, 'application')} failed in {format_duration(state.ended.window_s)}"
-    summary += "; more have ended than were read" * state.ended.cut
-    metrics = (limits["failed"].metric(len(failed)),)
-    if most:
-        findings = tuple(_failure(state, severity, cause, apps, by_age) for cause, apps in most)
-        return Verdict(summary, findings, metrics, hint=_advice([apps[-1] for _, apps in most]))
-    # Who has killed an application knows why.
-    killed = [a for a in state.ended.killed or () if match_job_error(a.diagnostics, LOG_RULES)]
-    single = {failure_of(a).rstrip("."): a for a in (*failed, *killed)}
-    looks = [look(a.id, cause, advice_for(a)) for cause, a in reversed(single.items())]
-    looks += of_killed(state.ended.killed or ())
-    if state.ended.without_logs:
-        looks.append(look(format_list(state.ended.without_logs, 2), "its logs could not be collected", COLLECT_LOGS))
-    if state.ended.killed:
-        summary += f", and {len(state.ended.killed)} killed"
-    summary += " (`bdops yarn apps --failed`)" * bool(failed or state.ended.killed)
-    return Verdict(summary + worth_a_look(looks), metrics=metrics)
+def _failure_severity(ended: EndedApps, limits: Limits) -> Severity:
+    percent = 100 * len(ended.failed) / ended.count if ended.count else 0
+    by_share = limits["share"].severity(percent) if _is_significant(ended.failed) else Severity.OK
+    return worst((limits["failed"].severity(len(ended.failed)), by_share))
 
 
-def _are_many(failed: Sequence[App]) -> bool:
-    if len(failed) >= FEWEST_FAILED:
+def _is_significant(failed: Sequence[App]) -> bool:
+    if len(failed) >= MIN_FAILURES:
         return True
-    known = Counter(filter(None, (match_job_error(app.diagnostics, LOG_RULES) for app in failed)))
+    rules = Counter(filter(None, (match_job_error(app.diagnostics, LOG_RULES) for app in failed)))
     users: dict[str, set[str]] = defaultdict(set)
     for app in failed:
-        # An exit code alone is what any mistake in a program ends with.
-        if re.search(r"\w(?:Exception|Error): ", cause := failure_of(app)):
+        # A bare exit code is no common cause: any bug in a program ends with one.
+        if re.search(r"\w(?:Exception|Error): ", cause := failure_cause(app)):
             users[cause].add(app.user)
-    return any(count >= FEWEST_ALIKE for count in (*known.values(), *map(len, users.values())))
+    return any(count >= MIN_SAME_CAUSE for count in (*rules.values(), *map(len, users.values())))
 
 
-def _their_node(state: YarnState, apps: Sequence[App]) -> tuple[str, ...]:
-    """The NodeManager that has the masters of all of them, if one has."""
-    hosts = {a.node for a in apps}
-    return next((w.blames for w in workers(state) if w.node and hosts == {w.node.host}), ())
-
-
-def _advice(apps: Sequence[App]) -> str:
-    """For one application of each cause, the most common first."""
-    named: dict[str, App] = {}
-    for app in apps:
-        named.setdefault(advice_for(app).replace(app.id, ""), app)
-    first, *others = named.values()
-    return "\n".join((advice_for(first), *(f"{app.id}: {one_line(advice_for(app))}" for app in others)))
-
-
-def _failure(
-    state: YarnState, severity: Severity, cause: str, apps: list[App], by_age: Mapping[str, Severity]
-) -> Finding:
-    """It is named by the users, which stay the same from run to run. A node is blamed where all masters were on it."""
-    detail = f"{plural(len(apps), 'application')}, such as {apps[-1].id}: {cause}"
+def _failure_finding(state: YarnState, apps: Sequence[App], severity: Severity, ran_for: Threshold) -> Finding:
+    """The finding is named after the users, because application IDs change from run to run."""
+    detail = f"{plural(len(apps), 'application')}, such as {apps[-1].id}: {failure_cause(apps[-1])}"
     oldest = max(apps, key=lambda app: app.age_s or 0)
-    if by_age[oldest.id] is not Severity.OK:
+    if (by_age := ran_for.severity(oldest.age_s or 0)) is not Severity.OK:
         detail += f"; {oldest.name or oldest.id} had run for {format_duration(oldest.age_s or 0)}"
-    blames = _their_node(state, apps) if len(apps) > 2 else ()
-    return Finding(format_list(sorted({a.user for a in apps}), 3), worst((severity, by_age[oldest.id])), detail, blames)
+    blames = _common_node(state, apps) if len(apps) > 2 else ()
+    return Finding(format_list(sorted({app.user for app in apps}), 3), worst((severity, by_age)), detail, blames)
+
+
+def _distinct_advice(apps: Sequence[App]) -> list[Advice | Hint]:
+    advice = (advice for app in apps for advice in advise_failure(app))
+    return [same[0] for same in group_by(advice, lambda advice: advice.id).values()]
+
+
+def _failure_notices(ended: EndedApps) -> list[Advice | None]:
+    # A user who kills an application knows why, so only kills with a known error count.
+    killed = [app for app in ended.killed or () if match_job_error(app.diagnostics, LOG_RULES)]
+    by_cause = {failure_cause(app).rstrip("."): app for app in (*ended.failed, *killed)}
+    notices = [Advice("yarn.app.failed", app=app.id, error=error) for error, app in reversed(by_cause.items())]
+    lost_logs = Advice("yarn.app.log_aggregation_failed", apps=ended.without_logs) if ended.without_logs else None
+    return [*notices[:MAX_NOTICES], mass_kill_notice(ended.killed or ()), lost_logs]
+
+
+def _common_node(state: YarnState, apps: Sequence[App]) -> tuple[str, ...]:
+    """Return the NodeManager that ran the masters of all these applications, if there is one."""
+    hosts = {app.node for app in apps}
+    return next((w.blames for w in workers(state) if w.node and hosts == {w.node.host}), ())
 
 
 CHECKS: tuple[Check[YarnState], ...] = (
     Check(
         "YARN_APPS_WAITING",
-        apps_waiting,
+        check_apps_waiting,
         needs=("apps",),
         uses=("queues", "nodes"),
         thresholds=(Threshold("waited", "s", 600, 3600),),
     ),
     Check(
         "YARN_APPS_STARVED",
-        apps_starved,
+        check_apps_starved,
         needs=("apps",),
         uses=("queues", "nodes", "totals"),
         thresholds=(Threshold("age", "s", 600, None),),
     ),
     Check(
         "YARN_PENDING",
-        pending,
+        check_pending,
         needs=("apps",),
         uses=("queues", "nodes"),
         thresholds=(Threshold("apps", "", 60, None),),
     ),
-    Check("YARN_APPS_RESTARTING", apps_restarting, needs=("apps",), thresholds=(Threshold("restarts", "", 3, None),)),
+    Check(
+        "YARN_APPS_RESTARTING", check_apps_restarting, needs=("apps",), thresholds=(Threshold("restarts", "", 3, None),)
+    ),
     Check(
         "YARN_APPS_FAILING",
-        apps_failing,
+        check_apps_failing,
         needs=("ended",),
         uses=("nodes",),
         thresholds=(

@@ -1,193 +1,196 @@
-"""Checks of the ResourceManagers, and of what a restart of any server would cost."""
+"""Checks of the ResourceManagers, and of the work that a restart of any server would lose."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from bdops.checks.engine import NOT_REPORTED
+from bdops.checks.advice import Advice, Hint
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict, worst
-from bdops.components.yarn.checks.logs import why_left_out
-from bdops.components.yarn.checks.notices import look, worth_a_look
-from bdops.components.yarn.facts import BY_HAND, MANY_EVENTS, YOUNG_S, actives, lacks, servers, short, why_no_heir
+from bdops.components.yarn.checks.logs import idle_server_causes
+from bdops.components.yarn.facts import (
+    MANY_EVENTS,
+    RECENT_START_S,
+    active_managers,
+    failover_obstacle,
+    has_manual_failover,
+    missing_recovery_settings,
+    servers,
+    short_name,
+)
 from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.state import Manager, YarnState
-from bdops.core.units import format_duration, format_list, plural
-from bdops.logs.check import advice_from_logs, hint_from_logs
+from bdops.core.units import format_list, plural
+from bdops.logs.check import exit_hint, log_hints
 
-HANGS = (
-    "is its host up, and its port open? If its process runs, it hangs: save `jstack PID`, look for long garbage "
-    "collections in its log, then restart it.\n"
-    "Unless another is active or recovery is on, that ends all applications"
-)
-ONLY_EVENTS = (
-    "restart no more NodeManagers until the number falls: each reports all its applications when it registers.\n"
-    "If none has restarted, the state store (`bdops zk check`) or a timeline server is slow: `jstack PID` shows what "
-    "the event dispatcher waits for"
-)
-ONLY_GC = (
-    "its heap has room, so more of it may not help. `jstat -gcutil PID 1000` shows whether young or full collections "
-    "take the time.\nA small young generation, a host that swaps, and clients that list all applications do this"
-)
-TWO_ACTIVE = (
-    "compare yarn.resourcemanager.cluster-id, .ha.enabled and the address of ZooKeeper on both. If these agree, one "
-    "has not noticed that it lost the election. Stop the one without nodes"
-)
-NO_ELECTION = (
-    "`bdops zk check`. If ZooKeeper is well, try its port from that host, and read that ResourceManager's log: `bdops "
-    "yarn log FILE`. Restart it if it does not connect again"
-)
-NO_FAILOVER = (
-    "set yarn.resourcemanager.ha.automatic-failover.enabled, or be ready for `yarn rmadmin -transitionToActive`"
-)
-STILL_STARTING = (
-    "it is still starting or stopping. Many stored applications, or tokens that cannot be renewed, make a start slow: "
-    "its log and `jstack PID` show what it does. A restart begins that anew"
-)
-ROOMY_PERCENT = 60
+LOW_HEAP_PERCENT = 60
+_LOAD_DETAILS = {
+    "heap": "the heap is {:.0f}% full",
+    "gc": "garbage collection takes {:.0f} s per minute",
+    "events": "{:.0f} events are queued",
+}
 
 
 def _finding(instance: str, severity: Severity, detail: str) -> Finding:
-    return Finding(short(instance), severity, detail, (instance,))
+    return Finding(short_name(instance), severity, detail, (instance,))
 
 
-def _hangs(managers: Sequence[Manager]) -> str | None:
-    """The hint where each that does not answer is silent."""
-    return HANGS if {m.error_kind for m in managers if m.error} == {"silent"} else None
+def _diagnose_hang(managers: Sequence[Manager]) -> Advice | None:
+    return Advice("yarn.rm.not_responding") if {m.error_kind for m in managers if m.error} == {"silent"} else None
 
 
-def rm_down(state: YarnState, limits: Limits) -> Verdict:
+def check_rm_down(state: YarnState, limits: Limits) -> Verdict:
     managers = state.managers or ()
-    answering = [m for m in managers if m.error is None]
-    grave = Severity.WARNING if len(answering) >= 2 else Severity.CRITICAL
+    down = [m for m in managers if m.error]
+    if not down:
+        summary = f"{len(managers)} of {plural(len(managers), 'ResourceManager')} responding"
+        return Verdict(summary, notices=list(_recent_changes(state, managers)))
+    severity = Severity.WARNING if len(managers) - len(down) >= 2 else Severity.CRITICAL
     findings = tuple(
-        _finding(m.instance, Severity.UNKNOWN if m.error_kind == "refused" else grave, m.error)
-        for m in managers
-        if m.error
+        _finding(m.instance, Severity.UNKNOWN if m.error_kind == "refused" else severity, str(m.error)) for m in down
     )
-    hint = hint_from_logs(state.logs, LOG_RULES, [m.instance for m in managers if m.error]) or _hangs(managers)
-    summary = f"{len(answering)} of {plural(len(managers), 'ResourceManager')} answer"
-    return Verdict(summary if findings else summary + worth_a_look(_changed(state, answering)), findings, hint=hint)
+    advice = exit_hint(state.logs, LOG_RULES, [m.instance for m in down]) or _diagnose_hang(managers)
+    summary = (
+        f"{len(down)} of {plural(len(managers), 'ResourceManager')} not responding: "
+        f"{format_list(f.object for f in findings)}"
+    )
+    return Verdict(summary, findings, advice=[advice])
 
 
-def _changed(state: YarnState, managers: Sequence[Manager]) -> Iterator[str]:
-    """A restart or a failover that is over leaves no other trace; nor does half an upgrade."""
-    up_s = {short(m.instance): (state.taken_at - m.started_at).total_seconds() for m in managers if m.started_at}
-    if young := {name: age for name, age in up_s.items() if 0 <= age < YOUNG_S}:
-        said = f"started or changed its role {format_duration(min(young.values()))} ago"
-        yield look(format_list(young), f"{said}. If nobody did that, its log says why")
-    if len({m.version for m in managers if m.version}) > 1:
-        versions = format_list(f"{short(m.instance)} {m.version}" for m in managers if m.version)
-        advice = "finish the upgrade: the older one may not load what the newer has stored"
-        yield look("the ResourceManagers", f"their versions differ ({versions})", advice)
+def _recent_changes(state: YarnState, managers: Sequence[Manager]) -> Iterator[Advice]:
+    """A completed restart or failover leaves no other trace, and neither does an unfinished upgrade."""
+    uptimes = {
+        short_name(m.instance): (state.taken_at - m.started_at).total_seconds() for m in managers if m.started_at
+    }
+    if young := {name: age for name, age in uptimes.items() if 0 <= age < RECENT_START_S}:
+        yield Advice("yarn.rm.restarted", servers=list(young), age=min(young.values()))
+    if len(versions := {m.version for m in managers if m.version}) > 1:
+        yield Advice("yarn.rm.version_skew", versions=sorted(versions))
 
 
-def rm_active(state: YarnState, limits: Limits) -> Verdict:
-    managers, active = state.managers or (), actives(state)
-    subject = f"{state.cluster}/yarn"
+def check_rm_active(state: YarnState, limits: Limits) -> Verdict:
+    managers, active = state.managers or (), active_managers(state)
     if len(active) > 1:
         names = tuple(m.instance for m in active)
-        detail = f"{format_list(map(short, names))} all say that they are active"
-        both = Finding(subject, Severity.CRITICAL, detail, names)
-        return Verdict(f"{len(active)} ResourceManagers are active", (both,), hint=TWO_ACTIVE)
+        finding = Finding(
+            f"{state.cluster}/yarn", Severity.CRITICAL, f"{format_list(map(short_name, names))} are active", names
+        )
+        return Verdict(f"{len(active)} ResourceManagers are active", (finding,), advice=[Advice("yarn.rm.two_active")])
     if active:
-        unable = [(m, why) for m in managers if m.ha_state == "standby" and (why := why_no_heir(m))]
-        findings = tuple(_finding(m.instance, Severity.WARNING, f"it would not take over: {why}") for m, why in unable)
-        cure = NO_FAILOVER if all(why == BY_HAND for _, why in unable) else NO_ELECTION
-        return Verdict(f"{short(active[0].instance)} is active", findings, hint=cure)
-    if doubtful := [m for m in managers if m.error_kind == "refused"]:
-        findings = tuple(_finding(m.instance, Severity.UNKNOWN, str(m.error)) for m in doubtful)
-        return Verdict("not known: no ResourceManager that bdops could ask is active", findings)
+        return _evaluate_standbys(active[0], managers)
+    if unread := [m for m in managers if m.error_kind == "refused"]:
+        findings = tuple(_finding(m.instance, Severity.UNKNOWN, str(m.error)) for m in unread)
+        return Verdict("the active ResourceManager is unknown", findings)
     if not managers:
-        return Verdict("the inventory has no ResourceManager", severity=Severity.UNKNOWN, hint="name their hosts there")
-    detail = "; ".join(f"{short(m.instance)}: {_how(m)}" for m in managers)
-    # With a standby there, one that is down does not explain it: the standby should have taken over.
-    electing = {m.instance for m in managers if why_no_heir(m) in (None, BY_HAND)}
-    told = {name: why for name, why in why_left_out(state).items() if why and name in electing}
-    blames = tuple(m.instance for m in managers) if all(m.error for m in managers) else tuple(told)
-    hint = advice_from_logs(told) or _elect(managers)
+        advice = Advice("yarn.rm.none_listed")
+        return Verdict("the inventory has no ResourceManager", severity=Severity.UNKNOWN, advice=[advice])
+    return _none_active(state, managers)
+
+
+def _evaluate_standbys(active: Manager, managers: Sequence[Manager]) -> Verdict:
+    unready = {m.instance: m for m in managers if m.ha_state == "standby" and failover_obstacle(m)}
+    if not unready:
+        return Verdict(f"{short_name(active.instance)} is active")
+    findings = tuple(_finding(name, Severity.WARNING, str(failover_obstacle(m))) for name, m in unready.items())
+    is_manual = all(map(has_manual_failover, unready.values()))
+    advice = Advice("yarn.rm.manual_failover") if is_manual else Advice("yarn.rm.no_zookeeper")
+    return Verdict(f"{format_list(map(short_name, unready))} would not take over", findings, advice=[advice])
+
+
+def _none_active(state: YarnState, managers: Sequence[Manager]) -> Verdict:
+    detail = "; ".join(f"{short_name(m.instance)}: {_describe(m)}" for m in managers)
+    advice: Advice | Hint | None
     if all(m.error for m in managers):
-        hint = _hangs(managers) or "none answers, so none can be elected: see YARN_RM_DOWN"
-    return Verdict(YarnState.NO_LEADER, (Finding(subject, Severity.CRITICAL, detail, blames),), hint=hint)
+        blames, advice = tuple(m.instance for m in managers), _diagnose_hang(managers) or Advice("yarn.rm.all_down")
+    else:
+        # A ResourceManager that is down does not explain this, because the standby should have taken over.
+        candidates = {m.instance for m in managers if failover_obstacle(m) is None or has_manual_failover(m)}
+        causes = {name: cause for name, cause in idle_server_causes(state).items() if cause and name in candidates}
+        blames, advice = tuple(causes), next(iter(log_hints(causes)), None) or _diagnose_election(managers)
+    finding = Finding(f"{state.cluster}/yarn", Severity.CRITICAL, detail, blames)
+    return Verdict("no ResourceManager is active", (finding,), advice=[advice])
 
 
-def _elect(managers: Sequence[Manager]) -> str | None:
-    """What to do where all are standbys, and say that ZooKeeper is not the reason."""
+def _diagnose_election(managers: Sequence[Manager]) -> Advice | None:
     if any(m.ha_state in ("initializing", "stopping") for m in managers):
-        return STILL_STARTING
+        return Advice("yarn.rm.starting")
     if any(m.error or m.ha_state != "standby" for m in managers):
         return None
-    if all(why_no_heir(m) == BY_HAND for m in managers):
-        return "nothing elects one: `yarn rmadmin -transitionToActive ID`, with an id of yarn.resourcemanager.ha.rm-ids"
-    if all(m.zookeeper == "CONNECTED" or (m.zookeeper or "").endswith("true") for m in managers):
-        # YARN-11870: `-transitionToStandby --forcemanual` does not leave the election.
-        return (
-            "all reach ZooKeeper. `bdops yarn log FILE` tells whether they fail to become active. If none tries, one "
-            "that was made a standby by hand still holds the lock: restart that one"
-        )
-    return None
+    if all(map(has_manual_failover, managers)):
+        return Advice("yarn.rm.activate_by_hand")
+    connected = all(m.zookeeper == "CONNECTED" or (m.zookeeper or "").endswith("true") for m in managers)
+    return Advice("yarn.rm.election_stuck") if connected else None
 
 
-def _how(manager: Manager) -> str:
+def _describe(manager: Manager) -> str:
     if manager.error:
-        return "does not answer"
-    why = why_no_heir(manager) if manager.ha_state == "standby" else None
-    return f"{manager.ha_state}, {why}" if why else str(manager.ha_state)
+        return "not responding"
+    obstacle = failover_obstacle(manager) if manager.ha_state == "standby" else None
+    return f"{manager.ha_state}, {obstacle}" if obstacle else str(manager.ha_state)
 
 
-def rm_load(state: YarnState, limits: Limits) -> Verdict | None:
-    answering = [m for m in state.managers or () if m.error is None]
-    if not answering:
+def check_rm_load(state: YarnState, limits: Limits) -> Verdict | None:
+    managers = [m for m in state.managers or () if m.error is None]
+    if not managers:
         return None
-    findings, most, high = [], dict[str, float](), set[str]()
-    for m in answering:
-        events = state.totals.events if state.totals and m.ha_state == "active" else None
-        if m.heap_percent is None:
-            findings.append(_finding(m.instance, Severity.UNKNOWN, f"its heap: {m.untold or NOT_REPORTED}"))
-        over: dict[str, Severity] = {}
-        for name, value, words in (
-            ("heap", m.heap_percent, "its heap is {:.0f}% full"),
-            ("gc", m.gc_s_per_min, "it collects garbage for {:.0f} s a minute"),
-            ("events", events, "{:.0f} events wait to be handled"),
-        ):
-            if value is not None:
-                most[name] = max(value, most.get(name, 0))
-                if (severity := limits[name].severity(value)) is not Severity.OK:
-                    over[words.format(value)] = severity
-                    high.add(name)
-        if over:
-            findings.append(_finding(m.instance, worst(over.values()), "; ".join(over)))
-    summary = f"the fullest heap is at {most['heap']:.0f}%" if "heap" in most else "no heap is known"
-    metrics = tuple(limits[name].metric(value) for name, value in most.items())
-    has_room = high == {"gc"} and most.get("heap", 100) < ROOMY_PERCENT
-    hint = ONLY_EVENTS if high == {"events"} else ONLY_GC if has_room else None
-    return Verdict(summary, tuple(findings), metrics, hint=hint)
+    findings: list[Finding] = []
+    peaks: dict[str, float] = {}
+    for manager in managers:
+        load = _measure_load(state, manager)
+        peaks |= {name: max(value, peaks.get(name, 0)) for name, value in load.items()}
+        findings += _load_findings(manager, load, limits)
+    exceeded = [name for name, value in peaks.items() if limits[name].severity(value) is not Severity.OK]
+    described = "; ".join(_LOAD_DETAILS[name].format(peaks[name]) for name in exceeded or peaks.keys() & {"heap"})
+    metrics = tuple(limits[name].metric(value) for name, value in peaks.items())
+    advice = _diagnose_load(exceeded, peaks.get("heap", 100))
+    return Verdict(described or "the heap usage is unknown", tuple(findings), metrics, advice=[advice])
 
 
-def recovery_off(state: YarnState, limits: Limits) -> Verdict | None:
-    answering = [s for s in servers(state) if s.error is None]
-    if not answering:
+def _measure_load(state: YarnState, manager: Manager) -> dict[str, float]:
+    events = state.totals.events if state.totals and manager.ha_state == "active" else None
+    load = {"heap": manager.heap_percent, "gc": manager.gc_s_per_min, "events": events}
+    return {name: value for name, value in load.items() if value is not None}
+
+
+def _load_findings(manager: Manager, load: dict[str, float], limits: Limits) -> Iterator[Finding]:
+    if "heap" not in load:
+        yield _finding(manager.instance, Severity.UNKNOWN, f"heap usage: {manager.untold or 'not reported'}")
+    severities = {name: limits[name].severity(value) for name, value in load.items()}
+    if details := [_LOAD_DETAILS[name].format(load[name]) for name in load if severities[name] is not Severity.OK]:
+        yield _finding(manager.instance, worst(severities.values()), "; ".join(details))
+
+
+def _diagnose_load(exceeded: list[str], heap_percent: float) -> Advice | None:
+    if exceeded == ["events"]:
+        return Advice("yarn.rm.event_backlog")
+    return Advice("yarn.rm.gc_with_free_heap") if exceeded == ["gc"] and heap_percent < LOW_HEAP_PERCENT else None
+
+
+def check_recovery_off(state: YarnState, limits: Limits) -> Verdict | None:
+    responding = [server for server in servers(state) if server.error is None]
+    if not responding:
         return None
-    findings, off = [], 0
-    for server in answering:
-        if (lacking := lacks(server, len(state.managers or ()))) is None:
-            findings.append(
-                _finding(server.instance, Severity.UNKNOWN, f"its settings: {server.untold or NOT_REPORTED}")
-            )
-        elif lacking:
-            off += 1
-            what = "all applications" if isinstance(server, Manager) else "its containers"
-            detail = f"a restart would end {what}: it needs {', '.join(lacking)}"
+    findings = []
+    for server in responding:
+        if (missing := missing_recovery_settings(server, len(state.managers or ()))) is None:
+            findings.append(_finding(server.instance, Severity.UNKNOWN, f"settings: {server.untold or 'not reported'}"))
+        elif missing:
+            work = "all applications" if isinstance(server, Manager) else "its containers"
+            detail = f"a restart would kill {work}; it needs {', '.join(missing)}"
             findings.append(_finding(server.instance, Severity.WARNING, detail))
-    summary = f"{len(answering) - len(findings)} of {plural(len(answering), 'server')} keep their work over a restart"
-    return Verdict(f"a restart of {plural(off, 'server')} would end running work" if off else summary, tuple(findings))
+    if unsafe := sum(finding.severity is Severity.WARNING for finding in findings):
+        return Verdict(f"a restart of {plural(unsafe, 'server')} would kill running work", tuple(findings))
+    summary = (
+        f"work-preserving restart is on for {len(responding) - len(findings)} of {plural(len(responding), 'server')}"
+    )
+    return Verdict(summary, tuple(findings))
 
 
 CHECKS: tuple[Check[YarnState], ...] = (
-    Check("YARN_RM_DOWN", rm_down, needs=("managers",), uses=("logs",)),
-    Check("YARN_RM_ACTIVE", rm_active, needs=("managers",), uses=("logs",)),
+    Check("YARN_RM_DOWN", check_rm_down, needs=("managers",), uses=("logs",)),
+    Check("YARN_RM_ACTIVE", check_rm_active, needs=("managers",), uses=("logs",)),
     Check(
         "YARN_RM_LOAD",
-        rm_load,
+        check_rm_load,
         needs=("managers",),
         uses=("totals", "figures"),
         thresholds=(
@@ -196,5 +199,5 @@ CHECKS: tuple[Check[YarnState], ...] = (
             Threshold("events", "", MANY_EVENTS, 100_000),
         ),
     ),
-    Check("YARN_RECOVERY_OFF", recovery_off, needs=("managers",), uses=("nodemanagers", "settings")),
+    Check("YARN_RECOVERY_OFF", check_recovery_off, needs=("managers",), uses=("nodemanagers", "settings")),
 )

@@ -1,4 +1,4 @@
-"""Reads a YARN cluster: all servers at once, and of the active ResourceManager what only it knows."""
+"""Collects a YARN state: all servers in parallel, and the cluster-wide data from the active ResourceManager."""
 
 from __future__ import annotations
 
@@ -13,12 +13,22 @@ from typing import Any, TypeVar
 
 from bdops.collect.parallel import describe_error, read_all
 from bdops.components.yarn import client, facts
-from bdops.components.yarn.checks.app_running import LOGS_LOST
-from bdops.components.yarn.client import CLUSTER, answer
+from bdops.components.yarn.client import CLUSTER, request_json
 from bdops.components.yarn.collect import parse
+from bdops.components.yarn.facts import LOGS_LOST
 from bdops.components.yarn.log_lines import LOG_RULES
 from bdops.components.yarn.settings import MANAGER, NODE
-from bdops.components.yarn.state import App, Ended, ErrorKind, Expected, Manager, NodeManager, Server, Totals, YarnState
+from bdops.components.yarn.state import (
+    App,
+    EndedApps,
+    ErrorKind,
+    ExpectedServer,
+    Manager,
+    NodeManager,
+    Server,
+    Totals,
+    YarnState,
+)
 from bdops.core.model import Deployment, Instance, is_ip
 from bdops.core.timeouts import request_timeout
 from bdops.errors import BdopsError, NotAuthorised
@@ -29,32 +39,32 @@ from bdops.transport.http_errors import NO_NAME, NoConnection, TimedOut
 
 S = TypeVar("S", bound=Server)
 
-OF_ACTIVE = ("totals", "nodes", "queues", "apps", "ended")
+CLUSTER_FIELDS = ("totals", "nodes", "queues", "apps", "ended")
 SETTINGS, FIGURES = "settings", "figures"
-"""Asked for like readings, and kept with each server: its settings, and what JMX has."""
-ALL = frozenset({*OF_ACTIVE, "managers", "nodemanagers", SETTINGS, FIGURES, "excluded", "included", "logs"})
+"""These are requested like state fields, but stored with each server: its settings and its JMX metrics."""
+ALL = frozenset({*CLUSTER_FIELDS, "managers", "nodemanagers", SETTINGS, FIGURES, "excluded", "included", "logs"})
 AT_ONCE = 64
 MARGIN = 0.9
-"""Of the time, for the servers: who is late says so itself, with what it has told until then."""
+"""The servers get this share of the timeout, so that a slow one still returns its partial results."""
 UNFINISHED = "NEW,NEW_SAVING,SUBMITTED,ACCEPTED,RUNNING"
-MOST_ENDED = 2000
+MAX_ENDED = 2000
 FILTER = "yarn.webapp.filter-entity-list-by-user"
-MOST_ATTEMPTS = 20
-"""Of so many waiting applications, the oldest, the attempts are asked for: one question each."""
-MOST_RESTARTED = 10
-"""The same of those that run, and have had the most attempts. A second attempt alone is no loop."""
-MOST_ALONE = 20
-"""Of so many that have only their masters, the youngest, the requests are asked for. Old ones are mostly idle."""
-MOST_ASKED = 10
-"""The same of those that have waited for minutes, and of those that have run that long and have more: the oldest."""
-MOST_KILLED = 50
+MAX_ATTEMPT_LOOKUPS = 20
+"""The attempts are fetched for this many of the oldest waiting applications, with one request each."""
+MAX_RESTART_LOOKUPS = 10
+"""They are also fetched for this many running applications with the most attempts."""
+MAX_MASTER_LOOKUPS = 20
+"""Resource requests are fetched for this many of the youngest applications that run only a master."""
+MAX_REQUEST_LOOKUPS = 10
+"""They are also fetched for this many of the oldest waiting, and of the oldest busy, applications."""
+MAX_KILLED = 50
 INCLUDE_S = 5.0
-ODD = (BdopsError, ValueError, KeyError, TypeError, AttributeError, IndexError)
+RESPONSE_ERRORS = (BdopsError, ValueError, KeyError, TypeError, AttributeError, IndexError)
 
 
 @dataclass(frozen=True, slots=True)
-class _Told:
-    """What one server has told: of itself, and as the active one."""
+class _Response:
+    """The responses of one server: its own status and, if it is active, the cluster-wide fields."""
 
     server: Server
     readings: dict[str, Any] = field(default_factory=dict)
@@ -68,26 +78,27 @@ def read_state(
     readings: frozenset[str] | None = None,
     known: Collection[NodeManager] | None = None,
 ) -> YarnState:
-    """A state, by `timeout_s`.
+    """Collect a state within `timeout_s`.
 
-    `known`: for a job, which always asks the NodeManagers: their last answers, whose settings are not asked again.
+    A job passes the NodeManagers' previous responses as `known`. They are then always queried, but not for their
+    settings.
     """
     until = time.monotonic() + timeout_s
     wanted = ALL if readings is None else readings | ({SETTINGS} if readings & {"excluded", "included"} else set())
     asks_nodes = "nodemanagers" in wanted and (deployment.settings.ask_nodes or known is not None)
     managers = [i for i in deployment.instances if MANAGER in i.roles]
     nodes = [i for i in deployment.instances if NODE in i.roles and asks_nodes]
-    before = {one.instance: one for one in known or ()}
+    before = {node.instance: node for node in known or ()}
     web = partial(connections.web, timeout_s=timeout_s * MARGIN, until=time.monotonic() + timeout_s * MARGIN)
-    tasks: dict[str, Callable[[], _Told]] = {i.name: partial(_manager, i, web, wanted) for i in managers}
+    tasks: dict[str, Callable[[], _Response]] = {i.name: partial(_manager, i, web, wanted) for i in managers}
     tasks |= {i.name: partial(_nodemanager, i, web, wanted, before.get(i.name)) for i in nodes}
-    found = read_all(tasks, timeout_s=timeout_s, at_once=AT_ONCE)
+    results = read_all(tasks, timeout_s=timeout_s, at_once=AT_ONCE)
 
     def servers(instances: Sequence[Instance], kind: type[S]) -> tuple[S, ...]:
         return tuple(
-            found.values[i.name].server
-            if i.name in found.values
-            else kind(instance=i.name, error=found.unread[i.name], error_kind="silent")
+            results.values[i.name].server
+            if i.name in results.values
+            else kind(instance=i.name, error=results.unread[i.name], error_kind="silent")
             for i in instances
         )
 
@@ -99,30 +110,39 @@ def read_state(
         nodemanagers=servers(nodes, NodeManager) if asks_nodes else None,
         kept_back=() if deployment.settings.ask_nodes else ("nodemanagers",),
     )
-    state = _with_instances(_with_active(state, found.values, wanted), until)
-    # Checks log in nowhere unless there is an include file, and leave most of their time to the logs.
-    if "excluded" in wanted or ("included" in wanted and any(facts.include_paths(state).values())):
-        from bdops.components.yarn.operations.exclude_files import with_excluded
-        from bdops.transport.ssh.pool import SshPool
+    state = _with_instances(_with_active(state, results.values, wanted), until)
+    state = _with_host_files(state, deployment, wanted, until)
+    return _with_logs(state, deployment, until) if "logs" in wanted else state
 
-        with SshPool([i.host for i in deployment.instances]) as pool:
-            left_s = _left_s(until) if "excluded" in wanted else min(request_timeout(INCLUDE_S), _left_s(until) / 2)
-            state = with_excluded(pool, deployment, state, timeout_s=left_s)
-    down = [s.instance for s in facts.servers(state) if s.error_kind == "not_running"]
-    if "logs" in wanted and (idle := down + facts.left_out(state)):
-        from bdops.collect.server_logs import read_logs
 
-        state = replace(state, logs=read_logs(deployment, idle, LOG_RULES, timeout_s=_left_s(until)))
-    return state
+def _with_host_files(state: YarnState, deployment: Deployment, wanted: Collection[str], until: float) -> YarnState:
+    """Checks use SSH only if there is an include file, and leave most of their time to the logs."""
+    if "excluded" not in wanted and not ("included" in wanted and any(facts.include_paths(state).values())):
+        return state
+    from bdops.components.yarn.operations.exclude_files import with_host_files
+    from bdops.transport.ssh.pool import SshPool
+
+    with SshPool([i.host for i in deployment.instances]) as pool:
+        left_s = _left_s(until) if "excluded" in wanted else min(request_timeout(INCLUDE_S), _left_s(until) / 2)
+        return with_host_files(pool, deployment, state, timeout_s=left_s)
+
+
+def _with_logs(state: YarnState, deployment: Deployment, until: float) -> YarnState:
+    names = [s.instance for s in facts.servers(state) if s.error_kind == "not_running"] + facts.idle_servers(state)
+    if not names:
+        return state
+    from bdops.collect.server_logs import read_logs
+
+    return replace(state, logs=read_logs(deployment, names, LOG_RULES, timeout_s=_left_s(until)))
 
 
 def _left_s(until: float) -> float:
     return max(0.0, until - time.monotonic())
 
 
-def _expected(instance: Instance) -> Expected:
+def _expected(instance: Instance) -> ExpectedServer:
     names = (instance.settings.server_name, instance.host.name, instance.host.address)
-    return Expected(
+    return ExpectedServer(
         instance=instance.name,
         role=MANAGER if MANAGER in instance.roles else NODE,
         names=tuple(dict.fromkeys(filter(None, names))),
@@ -130,104 +150,106 @@ def _expected(instance: Instance) -> Expected:
     )
 
 
-def _with_active(state: YarnState, told: Mapping[str, _Told], wanted: Collection[str]) -> YarnState:
+def _with_active(state: YarnState, responses: Mapping[str, _Response], wanted: Collection[str]) -> YarnState:
     unread = {f"managers/{m.instance}": m.error for m in state.managers or () if m.error}
-    active = facts.actives(state)
+    active = facts.active_managers(state)
     if len(active) == 1:
-        its = told[active[0].instance]
-        return replace(state, **its.readings, unread=unread | its.unread)
+        response = responses[active[0].instance]
+        return replace(state, **response.readings, unread=unread | response.unread)
     if active:
         why = "several ResourceManagers are active"
     elif doubtful := [m for m in state.managers or () if m.error_kind == "refused"]:
         why = str(doubtful[0].error)
     else:
         why = YarnState.NO_LEADER if state.managers else "the inventory has no ResourceManager"
-    return replace(state, unread=unread | {name: why for name in OF_ACTIVE if name in wanted})
+    return replace(state, unread=unread | {name: why for name in CLUSTER_FIELDS if name in wanted})
 
 
 def _with_instances(state: YarnState, until: float) -> YarnState:
-    """DNS is asked for nodes that no name tells, while the inventory has NodeManagers without a node."""
+    """Match nodes to instances by DNS, if some of each are left over after matching by name."""
     workers = facts.workers(state)
     lacking = [w.expected for w in workers if w.expected and not w.node]
     hosts = {w.node.host for w in workers if w.node and not w.expected}
     if not lacking or not hosts:
         return state
     names = {name for name in (*hosts, *(e.names[-1] for e in lacking)) if not is_ip(name)}
-    found = read_all(
+    addresses = read_all(
         {n: partial(resolve_addresses, n) for n in names}, timeout_s=_left_s(until), at_once=AT_ONCE
     ).values
-    at = {ip: e.instance for e in lacking for ip in found.get(e.names[-1], e.names[-1:])}
-    whose = {host: at[ip] for host in hosts for ip in found.get(host, (host,)) if ip in at}
-    return replace(state, nodes=tuple(replace(n, instance=whose.get(n.host)) for n in state.nodes or ()))
+    instance_by_ip = {ip: e.instance for e in lacking for ip in addresses.get(e.names[-1], e.names[-1:])}
+    instance_by_host = {
+        host: instance_by_ip[ip] for host in hosts for ip in addresses.get(host, (host,)) if ip in instance_by_ip
+    }
+    return replace(state, nodes=tuple(replace(n, instance=instance_by_host.get(n.host)) for n in state.nodes or ()))
 
 
-def _failed(kind: type[Server], instance: Instance, error: Exception) -> _Told:
-    how: ErrorKind = "refused"
+def _failed(kind: type[Server], instance: Instance, error: Exception) -> _Response:
+    error_kind: ErrorKind = "refused"
     if isinstance(error, NoConnection) and isinstance(error.cause, ConnectionRefusedError):
-        how = "not_running"
+        error_kind = "not_running"
     elif isinstance(error, NoConnection | TimedOut) and error.code != NO_NAME:
-        how = "silent"
-    return _Told(kind(instance=instance.name, error=describe_error(error), error_kind=how))
+        error_kind = "silent"
+    return _Response(kind(instance=instance.name, error=describe_error(error), error_kind=error_kind))
 
 
-def _manager(instance: Instance, door: Callable[[Instance], HttpServer], wanted: Collection[str]) -> _Told:
-    with door(instance) as web:
+def _manager(instance: Instance, connect: Callable[[Instance], HttpServer], wanted: Collection[str]) -> _Response:
+    with connect(instance) as web:
         try:
-            manager = parse.manager(instance.name, answer(web, f"{CLUSTER}/info"))
-        except ODD as e:
+            manager = parse.manager(instance.name, request_json(web, f"{CLUSTER}/info"))
+        except RESPONSE_ERRORS as e:
             return _failed(Manager, instance, e)
-        told = _Told(manager)
+        response = _Response(manager)
         readers: dict[str, Callable[[], Any]] = {
-            "totals": lambda: parse.totals(answer(web, f"{CLUSTER}/metrics")),
-            "nodes": lambda: parse.nodes(answer(web, f"{CLUSTER}/nodes")),
-            "queues": lambda: parse.queues(answer(web, f"{CLUSTER}/scheduler")),
-            "apps": lambda: _unfiltered(web, _apps(web), told.readings.get("totals")),
+            "totals": lambda: parse.totals(request_json(web, f"{CLUSTER}/metrics")),
+            "nodes": lambda: parse.nodes(request_json(web, f"{CLUSTER}/nodes")),
+            "queues": lambda: parse.queues(request_json(web, f"{CLUSTER}/scheduler")),
+            "apps": lambda: _require_unfiltered(web, _apps(web), response.readings.get("totals")),
             "ended": lambda: _ended(web, instance.settings.failures_window_s),
         }
-        for name in (name for name in OF_ACTIVE if name in wanted and manager.ha_state == "active"):
+        for name in (name for name in CLUSTER_FIELDS if name in wanted and manager.ha_state == "active"):
             try:
-                told.readings[name] = readers[name]()
-            except ODD as e:
-                told.unread[name] = describe_error(e)
-            if name == "apps" and told.readings.get(name) and web.is_overloaded:
-                told.unread[YarnState.APP_DETAILS] = "the ResourceManager is overloaded"
+                response.readings[name] = readers[name]()
+            except RESPONSE_ERRORS as e:
+                response.unread[name] = describe_error(e)
+            if name == "apps" and response.readings.get(name) and web.is_overloaded:
+                response.unread[YarnState.APP_DETAILS] = "the ResourceManager is overloaded"
         if SETTINGS in wanted:
-            manager = _with(manager, lambda: _settings(web, facts.MANAGER_KEYS))
+            manager = _extend(manager, lambda: _settings(web, facts.MANAGER_KEYS))
         if FIGURES in wanted:
-            manager = _with(manager, lambda: _jvm(web))
-        return replace(told, server=manager)
+            manager = _extend(manager, lambda: _jvm(web))
+        return replace(response, server=manager)
 
 
 def _nodemanager(
-    instance: Instance, door: Callable[[Instance], HttpServer], wanted: Collection[str], before: NodeManager | None
-) -> _Told:
-    with door(instance) as web:
+    instance: Instance, connect: Callable[[Instance], HttpServer], wanted: Collection[str], before: NodeManager | None
+) -> _Response:
+    with connect(instance) as web:
         try:
-            node = parse.nodemanager(instance.name, answer(web, f"{client.NODE}/info"))
-        except ODD as e:
+            node = parse.nodemanager(instance.name, request_json(web, f"{client.NODE}/info"))
+        except RESPONSE_ERRORS as e:
             return _failed(NodeManager, instance, e)
         if before and before.settings and node.started_at and before.started_at == node.started_at:
             node = replace(node, settings=before.settings)
         elif SETTINGS in wanted:
-            node = _with(node, lambda: _settings(web, facts.NODE_KEYS))
-        return _Told(_with(node, lambda: counters(web)) if FIGURES in wanted else node)
+            node = _extend(node, lambda: _settings(web, facts.NODE_KEYS))
+        return _Response(_extend(node, lambda: counters(web)) if FIGURES in wanted else node)
 
 
-def _with(server: S, more: Callable[[], Mapping[str, Any]]) -> S:
+def _extend(server: S, more: Callable[[], Mapping[str, Any]]) -> S:
     try:
         return replace(server, **more())
-    except ODD as e:
+    except RESPONSE_ERRORS as e:
         return replace(server, untold=describe_error(e))
 
 
 def _settings(web: HttpServer, keys: Sequence[str]) -> Mapping[str, Any]:
-    found = {key: client.setting(web, key) or "" for key in keys}
-    # Some of them have a default: where all are missing, the page is.
-    return {"settings": found} if any(found.values()) else {"untold": "/conf does not tell them"}
+    values = {key: client.read_setting(web, key) or "" for key in keys}
+    # Some of the keys have defaults, so an empty result means that the page is disabled.
+    return {"settings": values} if any(values.values()) else {"untold": "/conf does not report them"}
 
 
 def _beans(web: HttpServer, **query: Any) -> Sequence[parse.Json]:
-    return list(answer(web, "/jmx", **query)["beans"])
+    return list(request_json(web, "/jmx", **query)["beans"])
 
 
 def _jvm(web: HttpServer) -> Mapping[str, Any]:
@@ -240,54 +262,67 @@ def _jvm(web: HttpServer) -> Mapping[str, Any]:
 
 
 def counters(web: HttpServer) -> Mapping[str, int]:
-    """How many of a NodeManager's containers have `completed`, `failed`, or were `killed`. Raises one of ODD."""
+    """Return a NodeManager's counts of completed, failed and killed containers."""
     bean = _beans(web, qry="Hadoop:service=NodeManager,name=NodeManagerMetrics")[0]
     return {name: bean[f"Containers{name.title()}"] for name in ("completed", "failed", "killed")}
 
 
-def _listed(web: HttpServer, **query: Any) -> Sequence[parse.Json]:
-    # What each has asked for can be most of the answer (YARN-6280).
-    return parse.items(answer(web, f"{CLUSTER}/apps", deSelects="resourceRequests", **query), "apps", "app")
+def _list_apps(web: HttpServer, **query: Any) -> Sequence[parse.Json]:
+    # Resource requests can make up most of the response (YARN-6280).
+    return parse.items(request_json(web, f"{CLUSTER}/apps", deSelects="resourceRequests", **query), "apps", "app")
 
 
-def _unfiltered(web: HttpServer, apps: tuple[App, ...], totals: Totals | None) -> tuple[App, ...]:
-    """Raises NotAuthorised where YARN leaves out those of other users, which it does not say (RMWebServices).
+def _require_unfiltered(web: HttpServer, apps: tuple[App, ...], totals: Totals | None) -> tuple[App, ...]:
+    """Raise NotAuthorised if YARN silently hides other users' applications (RMWebServices).
 
-    The count alone is no proof: it can drift, and applications end between the two questions.
+    The counts alone do not prove that: they can drift, and applications end between two requests.
     """
 
-    def are_few(told: Totals | None) -> bool:
-        return told is not None and 2 * len(apps) < (told.apps_running or 0) + (told.apps_waiting or 0)
+    def are_few(metrics: Totals | None) -> bool:
+        return metrics is not None and 2 * len(apps) < (metrics.apps_running or 0) + (metrics.apps_waiting or 0)
 
     is_filtered = False
-    with suppress(*ODD):
-        if are_few(totals) and are_few(parse.totals(answer(web, f"{CLUSTER}/metrics"))):
-            is_filtered = (client.setting(web, FILTER) or "").lower() == "true"
+    with suppress(*RESPONSE_ERRORS):
+        if are_few(totals) and are_few(parse.totals(request_json(web, f"{CLUSTER}/metrics"))):
+            is_filtered = (client.read_setting(web, FILTER) or "").lower() == "true"
     if is_filtered:
-        raise NotAuthorised(f"`{FILTER}` hides the applications of others: put bdops' `user` into `yarn.admin.acl`")
+        raise NotAuthorised(
+            f"`{FILTER}` hides other users' applications; add the inventory's `user` to `yarn.admin.acl`"
+        )
     return apps
 
 
 def _apps(web: HttpServer) -> tuple[App, ...]:
-    told = sorted(_listed(web, states=UNFINISHED), key=lambda one: one.get("startedTime", 0))
-    apps = {one["id"]: parse.app(one) for one in told}
-    # One that has run for a month, and waits for its second master, has not waited for a month.
-    again = [one for one in told if one["state"] == "ACCEPTED" and one.get("launchTime") != 0]
-    restarted = [one for one in told if one["state"] == "RUNNING" and parse.attempt_number(one) > 2]
-    restarted.sort(key=parse.attempt_number, reverse=True)
-    for one in _until_overloaded(web, (*again[:MOST_ATTEMPTS], *restarted[:MOST_RESTARTED])):
-        with suppress(*ODD):
-            attempts = answer(web, f"{CLUSTER}/apps/{one['id']}/appattempts")
-            age_s, restarts = parse.attempt_age_s(one, attempts), parse.restarts(one, attempts)
-            apps[one["id"]] = replace(apps[one["id"]], attempt_age_s=age_s, restarts=restarts)
-    alone = [one for one in told if parse.has_been_alone(one)]
-    old = [one for one in told if one.get("elapsedTime", 0) >= 1000 * parse.ALONE_S]
-    held = [one for one in old if one["state"] == "ACCEPTED"]
-    busy = [one for one in old if one["state"] == "RUNNING" and one.get("runningContainers", 0) > 1]
-    for one in _until_overloaded(web, (*alone[-MOST_ALONE:], *held[:MOST_ASKED], *busy[:MOST_ASKED])):
-        with suppress(*ODD):
-            apps[one["id"]] = replace(apps[one["id"]], wants=parse.wants(answer(web, f"{CLUSTER}/apps/{one['id']}")))
+    items = sorted(_list_apps(web, states=UNFINISHED), key=lambda item: item.get("startedTime", 0))
+    apps = {item["id"]: parse.app(item) for item in items}
+    for item in _until_overloaded(web, _with_several_attempts(items)):
+        with suppress(*RESPONSE_ERRORS):
+            attempts = request_json(web, f"{CLUSTER}/apps/{item['id']}/appattempts")
+            age_s, restarts = parse.attempt_age_s(item, attempts), parse.restarts(item, attempts)
+            apps[item["id"]] = replace(apps[item["id"]], attempt_age_s=age_s, restarts=restarts)
+    for item in _until_overloaded(web, _possibly_starved(items)):
+        with suppress(*RESPONSE_ERRORS):
+            apps[item["id"]] = replace(
+                apps[item["id"]], wants=parse.container_requests(request_json(web, f"{CLUSTER}/apps/{item['id']}"))
+            )
     return tuple(apps.values())
+
+
+def _with_several_attempts(items: Sequence[parse.Json]) -> list[parse.Json]:
+    # An application that ran for a month and now waits for its second master has not waited for a month.
+    waiting = [item for item in items if item["state"] == "ACCEPTED" and item.get("launchTime") != 0]
+    restarted = [item for item in items if item["state"] == "RUNNING" and parse.attempt_number(item) > 2]
+    return (
+        waiting[:MAX_ATTEMPT_LOOKUPS] + sorted(restarted, key=parse.attempt_number, reverse=True)[:MAX_RESTART_LOOKUPS]
+    )
+
+
+def _possibly_starved(items: Sequence[parse.Json]) -> list[parse.Json]:
+    only_master = [item for item in items if parse.runs_only_master(item)]
+    old = [item for item in items if item.get("elapsedTime", 0) >= 1000 * parse.ALONE_S]
+    waiting = [item for item in old if item["state"] == "ACCEPTED"]
+    busy = [item for item in old if item["state"] == "RUNNING" and item.get("runningContainers", 0) > 1]
+    return only_master[-MAX_MASTER_LOOKUPS:] + waiting[:MAX_REQUEST_LOOKUPS] + busy[:MAX_REQUEST_LOOKUPS]
 
 
 def _until_overloaded(web: HttpServer, apps: Iterable[parse.Json]) -> Iterator[parse.Json]:
@@ -295,17 +330,17 @@ def _until_overloaded(web: HttpServer, apps: Iterable[parse.Json]) -> Iterator[p
     return takewhile(lambda _: not web.is_overloaded, apps)
 
 
-def _ended(web: HttpServer, window_s: float) -> Ended:
+def _ended(web: HttpServer, window_s: float) -> EndedApps:
     since_ms = int(1000 * (time.time() - window_s))
-    told = _listed(web, states="FINISHED,FAILED,KILLED", finishedTimeBegin=since_ms, limit=MOST_ENDED)
-    failed = tuple(parse.app(one) for one in told if one.get("finalStatus") == "FAILED")
-    killed = tuple(map(parse.app, [one for one in told if one.get("finalStatus") == "KILLED"][-MOST_KILLED:]))
-    without_logs = [one["id"] for one in told if one.get("logAggregationStatus") in LOGS_LOST]
-    return Ended(
+    items = _list_apps(web, states="FINISHED,FAILED,KILLED", finishedTimeBegin=since_ms, limit=MAX_ENDED)
+    failed = tuple(parse.app(item) for item in items if item.get("finalStatus") == "FAILED")
+    killed = tuple(map(parse.app, [item for item in items if item.get("finalStatus") == "KILLED"][-MAX_KILLED:]))
+    without_logs = [item["id"] for item in items if item.get("logAggregationStatus") in LOGS_LOST]
+    return EndedApps(
         window_s=window_s,
-        count=len(told),
+        count=len(items),
         failed=failed,
         killed=killed,
-        cut=len(told) >= MOST_ENDED,
-        without_logs=tuple(without_logs[-MOST_KILLED:]),
+        cut=len(items) >= MAX_ENDED,
+        without_logs=tuple(without_logs[-MAX_KILLED:]),
     )

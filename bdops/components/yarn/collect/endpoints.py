@@ -1,4 +1,4 @@
-"""The ports of YARN's servers through which bdops goes in."""
+"""The endpoints of YARN's servers, for `bdops doctor connect`."""
 
 from __future__ import annotations
 
@@ -17,24 +17,24 @@ TITLES = {MANAGER: "ResourceManager", NODE: "NodeManager"}
 USUAL_PORTS = {MANAGER: (8088, 8090), NODE: (8042, 8044)}
 
 
-def ports(instance: Instance) -> Sequence[Endpoint]:
-    """The web server, the admin port of a ResourceManager, and the KDC."""
+def instance_endpoints(instance: Instance) -> Sequence[Endpoint]:
+    """Return the web port, a ResourceManager's admin port, and the KDC."""
     from bdops.transport.kerberos.login import kdc_endpoint
 
-    s: Settings = instance.settings
+    settings: Settings = instance.settings
     (role,) = instance.roles
-    found = [
+    endpoints = [
         Endpoint(
             name="HTTP",
             probe=partial(_info, instance),
             address=instance.host.address,
-            port=s.http_port,
+            port=settings.http_port,
             port_key="http_port",
             usual_ports=USUAL_PORTS[role],
             system=connections.web_sign(TITLES[role]).system,
             is_http=True,
-            login=connections.describe_login(s),
-            tls=s.tls,
+            login=connections.describe_login(settings),
+            tls=settings.tls,
         )
     ]
     if role == MANAGER:
@@ -42,25 +42,28 @@ def ports(instance: Instance) -> Sequence[Endpoint]:
             name="admin RPC",
             probe=partial(_admin, instance),
             address=instance.host.address,
-            port=s.admin_port,
+            port=settings.admin_port,
             port_key="admin_port",
             usual_ports=(8033, 8141),
             system=connections.RPC_SIGN.system,
-            login=connections.describe_login(s),
+            login=connections.describe_login(settings),
             suggest_fix=connections.suggest_security_setting,
         )
-        found.append(admin)
-    return [*found, kdc_endpoint(s.kerberos)] if s.security == "kerberos" else found
+        endpoints.append(admin)
+    return [*endpoints, kdc_endpoint(settings.kerberos)] if settings.security == "kerberos" else endpoints
 
 
 def _info(instance: Instance, timeout_s: float) -> str:
     with connections.web(instance, timeout_s=timeout_s) as web:
         try:
             if NODE in instance.roles:
-                return f"Hadoop {parse.nodemanager(instance.name, client.answer(web, f'{client.NODE}/info')).version}"
-            manager = parse.manager(instance.name, client.answer(web, f"{client.CLUSTER}/info"))
+                return (
+                    f"Hadoop "
+                    f"{parse.nodemanager(instance.name, client.request_json(web, f'{client.NODE}/info')).version}"
+                )
+            manager = parse.manager(instance.name, client.request_json(web, f"{client.CLUSTER}/info"))
         except KeyError:
-            raise Unreachable("the answer is not what YARN says", where=web.where) from None
+            raise Unreachable("the response is not from YARN", where=web.where) from None
     return f"Hadoop {manager.version}, {manager.ha_state}"
 
 
@@ -69,8 +72,14 @@ def _admin(instance: Instance, timeout_s: float) -> str:
 
     with connections.rpc(instance, instance.settings.admin_port, timeout_s=timeout_s) as connection:
         if not connection.versions(Protocol(client.ADMIN)):
-            raise Unreachable("this is another RPC port of Hadoop", where=connection.where, hint="it is 8033 or 8141")
-    return "answers"
+            raise Unreachable(
+                "this is a different Hadoop RPC port",
+                where=connection.where,
+                hint="Set `admin_port` to 8033, or 8141 with Ambari.",
+            )
+    return "responds"
 
 
-DOORS = Endpoints(of=ports, signatures=(connections.RPC_SIGN, *map(connections.web_sign, TITLES.values())))
+ENDPOINTS = Endpoints(
+    of=instance_endpoints, signatures=(connections.RPC_SIGN, *map(connections.web_sign, TITLES.values()))
+)

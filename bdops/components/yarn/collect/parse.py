@@ -1,4 +1,4 @@
-"""YARN's JSON as parts of a state. Pure. A field that a version does not have is None; KeyError is for another page."""
+"""Parses YARN's REST responses. A field that a version lacks is None; a response of another kind raises KeyError."""
 
 from __future__ import annotations
 
@@ -8,12 +8,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
-from bdops.components.yarn.state import App, LabelShare, Manager, Node, NodeManager, Queue, Totals, Want
+from bdops.components.yarn.state import App, ContainerRequest, LabelShare, Manager, Node, NodeManager, Queue, Totals
 from bdops.core.redaction import redact
 
 Json = Mapping[str, Any]
 DIAGNOSTICS_CHARS = 2000
-"""Of an application's; they may be megabytes."""
+"""An application's diagnostics are cut to this length, because they can be megabytes long."""
 _FRAME = r" at [\w.$/<>]+\([^()]*\)"
 RESTARTS_WINDOW_S = 3600
 ALONE_S = 300
@@ -21,9 +21,9 @@ NO_LIMIT = 2**31 - 1
 
 
 def items(page: Json, outer: str, inner: str) -> Sequence[Json]:
-    """A list as YARN writes it: null or {} for none, and in some versions one item without a list around it."""
-    found = (page[outer] or {}).get(inner) or ()
-    return [found] if isinstance(found, Mapping) else found
+    """Return a list. YARN writes null or {} for an empty one, and some versions omit the brackets for one item."""
+    value = (page[outer] or {}).get(inner) or ()
+    return [value] if isinstance(value, Mapping) else value
 
 
 def _moment(ms: int | None) -> datetime | None:
@@ -31,26 +31,26 @@ def _moment(ms: int | None) -> datetime | None:
 
 
 def _count(value: Any) -> int | None:
-    """-1 is YARN's "not known"."""
+    """YARN reports -1 for an unknown count."""
     return None if value is None or int(value) < 0 else int(value)
 
 
-def _figure(value: Any) -> float | None:
-    """Of what only adds to a finding: whatever is no amount is not told."""
+def _optional_number(value: Any) -> float | None:
+    """Return an optional metric, treating any invalid value as not reported."""
     return value if isinstance(value, int | float) and 0 <= value < math.inf else None
 
 
-def _whole(value: Any) -> int | None:
-    return None if _figure(value) is None else int(value)
+def _optional_int(value: Any) -> int | None:
+    return None if _optional_number(value) is None else int(value)
 
 
 def _text(value: Any) -> str:
-    """On one line. Its JSON makes a number of a name that looks like one."""
+    """Return the value as one line. YARN's JSON turns a name that looks like a number into a number."""
     return "" if value is None else " ".join(str(value).split())
 
 
 def manager(instance: str, page: Json) -> Manager:
-    """Of /ws/v1/cluster/info."""
+    """Parse /ws/v1/cluster/info."""
     info = page["clusterInfo"]
     return Manager(
         instance=instance,
@@ -62,7 +62,7 @@ def manager(instance: str, page: Json) -> Manager:
 
 
 def nodemanager(instance: str, page: Json) -> NodeManager:
-    """Of /ws/v1/node/info."""
+    """Parse /ws/v1/node/info."""
     info = page["nodeInfo"]
     return NodeManager(
         instance=instance,
@@ -73,9 +73,9 @@ def nodemanager(instance: str, page: Json) -> NodeManager:
 
 
 def heap_percent(pools: Sequence[Json]) -> float | None:
-    """How full the old generation was after its last collection; how full it is where there has been none.
+    """Return the old generation's usage after its last collection, or its current usage before the first.
 
-    All of the heap in use would count garbage, and reach any limit now and then.
+    The total heap usage includes garbage, and would reach any threshold now and then.
     """
     old = next((p for p in pools if re.search("Old|Tenured|^ZHeap|^Shenandoah", p.get("Name", ""))), None)
     if old is None or old["Usage"]["max"] <= 0:
@@ -85,52 +85,52 @@ def heap_percent(pools: Sequence[Json]) -> float | None:
 
 
 def gc_s_per_min(jvm: Json, uptime_ms: int) -> float:
-    """Of Hadoop's JvmMetrics. The first minutes of a process count as five: a start collects much."""
+    """Return the GC time from JvmMetrics. The uptime counts as at least five minutes, because startup is GC-heavy."""
     if "GcTimePercentage" in jvm:
         return float(0.6 * jvm["GcTimePercentage"])
     return float(60 * jvm["GcTimeMillis"] / max(uptime_ms, 300_000))
 
 
 def totals(page: Json) -> Totals:
-    """Of /ws/v1/cluster/metrics."""
-    told = page["clusterMetrics"]
-    events = [told[key] for key in ("rmEventQueueSize", "schedulerEventQueueSize") if key in told]
+    """Parse /ws/v1/cluster/metrics."""
+    data = page["clusterMetrics"]
+    events = [data[key] for key in ("rmEventQueueSize", "schedulerEventQueueSize") if key in data]
     return Totals(
-        total_mb=_count(told.get("totalMB")),
-        used_mb=_count(told.get("allocatedMB")),
-        containers=_count(told.get("containersAllocated")),
-        apps_running=_count(told.get("appsRunning")),
-        apps_waiting=_count(told.get("appsPending")),
+        total_mb=_count(data.get("totalMB")),
+        used_mb=_count(data.get("allocatedMB")),
+        containers=_count(data.get("containersAllocated")),
+        apps_running=_count(data.get("appsRunning")),
+        apps_waiting=_count(data.get("appsPending")),
         events=max(events, default=None),
     )
 
 
 def nodes(page: Json) -> tuple[Node, ...]:
-    """Of /ws/v1/cluster/nodes."""
+    """Parse /ws/v1/cluster/nodes."""
     return tuple(sorted(map(_node, items(page, "nodes", "node")), key=lambda node: node.id))
 
 
-def _node(told: Json) -> Node:
-    labels = told.get("nodeLabels") or ()
-    free_mb, real = told.get("availMemoryMB"), told.get("resourceUtilization") or {}
+def _node(data: Json) -> Node:
+    labels = data.get("nodeLabels") or ()
+    free_mb, real = data.get("availMemoryMB"), data.get("resourceUtilization") or {}
     return Node(
-        id=told["id"],
-        state=told["state"],
-        rack=told.get("rack"),
+        id=data["id"],
+        state=data["state"],
+        rack=data.get("rack"),
         labels=(labels,) if isinstance(labels, str) else tuple(labels),
-        health=_text(told.get("healthReport")),
-        health_at=_moment(told.get("lastHealthUpdate")),
-        containers=_count(told.get("numContainers")),
-        used_mb=_count(told.get("usedMemoryMB")),
+        health=_text(data.get("healthReport")),
+        health_at=_moment(data.get("lastHealthUpdate")),
+        containers=_count(data.get("numContainers")),
+        used_mb=_count(data.get("usedMemoryMB")),
         # Below zero where a node was made smaller than what runs on it.
         free_mb=None if free_mb is None else max(0, int(free_mb)),
-        free_cores=told.get("availableVirtualCores"),
-        used_cores=_whole(told.get("usedVirtualCores")),
-        # Both are 0 where the node does not measure them.
-        busy_cores=_figure(real.get("nodeCPUUsage")) or None,
-        real_mb=_whole(real.get("aggregatedContainersPhysicalMemoryMB")) or None,
-        free_gpus=_gpus(told.get("availableResource")),
-        version=told.get("version") or None,
+        free_cores=data.get("availableVirtualCores"),
+        used_cores=_optional_int(data.get("usedVirtualCores")),
+        # Both are 0 if the node does not measure them.
+        busy_cores=_optional_number(real.get("nodeCPUUsage")) or None,
+        real_mb=_optional_int(real.get("aggregatedContainersPhysicalMemoryMB")) or None,
+        free_gpus=_gpus(data.get("availableResource")),
+        version=data.get("version") or None,
     )
 
 
@@ -142,7 +142,7 @@ def _gpus(resource: Json | None) -> int | None:
 
 
 def queues(page: Json) -> tuple[Queue, ...]:
-    """The leaves of /ws/v1/cluster/scheduler, of the capacity scheduler, the fair one or FIFO."""
+    """Parse the leaf queues of /ws/v1/cluster/scheduler, for the capacity, fair and FIFO schedulers."""
     info = page["scheduler"]["schedulerInfo"]
     # Some versions have one more object around it, which is named after the scheduler.
     info = next((info[key] for key in ("capacityScheduler", "fairScheduler", "fifoScheduler") if key in info), info)
@@ -153,12 +153,12 @@ def queues(page: Json) -> tuple[Queue, ...]:
     return (Queue(path="default", state=info.get("qstate"), share_percent=100, most_percent=100),)
 
 
-def _below(queue: Json, key: str) -> Sequence[Json]:
-    """Before 2.8 the fair scheduler has the list itself there."""
-    found = queue.get(key)
-    if isinstance(found, Mapping):
-        return [found] if "queueName" in found else items(queue, key, "queue")
-    return found or ()
+def _child_queues(queue: Json, key: str) -> Sequence[Json]:
+    """Return the child queues. Before 2.8 the fair scheduler has no wrapper around the list."""
+    value = queue.get(key)
+    if isinstance(value, Mapping):
+        return [value] if "queueName" in value else items(queue, key, "queue")
+    return value or ()
 
 
 def _mb(queue: Json, key: str) -> int | None:
@@ -170,29 +170,29 @@ def _limit(value: Any) -> int | None:
 
 
 def _is_full(used_percent: float | None, most_percent: float | None) -> bool:
-    """By a maximum of its own, and not by the cluster's size."""
+    """Return whether a queue has reached its own maximum, as opposed to the size of the cluster."""
     return used_percent is not None and most_percent is not None and 0 < most_percent < min(100, used_percent / 0.99)
 
 
 def _labels(queue: Json) -> tuple[LabelShare, ...]:
     return tuple(
         LabelShare(
-            label=_text(one["partitionName"]),
-            share_percent=one.get("absoluteCapacity"),
-            most_percent=one.get("absoluteMaxCapacity"),
-            used_percent=one.get("absoluteUsedCapacity"),
+            label=_text(partition["partitionName"]),
+            share_percent=partition.get("absoluteCapacity"),
+            most_percent=partition.get("absoluteMaxCapacity"),
+            used_percent=partition.get("absoluteUsedCapacity"),
         )
-        for one in (items(queue, "capacities", "queueCapacitiesByPartition") if "capacities" in queue else ())
-        if one.get("partitionName")
+        for partition in (items(queue, "capacities", "queueCapacitiesByPartition") if "capacities" in queue else ())
+        if partition.get("partitionName")
     )
 
 
 def _capacity(queue: Json, above: str, full_above: str | None = None) -> Iterator[Queue]:
     path = f"{above}.{queue['queueName']}".lstrip(".")
-    if below := _below(queue, "queues"):
+    if below := _child_queues(queue, "queues"):
         is_full = _is_full(queue.get("absoluteUsedCapacity"), queue.get("absoluteMaxCapacity"))
-        for one in below:
-            yield from _capacity(one, path, full_above or (path if is_full else None))
+        for child in below:
+            yield from _capacity(child, path, full_above or (path if is_full else None))
         return
     yield Queue(
         path=path,
@@ -217,10 +217,10 @@ def _fair(queue: Json, full_above: str | None = None) -> Iterator[Queue]:
         mb, whole = _mb(queue, key), _mb(queue, "clusterResources")
         return None if mb is None or not whole else min(100.0, 100 * mb / whole)
 
-    if below := _below(queue, "childQueues"):
+    if below := _child_queues(queue, "childQueues"):
         is_full = _is_full(percent("usedResources"), percent("maxResources"))
-        for one in below:
-            yield from _fair(one, full_above or (queue["queueName"] if is_full else None))
+        for child in below:
+            yield from _fair(child, full_above or (queue["queueName"] if is_full else None))
         return
     yield Queue(
         path=queue["queueName"],
@@ -242,7 +242,7 @@ def _one_frame(stack: re.Match[str]) -> str:
 
 
 def _diagnostics(value: Any) -> str:
-    """With one frame of each stack (Java's own say the least), and of a long text both ends and the deepest cause."""
+    """Keep one frame of each stack, preferably not the JDK's. Of a long text, keep both ends and the deepest cause."""
     text = redact(re.sub(f"(?:{_FRAME})+", _one_frame, _text(value)))
     if len(text) <= DIAGNOSTICS_CHARS:
         return text
@@ -254,81 +254,84 @@ def _diagnostics(value: Any) -> str:
     return f"{text[: half - 5]} ... {text[-half:]}"
 
 
-def app(told: Json) -> App:
-    """One of /ws/v1/cluster/apps."""
-    elapsed_ms, outcome = _count(told.get("elapsedTime")), told.get("finalStatus")
+def app(data: Json) -> App:
+    """Parse one item of /ws/v1/cluster/apps."""
+    elapsed_ms, outcome = _count(data.get("elapsedTime")), data.get("finalStatus")
     return App(
-        id=told["id"],
-        state=told["state"],
-        name=_text(told.get("name")),
-        user=_text(told.get("user")),
-        queue=_text(told.get("queue")),
-        kind=_text(told.get("applicationType")),
+        id=data["id"],
+        state=data["state"],
+        name=_text(data.get("name")),
+        user=_text(data.get("user")),
+        queue=_text(data.get("queue")),
+        kind=_text(data.get("applicationType")),
         age_s=None if elapsed_ms is None else elapsed_ms / 1000,
-        diagnostics=_diagnostics(told.get("diagnostics")),
-        node=told.get("amHostHttpAddress", "").rpartition(":")[0] or None,
-        label=told.get("amNodeLabelExpression") or None,
-        containers=_count(told.get("runningContainers")),
-        used_mb=_count(told.get("allocatedMB")),
-        preempted=_count(told.get("numNonAMContainerPreempted")),
-        logs=told.get("logAggregationStatus"),
-        attempt=attempt_number(told) if told.get("amContainerLogs") else None,
-        masters_preempted=_whole(told.get("numAMContainerPreempted")),
-        reserved_mb=_whole(told.get("reservedMB")),
-        progress=_figure(told.get("progress")),
-        left_s=_left_s(told),
-        outcome=outcome if told["state"] == "RUNNING" and outcome != "UNDEFINED" else None,
+        diagnostics=_diagnostics(data.get("diagnostics")),
+        node=data.get("amHostHttpAddress", "").rpartition(":")[0] or None,
+        label=data.get("amNodeLabelExpression") or None,
+        containers=_count(data.get("runningContainers")),
+        used_mb=_count(data.get("allocatedMB")),
+        preempted=_count(data.get("numNonAMContainerPreempted")),
+        logs=data.get("logAggregationStatus"),
+        attempt=attempt_number(data) if data.get("amContainerLogs") else None,
+        masters_preempted=_optional_int(data.get("numAMContainerPreempted")),
+        reserved_mb=_optional_int(data.get("reservedMB")),
+        progress=_optional_number(data.get("progress")),
+        left_s=_left_s(data),
+        outcome=outcome if data["state"] == "RUNNING" and outcome != "UNDEFINED" else None,
     )
 
 
-def _left_s(told: Json) -> int | None:
-    limits = items(told, "timeouts", "timeout") if "timeouts" in told else ()
+def _left_s(data: Json) -> int | None:
+    limits = items(data, "timeouts", "timeout") if "timeouts" in data else ()
     return next(
-        (_whole(limit.get("remainingTimeInSeconds")) for limit in limits if limit.get("type") == "LIFETIME"), None
+        (_optional_int(limit.get("remainingTimeInSeconds")) for limit in limits if limit.get("type") == "LIFETIME"),
+        None,
     )
 
 
-def has_been_alone(told: Json) -> bool:
-    """Whether its master has run for long, and it has used hardly more memory than that. YARN does not tell since when
-    a request waits, and a session that has had containers before may just have asked again."""
-    mb = _count(told.get("allocatedMB"))
-    if told["state"] != "RUNNING" or _count(told.get("runningContainers")) != 1 or not mb:
+def runs_only_master(data: Json) -> bool:
+    """Return whether an application has run for minutes with hardly more than its master.
+
+    YARN does not report the age of a request, and a session that had containers earlier may have just made one.
+    """
+    mb = _count(data.get("allocatedMB"))
+    if data["state"] != "RUNNING" or _count(data.get("runningContainers")) != 1 or not mb:
         return False
-    return bool(ALONE_S <= told.get("memorySeconds", 0) / mb <= 1.02 * told.get("elapsedTime", 0) / 1000)
+    return bool(ALONE_S <= data.get("memorySeconds", 0) / mb <= 1.02 * data.get("elapsedTime", 0) / 1000)
 
 
-def wants(page: Json) -> tuple[Want, ...]:
-    """Of /ws/v1/cluster/apps/ID. Requests for a host or a rack are in the one for `*` too."""
+def container_requests(page: Json) -> tuple[ContainerRequest, ...]:
+    """Parse the requests of /ws/v1/cluster/apps/ID. The request for `*` includes those for hosts and racks."""
     return tuple(
-        Want(
-            count=one["numContainers"],
-            mb=one["capability"]["memory"],
-            label=one.get("nodeLabelExpression") or None,
-            cores=one["capability"].get("vCores"),
-            gpus=_gpus(one["capability"]),
-            placed=one.get("relaxLocality") is False,
+        ContainerRequest(
+            count=request["numContainers"],
+            mb=request["capability"]["memory"],
+            label=request.get("nodeLabelExpression") or None,
+            cores=request["capability"].get("vCores"),
+            gpus=_gpus(request["capability"]),
+            placed=request.get("relaxLocality") is False,
         )
-        for one in items(page, "app", "resourceRequests")
-        if one["resourceName"] == "*" and one["numContainers"] > 0
+        for request in items(page, "app", "resourceRequests")
+        if request["resourceName"] == "*" and request["numContainers"] > 0
     )
 
 
-def attempt_age_s(told: Json, attempts: Json) -> float | None:
-    """How old an application's last attempt is by the server's clock; None where it is the first."""
-    starts = [one["startTime"] for one in items(attempts, "appAttempts", "appAttempt")]
+def attempt_age_s(data: Json, attempts: Json) -> float | None:
+    """Return the age of the latest attempt by the server's clock, or None for a first attempt."""
+    starts = [attempt["startTime"] for attempt in items(attempts, "appAttempts", "appAttempt")]
     if len(starts) < 2:
         return None
-    return float(max(0, told["startedTime"] + told["elapsedTime"] - max(starts)) / 1000)
+    return float(max(0, data["startedTime"] + data["elapsedTime"] - max(starts)) / 1000)
 
 
-def attempt_number(told: Json) -> int:
-    """Which attempt of an application runs, by the id of its master's container; 1 where that is not told."""
-    found = re.search(r"/container_(?:e\d+_)?\d+_\d+_(\d+)_\d+", told.get("amContainerLogs") or "")
-    return int(found[1]) if found else 1
+def attempt_number(data: Json) -> int:
+    """Return the number of the running attempt from its master's container ID, or 1 if that is missing."""
+    match = re.search(r"/container_(?:e\d+_)?\d+_\d+_(\d+)_\d+", data.get("amContainerLogs") or "")
+    return int(match[1]) if match else 1
 
 
-def restarts(told: Json, attempts: Json) -> int:
-    """How many attempts but the first have begun within the window, by the server's clock."""
-    since_ms = told["startedTime"] + told["elapsedTime"] - 1000 * RESTARTS_WINDOW_S
-    starts = sorted(one["startTime"] for one in items(attempts, "appAttempts", "appAttempt"))
+def restarts(data: Json, attempts: Json) -> int:
+    """Count the attempts after the first that began within the window, by the server's clock."""
+    since_ms = data["startedTime"] + data["elapsedTime"] - 1000 * RESTARTS_WINDOW_S
+    starts = sorted(attempt["startTime"] for attempt in items(attempts, "appAttempts", "appAttempt"))
     return sum(start >= since_ms for start in starts[1:])

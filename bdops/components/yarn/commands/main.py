@@ -13,7 +13,9 @@ from bdops.cli.rolling import AcceptRisk, accepted_risks, plan_and_run
 from bdops.cli.session import get_session
 from bdops.errors import UsageError
 
-NodesArgument = Annotated[list[str], typer.Argument(metavar="INSTANCE...", help="Which nodes: node3, or a pattern.")]
+NodesArgument = Annotated[
+    list[str], typer.Argument(metavar="INSTANCE...", help="Node names or patterns, such as node3.")
+]
 WORK = frozenset({"apps", "queues", "nodes", "totals"})
 
 app = component_app("yarn")
@@ -21,7 +23,7 @@ app = component_app("yarn")
 
 @app.command(reads=True)
 def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """The ResourceManagers and which one is active; how many nodes, applications and how much memory.
+    """Show the ResourceManagers and cluster totals.
 
     Example: bdops yarn status prod/yarn
     """
@@ -34,7 +36,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
 @app.command(reads=True)
 def nodes(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """Each node's state, containers, memory and health; those that take no work first.
+    """List nodes with their state, memory and health.
 
     Example: bdops yarn nodes prod/yarn
     """
@@ -46,7 +48,7 @@ def nodes(ctx: typer.Context, selector: SelectorArgument = None, state: StateOpt
 
 @app.command(reads=True)
 def queues(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """Each queue's share, use and applications, and the limit that holds those that wait.
+    """List queues with their capacity, usage and limits.
 
     Example: bdops yarn queues prod/yarn
     """
@@ -60,13 +62,13 @@ def queues(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 def apps(
     ctx: typer.Context,
     selector: SelectorArgument = None,
-    waiting: Annotated[bool, typer.Option("--waiting", help="Only those that wait, with why and what to do.")] = False,
-    failed: Annotated[bool, typer.Option("--failed", help="Those that just failed or were killed, with why.")] = False,
+    waiting: Annotated[bool, typer.Option("--waiting", help="List waiting applications, with the reason.")] = False,
+    failed: Annotated[bool, typer.Option("--failed", help="List recently failed and killed applications.")] = False,
     queue: Annotated[str | None, typer.Option("--queue", metavar="QUEUE", help="Only in or below this queue.")] = None,
-    user: Annotated[str | None, typer.Option("--user", metavar="NAME", help="Only this user's.")] = None,
+    user: Annotated[str | None, typer.Option("--user", metavar="NAME", help="Only applications of this user.")] = None,
     state: StateOption = None,
 ) -> None:
-    """The applications that run or wait, the largest first.
+    """List running and waiting applications.
 
     Example: bdops yarn apps --waiting
     """
@@ -74,25 +76,27 @@ def apps(
 
     session = get_session(ctx)
     if waiting and failed:
-        raise UsageError("--waiting and --failed are two lists", hint="give one of them")
+        raise UsageError("--waiting and --failed cannot be combined", hint="Use one of them.")
     report = reports.failed_apps if failed else reports.waiting_apps if waiting else reports.apps
     session.show(report(session.state("yarn", selector, state, WORK | {"ended"} if failed else WORK), queue, user))
 
 
 @app.command()
 def drain(ctx: typer.Context, node: NodesArgument, accept_risk: AcceptRisk = None) -> None:
-    """Give nodes no new containers, and wait until their applications have ended. Their NodeManagers then end.
+    """Drain nodes gracefully.
+
+    The nodes get no new containers. When their applications have finished, their NodeManagers exit.
 
     Example: bdops yarn drain node3 --reason 'new disk'
     """
-    from bdops.components.yarn.operations.restart import draining
+    from bdops.components.yarn.operations.restart import plan_drain
 
     session = get_session(ctx)
     plan_and_run(
         session,
         "yarn",
         ",".join(node),
-        lambda driver, state, names: draining(state, names),
+        lambda driver, state, names: plan_drain(state, names),
         command=session.command,
         options={"accepted": accepted_risks(["yarn"], accept_risk)},
     )
@@ -100,7 +104,9 @@ def drain(ctx: typer.Context, node: NodesArgument, accept_risk: AcceptRisk = Non
 
 @app.command()
 def undrain(ctx: typer.Context, node: NodesArgument) -> None:
-    """Let draining or drained nodes work again, and start their NodeManagers where these have ended.
+    """Return draining or drained nodes to service.
+
+    NodeManagers that have exited are started again.
 
     Example: bdops yarn undrain node3
     """
@@ -116,10 +122,12 @@ def undrain(ctx: typer.Context, node: NodesArgument) -> None:
 @app.command()
 def kill(
     ctx: typer.Context,
-    application: Annotated[str, typer.Argument(metavar="APPLICATION", help="Its id; several with commas between.")],
+    application: Annotated[str, typer.Argument(metavar="APPLICATION", help="Application IDs, separated by commas.")],
     selector: SelectorArgument = None,
 ) -> None:
-    """Kill an application. Shows its owner, queue, age and size first; works while a drain waits for it.
+    """Kill applications.
+
+    The plan shows each one's owner, queue, age and size. This also works while a drain waits for the application.
 
     Example: bdops yarn kill application_1767225600000_0042 --reason 'fills the queue'
     """

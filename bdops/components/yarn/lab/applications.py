@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from bdops.components.yarn.client import CLUSTER
-from bdops.components.yarn.lab.servers import HOSTS, START_S, active, argv, asked, managers_of
+from bdops.components.yarn.lab.servers import HOSTS, START_S, active, argv, managers_of, request
 from bdops.core.model import Instance
 from bdops.lab import java
 from bdops.lab.recipe import ProgressCallback
@@ -71,7 +71,7 @@ FOR_EVER = "exec sleep 1000000"
 
 
 def master(lab: Lab, containers: int, command: str = FOR_EVER) -> str:
-    """The command of an application that runs another command in so many containers."""
+    """Return the command of a master that runs `command` in this many containers."""
     start = argv(lab, HOSTS[0], heap_mb=48, main=MASTER, classes=[_classes(lab)])
     # The NodeManager puts the line between double quotation marks.
     return f"{shlex.join([*start, str(containers), command])} > <LOG_DIR>/stdout 2> <LOG_DIR>/stderr"
@@ -89,8 +89,8 @@ def _classes(lab: Lab) -> Path:
 
 
 def submit(manager: Instance, name: str, command: str, *, queue: str = "default", kind: str = "LAB") -> str:
-    """Hand the active ResourceManager an application with one attempt; its id."""
-    new = asked(manager, f"{CLUSTER}/apps/new-application", method="POST")["application-id"]
+    """Submit an application with one attempt, and return its ID."""
+    new = request(manager, f"{CLUSTER}/apps/new-application", method="POST")["application-id"]
     body = {
         "application-id": new,
         "application-name": name,
@@ -100,30 +100,30 @@ def submit(manager: Instance, name: str, command: str, *, queue: str = "default"
         "resource": {"memory": MASTER_MB, "vCores": 1},
         "am-container-spec": {"commands": {"command": command}},
     }
-    asked(manager, f"{CLUSTER}/apps", method="POST", body=body)
+    request(manager, f"{CLUSTER}/apps", method="POST", body=body)
     return str(new)
 
 
 def named(manager: Instance, name: str, states: str = "NEW,NEW_SAVING,SUBMITTED,ACCEPTED,RUNNING") -> list[Any]:
-    """The applications in these states whose names begin so."""
-    found = (asked(manager, f"{CLUSTER}/apps", states=states)["apps"] or {}).get("app", [])
-    return [app for app in found if app["name"].startswith(name)]
+    """Return the applications in these states whose names start with `name`."""
+    apps = (request(manager, f"{CLUSTER}/apps", states=states)["apps"] or {}).get("app", [])
+    return [app for app in apps if app["name"].startswith(name)]
 
 
 def kill(lab: Lab, name: str) -> None:
-    """End the applications whose names begin so, and wait for that."""
+    """Kill the applications whose names start with `name`, and wait for them to end."""
     manager = active(managers_of(lab))
     for app in named(manager, name):
-        asked(manager, f"{CLUSTER}/apps/{app['id']}/state", method="PUT", body={"state": "KILLED"})
+        request(manager, f"{CLUSTER}/apps/{app['id']}/state", method="PUT", body={"state": "KILLED"})
     lab.wait(f"the end of {name}", lambda: not named(manager, name), START_S)
 
 
 def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
-    """Three applications that run until they are killed, each with a master and some containers."""
+    """Submit three applications that run until they are killed."""
     manager, containers = active(managers_of(lab)), max(1, min(8, round(4 * factor)))
-    there = {app["name"] for app in named(manager, "load-")}
+    existing = {app["name"] for app in named(manager, "load-")}
     for name, queue in {"load-orders": "default", "load-clicks": "default", "load-reports": "batch"}.items():
-        if name not in there:
+        if name not in existing:
             submit(manager, name, master(lab, containers), queue=queue)
     lab.wait(
         "the applications to run",

@@ -1,4 +1,4 @@
-"""The configuration files of the lab's YARN. Pure."""
+"""The configuration files of the lab's YARN."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ RM, NM = "yarn.resourcemanager", "yarn.nodemanager"
 def files(
     host: str, folder: Path, *, racks: Mapping[str, str], zk: str, keytab: Path | None, recovery: bool
 ) -> dict[str, str]:
-    """The files of one host's configuration folder, by name. `keytab`: with Kerberos."""
+    """Return one host's configuration files by name. A `keytab` enables Kerberos."""
     core = {
         "hadoop.tmp.dir": str(folder / "tmp"),
         "hadoop.zk.address": zk,
@@ -72,9 +72,12 @@ def _managers(host: str, folder: Path, zk: str) -> dict[str, str]:
         "yarn.scheduler.minimum-allocation-mb": "128",
         "yarn.scheduler.maximum-allocation-mb": str(NODE_MB),
     }
-    for rm, one in MANAGERS.items():
-        site |= {f"{RM}.{what}address.{rm}": f"{kdc.host_name(one)}:{port}" for what, port in MANAGER_PORTS.items()}
-        if one == host:
+    for rm, manager_host in MANAGERS.items():
+        site |= {
+            f"{RM}.{service}address.{rm}": f"{kdc.host_name(manager_host)}:{port}"
+            for service, port in MANAGER_PORTS.items()
+        }
+        if manager_host == host:
             site[f"{RM}.ha.id"] = rm
     return site
 
@@ -90,13 +93,13 @@ def _node(host: str, folder: Path, *, recovery: bool) -> dict[str, str]:
         f"{NM}.resource.memory-mb": str(NODE_MB),
         f"{NM}.resource.cpu-vcores": "16",
         f"{NM}.container-manager.thread-count": "4",
-        # By the mark `lab down` finds containers, which outlive their NodeManager.
+        # `lab down` uses the marker to find containers, which outlive their NodeManager.
         f"{NM}.env-whitelist": f"PATH,{MARKER}",
         # It would read all of /proc every three seconds.
         f"{NM}.container-monitor.enabled": "false",
         f"{NM}.resource-monitor.interval-ms": "0",
         f"{NM}.disk-health-checker.interval-ms": "1000",
-        # How full this machine is says nothing of the lab.
+        # The lab must not depend on this machine's disk usage.
         f"{NM}.disk-health-checker.max-disk-utilization-per-disk-percentage": "100",
     }
 

@@ -1,4 +1,4 @@
-"""What can be broken in the lab's YARN, and healed again."""
+"""The faults that the lab can inject into YARN, and their repairs."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bdops.components.yarn import client, facts
-from bdops.components.yarn.checks.app_pending import waited_s, waiting
-from bdops.components.yarn.checks.apps import FEWEST_FAILED, HELD_S
-from bdops.components.yarn.checks.nodes import FEWEST_ENDED
+from bdops.components.yarn.checks.app_pending import pending_apps, waited_s
+from bdops.components.yarn.checks.apps import MIN_FAILURES, PENDING_AFTER_S
+from bdops.components.yarn.checks.containers import MIN_CONTAINERS
 from bdops.components.yarn.collect.collector import read_state
 from bdops.components.yarn.lab import applications, config, servers
 from bdops.components.yarn.lab.servers import CALL_S, HOSTS, START_S
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 FAULTS = Faults()
 VICTIM = "node4"
 NAME = "fault-"
-"""How the names of the applications begin that faults submit."""
+"""The name prefix of the applications that faults submit."""
 GUEST = "guest"
 SHOWS_S = 180
 _READINGS = frozenset({"nodes", "nodemanagers", "apps", "ended", "figures"})
@@ -64,7 +64,7 @@ def kill_standby(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("yarn-rms-down", shows=("YARN_RM_ACTIVE", "YARN_RM_DOWN"), heal=start_all)
 def stop_managers(lab: Lab, target: str | None) -> None:
-    """Both ResourceManagers stopped; containers go on."""
+    """Both ResourceManagers stopped; containers keep running."""
     for host in config.MANAGERS.values():
         lab.stop(MANAGER, host)
 
@@ -80,7 +80,7 @@ def pause_zookeeper(lab: Lab, target: str | None) -> None:
     """Two ZooKeeper servers hang, so both ResourceManagers become standbys."""
     for program in lab.named("zk")[1:]:
         lab.pause(program.name, program.host)
-    _await(lab, "the active ResourceManager to give up", lambda state: not facts.actives(state))
+    _await(lab, "the active ResourceManager to give up", lambda state: not facts.active_managers(state))
 
 
 @FAULTS.add("yarn-node-lost", shows=("YARN_NODES_LOST",), heal=start_all)
@@ -94,7 +94,7 @@ def _aside(path: Path) -> Path:
 
 
 def _block(paths: Sequence[Path]) -> None:
-    """A file where a folder is wanted: rights would not hold root back."""
+    """Replace directories with files, because permissions do not stop root."""
     for path in paths:
         if path.is_dir():
             path.rename(_aside(path))
@@ -108,22 +108,22 @@ def _unblock(paths: Sequence[Path]) -> None:
             _aside(path).replace(path)
 
 
-def mend_disks(lab: Lab, target: str | None) -> None:
+def repair_disks(lab: Lab, target: str | None) -> None:
     _unblock([disk for host in HOSTS for disk in servers.disks(lab, host)])
     start_all(lab, target)
 
 
-@FAULTS.add("yarn-disk-bad", shows=("YARN_LOCAL_DIRS",), heal=mend_disks)
+@FAULTS.add("yarn-disk-bad", shows=("YARN_LOCAL_DIRS",), heal=repair_disks)
 def break_disk(lab: Lab, target: str | None) -> None:
-    """One of a node's two local folders cannot be used; it stays healthy (default: node4)."""
+    """One of a node's two local directories cannot be used; it stays healthy (default: node4)."""
     host = lab.host_of(target, VICTIM)
     _block(servers.disks(lab, host)[:1])
     _await(lab, f"{host} to notice", lambda state: (node := _worker(state, host).node) and node.health)
 
 
-@FAULTS.add("yarn-node-unhealthy", shows=("YARN_NODES_UNHEALTHY",), heal=mend_disks)
+@FAULTS.add("yarn-node-unhealthy", shows=("YARN_NODES_UNHEALTHY",), heal=repair_disks)
 def break_disks(lab: Lab, target: str | None) -> None:
-    """None of a node's local folders can be used; its containers are killed (default: node4)."""
+    """None of a node's local directories can be used; its containers are killed (default: node4)."""
     host = lab.host_of(target, VICTIM)
     _block(servers.disks(lab, host))
     _await(lab, f"{host} to be unhealthy", lambda state: _worker(state, host).state == "UNHEALTHY")
@@ -142,7 +142,7 @@ def readmit(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("yarn-left-excluded", shows=("YARN_NODE_DRAINING",), heal=readmit)
 def exclude_node(lab: Lab, target: str | None) -> None:
-    """A node is in the exclude files, and nobody has let it back (default: node4)."""
+    """A node was left in the exclude files (default: node4)."""
     host = lab.host_of(target, VICTIM)
     _exclude(lab, f"{kdc.host_name(host)}\n")
     _await(lab, f"{host} to leave", lambda state: _worker(state, host).state == facts.DRAINED)
@@ -165,13 +165,15 @@ def end_applications(lab: Lab, target: str | None) -> None:
 
 
 def _hold(lab: Lab, count: int, for_s: float) -> None:
-    """The first application of the small queue takes all that it has for masters; so many more wait."""
+    """Fill the small queue's limit for masters with one application, and submit `count` more that must wait."""
     manager = _active(lab)
     applications.submit(manager, f"{NAME}first", applications.master(lab, 1), queue="small")
     lab.wait("the first application", lambda: bool(applications.named(manager, f"{NAME}first", "RUNNING")), START_S)
     for number in range(count):
         applications.submit(manager, f"{NAME}{number}", applications.FOR_EVER, queue="small")
-    _await(lab, "applications to wait", lambda state: sum((waited_s(a) or 0) > for_s for a in waiting(state)) >= count)
+    _await(
+        lab, "applications to wait", lambda state: sum((waited_s(a) or 0) > for_s for a in pending_apps(state)) >= count
+    )
 
 
 @FAULTS.add("yarn-am-limit", shows=("YARN_APPS_WAITING",), heal=end_applications)
@@ -183,11 +185,11 @@ def reach_masters_limit(lab: Lab, target: str | None) -> None:
 @FAULTS.add("yarn-queue-flooded", shows=("YARN_PENDING", "YARN_APPS_WAITING"), heal=end_applications)
 def flood_queue(lab: Lab, target: str | None) -> None:
     """Many applications wait in one small queue."""
-    _hold(lab, servers.PENDING, HELD_S)
+    _hold(lab, servers.PENDING, PENDING_AFTER_S)
 
 
 def forget_failures(lab: Lab, target: str | None) -> None:
-    _await(lab, "the failures to be past", lambda state: state.ended and len(state.ended.failed) < FEWEST_FAILED)
+    _await(lab, "the failures to be past", lambda state: state.ended and len(state.ended.failed) < MIN_FAILURES)
 
 
 @FAULTS.add("yarn-apps-failing", shows=("YARN_APPS_FAILING",), heal=forget_failures)
@@ -203,24 +205,24 @@ def _caches(lab: Lab, host: str) -> list[Path]:
     return [disk / "usercache" / GUEST for disk in servers.disks(lab, host)]
 
 
-def mend_user(lab: Lab, target: str | None) -> None:
-    """Its counters begin anew with its process."""
+def repair_user(lab: Lab, target: str | None) -> None:
+    """The restart resets the NodeManager's counters."""
     host = lab.host_of(target, VICTIM)
     end_applications(lab, target)
     _unblock(_caches(lab, host))
     _restart(lab, host)
 
 
-@FAULTS.add("yarn-node-fails-all", shows=("YARN_NODE_FAILS_ALL",), heal=mend_user)
+@FAULTS.add("yarn-node-fails-all", shows=("YARN_NODE_FAILS_ALL",), heal=repair_user)
 def break_user(lab: Lab, target: str | None) -> None:
-    """A node cannot make a user's folders, so all containers of that user fail there (default: node4)."""
+    """A node cannot make a user's directories, so all containers of that user fail there (default: node4)."""
     host, manager = lab.host_of(target, VICTIM), _active(lab)
     guest = replace(manager, settings=replace(manager.settings, user=GUEST))
     _block(_caches(lab, host))
 
     def fails(state: YarnState) -> bool:
         own = _worker(state, host).own
-        if own and (own.failed or 0) >= FEWEST_ENDED + (own.completed or 0) + (own.killed or 0):
+        if own and (own.failed or 0) >= MIN_CONTAINERS + (own.completed or 0) + (own.killed or 0):
             return True
         if not applications.named(manager, NAME):  # the last one is over, or its master has landed there
             applications.submit(guest, f"{NAME}short", applications.master(lab, 60, "true"))

@@ -1,4 +1,4 @@
-"""What the lab is told about YARN."""
+"""The lab recipe for YARN."""
 
 from __future__ import annotations
 

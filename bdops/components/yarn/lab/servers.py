@@ -22,9 +22,9 @@ if TYPE_CHECKING:
 HOSTS = ("node1", "node2", "node3", "node4")
 ZK_HOSTS = HOSTS[:3]
 START_S = 600
-"""For a busy machine."""
+"""The timeout is long enough for a busy machine."""
 CALL_S = 20.0
-"""A server's first answer loads all of Jersey."""
+"""A server's first response is slow, because it loads Jersey."""
 WAITED_S, PENDING, FAILURES_WINDOW_S = 20, 5, 40
 HEAPS_MB = {MANAGER: 192, NODE: 128}
 MAINS = {
@@ -43,7 +43,7 @@ def conf_dir(lab: Lab, host: str) -> Path:
 
 
 def disks(lab: Lab, host: str) -> list[Path]:
-    """A NodeManager's local folders."""
+    """Return a NodeManager's local directories."""
     return [lab.folder_of("yarn", host) / disk for disk in config.DISKS]
 
 
@@ -52,7 +52,7 @@ def instance(lab: Lab, role: str, host: str) -> Instance:
 
 
 def active(managers: Sequence[Instance]) -> Instance:
-    """The ResourceManager that is active. Raises StateUnknown when none is."""
+    """Return the active ResourceManager. Raises StateUnknown if there is none."""
     for manager in managers:
         if _ha_state(manager) == "ACTIVE":
             return manager
@@ -63,21 +63,21 @@ def managers_of(lab: Lab) -> list[Instance]:
     return [i for i in lab.deployment("yarn").instances if MANAGER in i.roles]
 
 
-def asked(server: Instance, path: str, **how: Any) -> Any:
-    """One page of a server. Raises what `client.answer` does."""
+def request(server: Instance, path: str, **options: Any) -> Any:
+
     with connections.web(server, timeout_s=CALL_S) as web:
-        return client.answer(web, path, **how)
+        return client.request_json(web, path, **options)
 
 
 def _ha_state(manager: Instance) -> str | None:
     try:
-        return str(asked(manager, f"{client.CLUSTER}/info")["clusterInfo"]["haState"])
+        return str(request(manager, f"{client.CLUSTER}/info")["clusterInfo"]["haState"])
     except BdopsError:
         return None
 
 
 def prepare(lab: Lab, say: ProgressCallback) -> None:
-    """Write the configuration of every host; what the servers have stored stays."""
+    """Write every host's configuration, keeping the servers' data."""
     for host in HOSTS:
         configure(lab, host)
         (conf_dir(lab, host) / "exclude").touch()
@@ -93,20 +93,20 @@ def configure(lab: Lab, host: str, *, recovery: bool = True) -> None:
         keytab=kdc.keytab(lab, host) if lab.kerberos else None,
         recovery=recovery,
     )
-    # Java's own list of names: no DNS knows the lab's hosts. A server also asks for that of this machine.
+    # DNS does not know the lab's hosts, so Java gets a hosts file. Servers also resolve this machine's name.
     texts["hosts"] = "127.0.0.1 localhost\n" + "".join(
         f"{h.address} {kdc.host_name(h.name)} {socket.gethostname() if h.name == host else ''}\n" for h in lab.hosts
     )
     conf_dir(lab, host).mkdir(mode=0o700, exist_ok=True)
     for name, text in texts.items():
         file = conf_dir(lab, host) / name
-        # A file that is written anew makes the servers that run stale.
+        # Rewriting an unchanged file would mark the running servers as stale.
         if not file.exists() or file.read_text() != text:
             file.write_text(text)
 
 
 def argv(lab: Lab, host: str, *, heap_mb: int, main: str, classes: Sequence[Path] = ()) -> list[str]:
-    """A Java program with the configuration of a host."""
+    """Return the command line of a Java program that uses a host's configuration."""
     return lab.java(
         heap_mb=heap_mb,
         class_path=":".join([str(conf_dir(lab, host)), *map(str, classes), f"{lab.jar_directory('yarn')}/*"]),
@@ -140,31 +140,31 @@ def start(lab: Lab, say: ProgressCallback) -> None:
     for name, host in everything:
         lab.start(name, host)
     instances = lab.deployment("yarn").instances
-    lab.wait("YARN to serve", lambda: _wrong(instances) is None, START_S, of=everything, second_start=True)
+    lab.wait("YARN to serve", lambda: _find_problem(instances) is None, START_S, of=everything, second_start=True)
 
 
-def _wrong(instances: Sequence[Instance]) -> str | None:
+def _find_problem(instances: Sequence[Instance]) -> str | None:
     managers = [i for i in instances if MANAGER in i.roles]
     if {_ha_state(manager) for manager in managers} != {"ACTIVE", "STANDBY"}:
-        return "YARN has not one active ResourceManager and one standby"
-    nodes = (asked(active(managers), f"{client.CLUSTER}/nodes")["nodes"] or {}).get("node", [])
+        return "YARN does not have one active ResourceManager and one standby"
+    nodes = (request(active(managers), f"{client.CLUSTER}/nodes")["nodes"] or {}).get("node", [])
     if sum(n["state"] == "RUNNING" and not n["healthReport"] for n in nodes) != len(HOSTS):
-        return "not all nodes of YARN run, with all their disks"
+        return "not all YARN nodes are running with healthy disks"
     for node in (i for i in instances if NODE in i.roles):
-        asked(node, f"{client.NODE}/info")
+        request(node, f"{client.NODE}/info")
     return None
 
 
 def unhealthy(lab: Lab) -> str | None:
-    """What is wrong with the lab's YARN; None when all servers serve."""
+    """Return what is wrong with the lab's YARN, or None if all servers serve."""
     try:
-        return _wrong(lab.deployment("yarn").instances)
+        return _find_problem(lab.deployment("yarn").instances)
     except BdopsError as e:
         return e.message
 
 
 def inventory(lab: Lab) -> Mapping[str, Any]:
-    """The lab's inventory of YARN."""
+
     return {
         "restart": {"interval_s": 0.5},
         "user": config.USER,

@@ -1,4 +1,4 @@
-"""Nodes leave when their applications have ended, and come back: by the exclude files, and `refreshNodes`."""
+"""Drains and undrains nodes by editing the exclude files and calling `refreshNodes`."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from functools import partial
 from bdops.components.yarn import client, facts, gates
 from bdops.components.yarn.facts import DRAINING, REGISTERED, Worker
 from bdops.components.yarn.operations.containers import is_idle
-from bdops.components.yarn.operations.exclude_files import CALL_S, files_of, names_in
-from bdops.components.yarn.operations.restart import UNDRAIN, Nodes, taken_back
+from bdops.components.yarn.operations.exclude_files import CALL_S, exclude_file_locations, parse_exclude_file
+from bdops.components.yarn.operations.restart import UNDRAIN, DrainArgs, readmitted_nodes
 from bdops.components.yarn.state import ExcludeFile, YarnState
 from bdops.core.model import Deployment, Instance
 from bdops.core.plan import Step
@@ -27,205 +27,225 @@ from bdops.transport.remote_text import change_text, read_text
 from bdops.transport.ssh.pool import SshPool
 
 KEY = "exclude entries"
-"""In the ledger. The value is JSON: by ResourceManager, the path of its file and the names that a job has added."""
+"""The ledger key. Its JSON value maps a ResourceManager to the path of its file and the names that the job added."""
 NEVER = -1
-"""As YARN's timeout. bdops keeps the time itself, so that nothing is killed unless the operator says so."""
-TAKEN_S = 30.0
-"""For a node to change its state after the file was read: the ResourceManager does that by an event."""
-OWN_END_S = 10.0
-"""The ResourceManager ends the drain of an empty node at its next heartbeat, unless it has lost count."""
+"""The timeout that YARN is given. bdops keeps the deadline itself, so that nothing is killed without consent."""
+STATE_CHANGE_S = 30.0
+"""The time for a node to change state after a refresh, which the ResourceManager handles asynchronously."""
+EMPTY_DRAIN_S = 10.0
+"""The ResourceManager normally finishes the drain of an empty node at its next heartbeat."""
 
 
 @dataclass(frozen=True, slots=True)
 class Drainer:
-    """`read` brings a fresh state with the servers, their settings, the nodes, and the exclude and include files."""
+    """Runs the drain and undrain actions. `read` returns a fresh state, including the exclude and include files."""
 
     pool: SshPool
     deployment: Deployment
     read: Callable[[], YarnState]
-    turn: threading.Lock = field(default_factory=threading.Lock)
-    """The steps of a wave change the files by turns: an entry that is not yet in force looks like somebody else's."""
+    lock: threading.Lock = field(default_factory=threading.Lock)
+    """The steps of a wave edit the files one at a time, because an entry that is not yet in force looks foreign."""
 
     def drain(self, step: Step, context: ActionContext) -> None:
-        """Returns when the nodes are out and their NodeManagers have ended. The drain holds while the job is paused."""
-        instances = step_arguments(step, Nodes).nodes
-        with self.turn:
+        """Return when the nodes are decommissioned and have exited.
+
+        The drain stays in force while the job is paused.
+        """
+        instances = step_arguments(step, DrainArgs).nodes
+        with self.lock:
             state = self.read()
-            self._spare_other_drains(state, step, context)
+            self._require_own_drain(state, step, context)
             workers = self._begin(state, instances, step, context)
         if not workers:
             return
         name, rules = format_list(w.name for w in workers), self.deployment.settings.restart
         wait = partial(wait_until_drained, timeout_s=rules.drain_timeout_s, interval_s=rules.interval_s)
-        if not wait(context, name, partial(self._left, instances, context)):
+        if not wait(context, name, partial(self._remaining_work, instances, context)):
             self._force(instances)
-        self._await(context, instances, lambda w: w.state in REGISTERED, "does not leave")
-        if _reigns(self.read()) - _reigns(state):
-            context.say(f"the active ResourceManager has changed meanwhile: that kills what still ran on {name}")
-        # Let in again before it has ended, it would take containers that the stop then kills.
+        self._await(context, instances, lambda w: w.state in REGISTERED, "has not left")
+        if _active_terms(self.read()) - _active_terms(state):
+            context.say(
+                f"the active ResourceManager changed during the drain, which killed the remaining containers on {name}"
+            )
+        # If it were readmitted before it exits, it would take containers that the stop then kills.
         self._await(context, instances, lambda w: w.own is not None and w.own.error is None, None)
 
-    def _left(self, instances: Collection[str], context: ActionContext) -> RemainingWork:
-        """Also ends a drain that waits for nothing.
+    def _remaining_work(self, instances: Collection[str], context: ActionContext) -> RemainingWork:
+        """Return the remaining work, and finish a drain that waits for nothing.
 
-        After a NodeManager's restart, the ResourceManager may count applications there long after they have ended
-        (seen on 3.5.0). Its one timeout hits all nodes that drain, so all of them must be idle.
+        After a NodeManager's restart, the ResourceManager may count applications there long after they have ended (seen
+        on 3.5.0). Its timeout applies to all draining nodes, so all of them must be idle.
         """
         state = self.read()
-        empty = empty_drains(state) if context.since_s > OWN_END_S else []
+        empty = empty_drains(state) if context.since_s > EMPTY_DRAIN_S else []
         if set(empty) & set(instances) and all(is_idle(i) for i in self.deployment.instances if i.name in empty):
-            with self.turn:
-                # Read last of all: who was put into the file meanwhile would be hit too.
+            with self.lock:
+                # Read again just before the refresh, which would also hit a node that was excluded meanwhile.
                 state = self.read()
                 if empty_drains(state) == empty:
-                    context.say("YARN waits for applications that have ended there: bdops ends the drain")
+                    context.say("YARN waits for applications that have already ended; finishing the drain")
                     self._refresh(state, 0)
                     self._await(context, empty, lambda w: w.state == DRAINING, None)
                     state = self.read()
-        return left(state, instances)
+        return remaining_work(state, instances)
 
-    def _spare_other_drains(self, state: YarnState, step: Step, context: ActionContext) -> None:
-        """A drain for a restart is taken back at its end. So it must be this job's own."""
-        is_ours = any(context.has_override(_where(step, manager), KEY) for manager in self.deployment.instances)
-        if not is_ours and (out := taken_back(state, step)) and not context.accepts(gates.DRAIN_RUNS):
+    def _require_own_drain(self, state: YarnState, step: Step, context: ActionContext) -> None:
+        """A restart undoes its drain afterwards, so the drain must belong to this job."""
+        is_ours = any(context.has_override(_ledger_object(step, manager), KEY) for manager in self.deployment.instances)
+        if not is_ours and (out := readmitted_nodes(state, step)) and not context.accepts(gates.DRAIN_RUNS):
             raise OperationFailed(
-                f"somebody else has taken {format_list(out)} out of service, and its restart would take that back",
-                hint=f"`bdops jobs abort`, and restart the others; or resume with --accept-risk {gates.DRAIN_RUNS}",
+                f"somebody else has taken {format_list(out)} out of service, and its restart would undo that",
+                hint=f"Run `bdops jobs abort` and restart the other nodes, or resume with --accept-risk "
+                f"{gates.DRAIN_RUNS}.",
                 code="YARN_DRAIN_RUNS",
             )
 
     def _begin(self, state: YarnState, instances: Collection[str], step: Step, context: ActionContext) -> list[Worker]:
-        """Returns those that drain now."""
-        chosen = _workers(state, instances)
-        workers = [w for w in chosen if w.node and w.state in REGISTERED]
+        """Start the drain, and return the nodes that are now draining."""
+        selected = facts.workers_of(state, instances)
+        workers = [w for w in selected if w.node and w.state in REGISTERED]
         if not context.accepts(gates.UNREAD):
-            if state.nodes is None:
-                raise StateUnknown(f"the nodes are not known: {state.unread.get('nodes')}", hint="bdops yarn status")
-            # So it is just after a failover.
-            if new := [w.name for w in chosen if w.node is None and w.own and w.own.error is None]:
-                raise StateUnknown(f"{format_list(new)} runs, and has not registered", hint="bdops yarn nodes")
-        if why := facts.why_no_drain(state):
+            _require_known(state, selected)
+        if why := facts.drain_obstacle(state):
             if any(w.node and w.node.containers != 0 for w in workers) and not context.accepts(gates.WORK_LOST):
                 raise OperationFailed(f"it cannot be drained: {why}", hint="bdops yarn status", code="YARN_NO_DRAIN")
             context.say(f"not drained: {why}")
             return []
-        if away := [w.name for w in chosen if w.state not in (*REGISTERED, facts.DRAINED)]:
+        if away := [w.name for w in selected if w.state not in (*REGISTERED, facts.DRAINED)]:
             context.say(f"not drained: {format_list(away)} is not registered, and may take work when it comes back")
         if not workers:
             return []
         if not context.accepts(gates.EXCLUDE_DIFFERS):
-            _spare_bystanders(state, instances)
-            _require_included(state, _others_at_work(state, instances), "would leave when it is read")
+            _require_no_bystanders(state, instances)
+            _require_included(state, _other_working_nodes(state, instances), "would be shut down by a refresh")
             if UNDRAIN in step.acts:
-                _require_included(state, workers, "would not be let in again after its drain")
+                _require_included(state, workers, "would not be readmitted after its drain")
         self._exclude(state, workers, step, context)
         self._refresh(state, NEVER)
-        self._await(context, instances, lambda w: w.state in ("RUNNING", "UNHEALTHY"), "does not begin to drain")
+        self._await(context, instances, lambda w: w.state in gates.WORKING, "has not started to drain")
         return workers
 
     def _exclude(self, state: YarnState, workers: Sequence[Worker], step: Step, context: ActionContext) -> None:
-        """Write them into all files, by the name that YARN has for them. It minds capitals."""
-        ours = []
+        """Add the nodes to every exclude file, under their exact name in YARN, which is case-sensitive."""
+        added_entries = []
         for manager, path in self._reachable(state, context):
-            there = set(names_in(read_text(self.pool, manager, path, timeout_s=CALL_S)))
-            if new := [w.node.host for w in workers if w.node and w.node.host.lower() not in there]:
-                ours.append((manager, path, new))
-        # An entry in the ledger for each file: a resume that finds one file written must not forget that one.
-        for manager, path, new in ours:
-            where, value = _where(step, manager), {manager.name: (path, [n.lower() for n in new])}
+            listed = set(parse_exclude_file(read_text(self.pool, manager, path, timeout_s=CALL_S)))
+            if new := [w.node.host for w in workers if w.node and w.node.host.lower() not in listed]:
+                added_entries.append((manager, path, new))
+        # Each file has its own ledger entry, so that a resume does not forget a file that is already written.
+        for manager, path, new in added_entries:
+            where, value = _ledger_object(step, manager), {manager.name: (path, [n.lower() for n in new])}
             context.record_override(where, KEY, previous=None, value=json.dumps(value))
             context.keep(where, KEY)
-        for manager, path, new in ours:
+        for manager, path, new in added_entries:
             change_text(
                 self.pool, manager, path, partial(add_exclusions, datanodes=new, combined=False), timeout_s=CALL_S
             )
 
     def _force(self, instances: Collection[str]) -> None:
         state = self.read()
-        if why := why_not_forced(state, instances):
+        if why := force_obstacle(state, instances):
             raise OperationFailed(
-                f"what is left was not killed, as YARN has one timeout for all nodes in the exclude file: {why}",
-                hint="wait for the other nodes, or undrain them; or end the applications with `bdops yarn kill`",
+                f"the remaining containers were not killed, because YARN's timeout applies to all excluded "
+                f"nodes: {why}",
+                hint="Wait for the other nodes or undrain them, or end the applications with `bdops yarn kill`.",
                 code="YARN_DRAIN_RUNS",
             )
         self._refresh(state, 0)
 
     def undrain(self, step: Step, context: ActionContext) -> None:
-        """Take the nodes out of all files, whoever has put them there."""
-        with self.turn:
-            self._undrain(self.read(), step_arguments(step, Nodes).nodes, context)
+        """Remove the nodes from every exclude file, whoever added them."""
+        with self.lock:
+            self._undrain(self.read(), step_arguments(step, DrainArgs).nodes, context)
 
     def _undrain(self, state: YarnState, instances: Collection[str], context: ActionContext) -> None:
-        if state.nodes is None and facts.actives(state):
-            raise StateUnknown(f"the nodes are not known: {state.unread.get('nodes')}", hint="bdops yarn status")
-        workers = _workers(state, instances)
-        names = frozenset[str]().union(*(w.spellings for w in workers))
+        if state.nodes is None and facts.active_managers(state):
+            raise StateUnknown(f"the nodes are unknown: {state.unread.get('nodes')}", hint="bdops yarn status")
+        workers = facts.workers_of(state, instances)
+        names = frozenset[str]().union(*(w.aliases for w in workers))
         is_listed = any(names.intersection(file.names) for file in state.excluded or ())
-        # A run that was killed may have changed the files, and not had them read.
-        was_listed = is_listed or (context.attempt > 1 and facts.why_no_drain(state) is None)
-        is_out = any(may_be_shut_out(w, was_listed=was_listed) for w in workers)
+        # A killed run may have changed the files without refreshing.
+        was_listed = is_listed or (context.attempt > 1 and facts.drain_obstacle(state) is None)
+        is_out = any(needs_refresh(w, was_listed=was_listed) for w in workers)
         if is_out and not context.accepts(gates.EXCLUDE_DIFFERS):
-            _require_included(state, [w for w in workers if w.state in (DRAINING, facts.DRAINED)], "would stay out")
-            _require_included(state, _others_at_work(state, instances), "would leave when it is read")
-        if not is_out and not is_listed:
-            for file in (file for file in state.excluded or () if file.error):
-                context.say(f"the exclude file of {facts.short(file.instance)} was not looked at: {file.error}")
+            _require_included(
+                state, [w for w in workers if w.state in (DRAINING, facts.DRAINED)], "would stay excluded"
+            )
+            _require_included(state, _other_working_nodes(state, instances), "would be shut down by a refresh")
+        if is_out or is_listed:
+            self._readmit(state, instances, names, context, refresh=is_out)
             return
-        if why := facts.why_no_drain(state):
+        for file in (file for file in state.excluded or () if file.error):
+            context.say(f"the exclude file of {facts.short_name(file.instance)} could not be read: {file.error}")
+
+    def _readmit(
+        self,
+        state: YarnState,
+        instances: Collection[str],
+        names: frozenset[str],
+        context: ActionContext,
+        *,
+        refresh: bool,
+    ) -> None:
+        """Remove the names from the files. A refresh applies the whole files, so it is done only if a node needs it."""
+        if why := facts.drain_obstacle(state):
             raise OperationFailed(f"it cannot be undrained: {why}", hint="bdops yarn status", code="YARN_NO_DRAIN")
-        if is_out:
-            _spare_bystanders(state, instances)
+        if refresh:
+            _require_no_bystanders(state, instances)
             if error := _include_error(state):
-                context.say(f"the include file is read too, and was not looked at: {error}")
+                context.say(f"the refresh also applies the include file, which could not be read: {error}")
         for manager, path in self._reachable(state, context):
             change_text(self.pool, manager, path, partial(remove_exclusions, names=names), timeout_s=CALL_S)
-        # The file is read whole: not where no node needs that.
-        if is_out:
+        if refresh:
             self._refresh(state, NEVER)
-            self._await(context, instances, lambda w: w.state == DRAINING, "goes on draining")
+            self._await(context, instances, lambda w: w.state == DRAINING, "is still draining")
 
     def restore(self, override: Override) -> str | None:
-        """Take out what a job has put into the files, and nothing else."""
+        """Remove only the entries that a job has added."""
         known = {i.name: i for i in self.deployment.instances}
         entries = json.loads(override.value or "{}")
         for name in entries.keys() & known.keys():
-            path, ours = entries[name]
-            change_text(self.pool, known[name], path, partial(remove_exclusions, names=ours), timeout_s=CALL_S)
-        # One that becomes active reads its file.
-        added = {name for _, ours in entries.values() for name in ours}
-        if facts.actives(state := self.read()) and _is_read_again(state, added):
+            path, added_entries = entries[name]
+            change_text(self.pool, known[name], path, partial(remove_exclusions, names=added_entries), timeout_s=CALL_S)
+        # Without an active ResourceManager no refresh is needed: the next one reads its file.
+        added_names = {name for _, added_entries in entries.values() for name in added_entries}
+        if facts.active_managers(state := self.read()) and _should_refresh(state, added_names):
             self._refresh(state, NEVER)
         gone = sorted(entries.keys() - known.keys())
         return f"{format_list(gone)} is not in the inventory any more" if gone else None
 
     def _reachable(self, state: YarnState, context: ActionContext) -> Iterable[tuple[Instance, str]]:
-        """The files, less those on the dead host of a ResourceManager that is down."""
+        """Return the exclude files, except those on the unreachable host of a stopped ResourceManager."""
         down = {m.instance for m in state.managers or () if m.error}
         lost = {f.instance: f.error for f in state.excluded or () if f.error and f.instance in down}
         for name, why in lost.items():
-            context.say(f"the exclude file of {name} stays as it is: {why}. Make it equal before that one starts")
-        return [(manager, path) for manager, path in files_of(self.deployment, state) if manager.name not in lost]
+            context.say(f"the exclude file of {name} is unchanged: {why}. Update it before that server starts")
+        return [
+            (manager, path)
+            for manager, path in exclude_file_locations(self.deployment, state)
+            if manager.name not in lost
+        ]
 
     def _refresh(self, state: YarnState, wait_s: int) -> None:
-        active = {m.instance for m in facts.actives(state)}
+        active = {m.instance for m in facts.active_managers(state)}
         if not active:
             raise StateUnknown(YarnState.NO_LEADER, hint="bdops yarn status")
         manager = next(i for i in self.deployment.instances if i.name in active)
         try:
             client.refresh_nodes(manager, wait_s=wait_s, timeout_s=CALL_S)
         except BdopsError as e:
-            e.hint = e.hint or "is `admin_port` right in the inventory? `bdops doctor connect` tells"
+            e.hint = e.hint or "Check `admin_port` in the inventory with `bdops doctor connect`."
             raise
 
     def _await(
         self, context: ActionContext, instances: Collection[str], still: Callable[[Worker], bool], failure: str | None
     ) -> None:
-        """Wait a little until none of the nodes is `still` so. Raises OperationFailed where there is a `failure`."""
-        until_s = context.since_s + TAKEN_S
+        """Wait briefly until `still` holds for no node. On timeout, raise OperationFailed if `failure` is given."""
+        until_s = context.since_s + STATE_CHANGE_S
         while True:
             state = self.read()
-            those = [w for w in _workers(state, instances) if still(w) or state.nodes is None]
-            if not those:
+            remaining = [w for w in facts.workers_of(state, instances) if still(w) or state.nodes is None]
+            if not remaining:
                 return
             if context.since_s < until_s:
                 context.wait(self.deployment.settings.restart.interval_s)
@@ -233,123 +253,127 @@ class Drainer:
                 return
             else:
                 raise OperationFailed(
-                    f"{format_list(w.name for w in those)} {failure}, though the ResourceManager has read "
+                    f"{format_list(w.name for w in remaining)} {failure}, though the ResourceManager has read "
                     f"its exclude file",
-                    hint="its log says which file it has read. Does that have the node by another name?",
+                    hint="Check in its log which file it read, and whether that lists the node under another name.",
                     code="YARN_EXCLUDE_FILE",
                 )
 
 
-def _where(step: Step, manager: Instance) -> str:
-    """In the ledger: a step's entries in one file."""
+def _ledger_object(step: Step, manager: Instance) -> str:
+    """Return the ledger object for a step's entries in one file."""
     return f"{step.name} on {manager.host.name}"
 
 
-def _workers(state: YarnState, instances: Collection[str]) -> list[Worker]:
-    return [w for w in facts.workers(state) if w.instance in instances]
+def _require_known(state: YarnState, workers: Sequence[Worker]) -> None:
+    if state.nodes is None:
+        raise StateUnknown(f"the nodes are unknown: {state.unread.get('nodes')}", hint="bdops yarn status")
+    # This is the case just after a failover.
+    if unregistered := [w.name for w in workers if w.node is None and w.own and w.own.error is None]:
+        raise StateUnknown(f"{format_list(unregistered)} runs, but has not registered", hint="bdops yarn nodes")
 
 
-def _reigns(state: YarnState) -> set[tuple[str, object]]:
-    return {(m.instance, m.started_at) for m in facts.actives(state)}
+def _active_terms(state: YarnState) -> set[tuple[str, object]]:
+    return {(m.instance, m.started_at) for m in facts.active_managers(state)}
 
 
-def may_be_shut_out(worker: Worker, *, was_listed: bool) -> bool:
-    """Whether the ResourceManager must read its file to let it work. One that was away when excluded stays LOST."""
+def needs_refresh(worker: Worker, *, was_listed: bool) -> bool:
+    """Return whether the node needs a refresh to work again. A node that was down when excluded stays LOST."""
     return worker.state in (DRAINING, facts.DRAINED) or (was_listed and worker.state not in REGISTERED)
 
 
 def _active_files(state: YarnState) -> list[ExcludeFile]:
-    active = {m.instance for m in facts.actives(state)}
+    active = {m.instance for m in facts.active_managers(state)}
     return [file for file in state.excluded or () if file.instance in active]
 
 
 def bystanders(state: YarnState, instances: Collection[str]) -> list[str]:
-    """Other nodes that work, and would leave if the active ResourceManager read its files now. Pure."""
-    others = _others_at_work(state, instances)
+    """Return the other working nodes that a refresh would shut down."""
+    others = _other_working_nodes(state, instances)
     return list(dict.fromkeys(w.name for w in (*_excluded(state, others), *facts.not_included(state, others))))
 
 
 def _excluded(state: YarnState, workers: Sequence[Worker]) -> list[Worker]:
     names = {name for file in _active_files(state) for name in file.names}
-    return [w for w in workers if w.spellings & names]
+    return [w for w in workers if w.aliases & names]
 
 
-def _others_at_work(state: YarnState, instances: Collection[str]) -> list[Worker]:
+def _other_working_nodes(state: YarnState, instances: Collection[str]) -> list[Worker]:
     return [w for w in facts.workers(state) if w.state in ("RUNNING", "UNHEALTHY") and w.instance not in instances]
 
 
 def _include_error(state: YarnState) -> str | None:
-    return next(filter(None, (facts.include_file(state, m.instance).error for m in facts.actives(state))), None)
+    return next(filter(None, (facts.include_file(state, m.instance).error for m in facts.active_managers(state))), None)
 
 
 def _require_included(state: YarnState, workers: Sequence[Worker], harm: str) -> None:
-    """bdops does not change the include file: who may join is for the operator to say."""
+    """bdops does not edit the include file: the operator decides which nodes may join."""
     if lacking := [w.node.host for w in facts.not_included(state, workers) if w.node]:
-        path = facts.include_paths(state).get(facts.actives(state)[0].instance) or "that file"
+        path = facts.include_paths(state).get(facts.active_managers(state)[0].instance) or "that file"
         raise OperationFailed(
             f"the include file lacks {format_list(lacking)}, which {harm}. Nothing was changed",
-            hint=f"add that to {path} on each ResourceManager, spelt just so, then `bdops jobs resume`.\nIf it is "
-            f"there by an address that bdops does not know, resume with --accept-risk {gates.EXCLUDE_DIFFERS}",
+            hint=f"Add the exact name to {path} on every ResourceManager, then run `bdops jobs resume`. If the file "
+            f"lists it by another address, resume with --accept-risk {gates.EXCLUDE_DIFFERS}.",
             code="YARN_EXCLUDE_FILE",
         )
 
 
-def _spare_bystanders(state: YarnState, instances: Collection[str]) -> None:
-    if others := [w.name for w in _excluded(state, _others_at_work(state, instances))]:
+def _require_no_bystanders(state: YarnState, instances: Collection[str]) -> None:
+    if others := [w.name for w in _excluded(state, _other_working_nodes(state, instances))]:
         raise OperationFailed(
-            f"the exclude file also has {format_list(others)}, which would leave when it is read. Nothing was changed",
-            hint=f"remove that entry, or `{command('bdops yarn undrain', *others[:3])}`",
+            f"the exclude file also has {format_list(others)}, which would be shut down by a refresh. "
+            f"Nothing was changed",
+            hint=f"Remove that entry with `{command('bdops yarn undrain', *others[:3])}`.",
             code="YARN_EXCLUDE_FILE",
         )
 
 
-def _is_read_again(state: YarnState, added: Collection[str]) -> bool:
-    """Whether to have the files read without these names. Raises OperationFailed where they must be, and may not."""
-    ours = [w for w in facts.workers(state) if w.spellings.intersection(added)]
-    others = bystanders(state, [w.instance for w in ours if w.instance])
-    if others and any(may_be_shut_out(w, was_listed=True) for w in ours):
+def _should_refresh(state: YarnState, added: Collection[str]) -> bool:
+    """Return whether to refresh after removing these names. Raise OperationFailed if that is needed but unsafe."""
+    added_entries = [w for w in facts.workers(state) if w.aliases.intersection(added)]
+    others = bystanders(state, [w.instance for w in added_entries if w.instance])
+    if others and any(needs_refresh(w, was_listed=True) for w in added_entries):
         raise OperationFailed(
-            f"{format_list(w.name for w in ours)} stays out: {format_list(others)} would leave if the "
-            f"ResourceManager read its "
-            "exclude and include files now",
-            hint="mend these files on each ResourceManager, then run this command again",
+            f"{format_list(w.name for w in added_entries)} stays excluded, because a refresh would shut "
+            f"down {format_list(others)}",
+            hint="Correct the exclude and include files on every ResourceManager, then run this command again.",
             code="YARN_EXCLUDE_FILE",
         )
     return not others
 
 
-def why_not_forced(state: YarnState, instances: Collection[str]) -> str | None:
-    """Why a timeout of 0 might kill the containers of other nodes than these; None when it would not. Pure."""
+def force_obstacle(state: YarnState, instances: Collection[str]) -> str | None:
+    """Return why a timeout of 0 might kill containers on other nodes, or None if it cannot."""
     if state.nodes is None:
-        return f"the nodes are not known ({state.unread.get('nodes', 'not read')})"
+        return f"the nodes are unknown ({state.unread.get('nodes', 'not read')})"
     if not _active_files(state):
-        return "the file is not known (the active ResourceManager does not tell which it is)"
+        return "the file is unknown (the active ResourceManager does not report its path)"
     if error := next((file.error for file in _active_files(state) if file.error), None):
-        return f"the file is not known ({error})"
+        return f"the file is unknown ({error})"
     if error := _include_error(state):
-        return f"the include file is not known ({error})"
+        return f"the include file is unknown ({error})"
     others = [w.name for w in facts.workers(state) if w.state == DRAINING and w.instance not in instances]
     others += bystanders(state, instances)
     return f"it would kill the containers of {format_list(others)} too" if others else None
 
 
 def empty_drains(state: YarnState) -> list[str]:
-    """The instances that a timeout of 0 would hit, if none has a container and all are known; else none. Pure."""
+    """Return the draining instances if all are known and have no containers, and otherwise []."""
     draining = [w for w in facts.workers(state) if w.state == DRAINING]
     empty = [w.instance for w in draining if w.instance and w.node and w.node.containers == 0]
-    return [] if why_not_forced(state, empty) else empty
+    return [] if force_obstacle(state, empty) else empty
 
 
-def left(state: YarnState, instances: Collection[str]) -> RemainingWork:
-    """What keeps these nodes from leaving. Pure."""
+def remaining_work(state: YarnState, instances: Collection[str]) -> RemainingWork:
+    """Return the work that keeps these nodes from finishing their drain."""
     if state.nodes is None:
         return RemainingWork(None, state.unread.get("nodes", "not read"))
-    workers = _workers(state, instances)
+    workers = facts.workers_of(state, instances)
     if unknown := [w.name for w in workers if w.node is None and not w.ended]:
         return RemainingWork(None, f"the ResourceManager does not know {format_list(unknown)}")
     if back := [w.name for w in workers if w.state == "RUNNING"]:
-        return RemainingWork(None, f"{format_list(back)} works again: somebody has changed the exclude file")
+        return RemainingWork(None, f"{format_list(back)} is running again: somebody has changed the exclude file")
     nodes = [w.node for w in workers if w.node and w.state in REGISTERED]
     containers = sum(node.containers or 0 for node in nodes)
-    words = plural(containers, "container") if containers else "files of applications that ran there and go on"
-    return RemainingWork(containers + len(nodes), words)
+    description = plural(containers, "container") if containers else "files of applications that are still running"
+    return RemainingWork(containers + len(nodes), description)

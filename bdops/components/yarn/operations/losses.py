@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 
 from bdops.components.yarn import facts
 from bdops.components.yarn.facts import REGISTERED, Worker
 from bdops.components.yarn.gates import WORK_LOST
-from bdops.components.yarn.operations.kill import KILL, Killing
-from bdops.components.yarn.operations.restart import COUNT, DRAIN, RECOUNT, UNDRAIN, Nodes, why_drained_first
+from bdops.components.yarn.operations.kill import KILL, KillArgs
+from bdops.components.yarn.operations.restart import COUNT, DRAIN, RECOUNT, UNDRAIN, DrainArgs, why_drained_first
 from bdops.components.yarn.settings import MANAGER
 from bdops.components.yarn.state import YarnState
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
@@ -37,14 +37,14 @@ def _drained(read: ReadState, query: LossQuery) -> Iterator[Loss]:
     if DRAIN_DEADLINE not in query.accepted:
         return
     state = read()
-    if facts.why_no_drain(state) is None:
-        for worker in _workers(state, step_arguments(query.step, Nodes).nodes):
+    if facts.drain_obstacle(state) is None:
+        for worker in facts.workers_of(state, step_arguments(query.step, DrainArgs).nodes):
             yield from _containers(state, worker, DRAIN_DEADLINE)
 
 
 def _killed(read: ReadState, query: LossQuery) -> Iterator[Loss]:
     """The unit is the application: its number of containers changes all the time, and the step's note has it."""
-    application = step_arguments(query.step, Killing).application
+    application = step_arguments(query.step, KillArgs).application
     apps = read().apps
     if apps is None or any(app.id == application for app in apps):
         yield Loss(object=application, kind="terminated", amount=1, unit="applications", announced_by=("kill",))
@@ -54,19 +54,19 @@ def _interrupted(read: ReadState, verb: str, query: LossQuery) -> Iterator[Loss]
     state, instance = read(), query.step.instance or ""
     if query.step.role == MANAGER:
         yield from _applications(state, instance)
-    elif facts.why_no_drain(state):
-        for worker in _workers(state, [instance]):
+    elif facts.drain_obstacle(state):
+        for worker in facts.workers_of(state, [instance]):
             if not worker.ended and (verb == "stop" or why_drained_first(worker, {})) and worker.node:
                 yield from _containers(state, worker, WORK_LOST)
 
 
 def _applications(state: YarnState, instance: str) -> Iterator[Loss]:
     """Without recovery, all applications end with the active ResourceManager."""
-    for manager in (m for m in facts.actives(state) if m.instance == instance):
+    for manager in (m for m in facts.active_managers(state) if m.instance == instance):
         totals = state.totals
         counts = (totals.apps_running, totals.apps_waiting) if totals else (None,)
         amount = None if None in counts else sum(count or 0 for count in counts)
-        if facts.lacks(manager, len(state.managers or ())) != () and amount != 0:
+        if facts.missing_recovery_settings(manager, len(state.managers or ())) != () and amount != 0:
             yield Loss(object="all applications", kind="terminated", amount=amount, unit="applications", rule=WORK_LOST)
 
 
@@ -74,7 +74,3 @@ def _containers(state: YarnState, worker: Worker, rule: str) -> Iterator[Loss]:
     amount = worker.node.containers if worker.node else None
     if state.nodes is None or (worker.state in REGISTERED and amount != 0):
         yield Loss(object=f"work on {worker.name}", kind="terminated", amount=amount, unit="containers", rule=rule)
-
-
-def _workers(state: YarnState, instances: Collection[str]) -> list[Worker]:
-    return [worker for worker in facts.workers(state) if worker.instance in instances]

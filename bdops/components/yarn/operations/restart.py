@@ -1,4 +1,4 @@
-"""The steps of YARN's jobs, their order, and when a server is whole again. Pure."""
+"""The steps of YARN's start, stop, restart and drain jobs, their order, and when a server has recovered."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from bdops.components.yarn import facts
-from bdops.components.yarn.checks.app_pending import RECOVERED, Reasons, memory, waiting
-from bdops.components.yarn.facts import DRAINED, DRAINING, REGISTERED, Worker, host_of, short
+from bdops.components.yarn.checks.app_pending import PendingAnalysis, Reason, format_mb, pending_apps
+from bdops.components.yarn.facts import DRAINED, DRAINING, REGISTERED, Worker, host_of, short_name
 from bdops.components.yarn.settings import MANAGER, NODE
 from bdops.components.yarn.state import Manager, YarnState
 from bdops.core.plan import GATE, Step, Target
@@ -22,91 +22,91 @@ DRAIN, UNDRAIN, COUNT, RECOUNT = "drain", "undrain", "count-containers", "compar
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Nodes:
-    """What a drain, or its end, is told. `taken_down`: the same instances, as a drained NodeManager ends by itself."""
+class DrainArgs:
+    """The arguments of a drain or undrain. `taken_down` repeats the nodes, because a drained NodeManager exits."""
 
     nodes: tuple[str, ...]
     taken_down: tuple[str, ...] = ()
     pauses: bool = False
     already: tuple[str, ...] = ()
-    """Those that were out, or on their way out, before the plan."""
+    """The nodes that were draining or drained before the plan was made."""
 
 
-def _chosen(state: YarnState, instances: Collection[str]) -> list[Worker]:
-    return [w for w in facts.workers(state) if w.instance in instances]
-
-
-def _work(workers: Sequence[Worker]) -> str:
+def _describe_work(workers: Sequence[Worker]) -> str:
     nodes = [w.node for w in workers if w.node and w.state in REGISTERED]
     if any(n.containers is None for n in nodes):
-        return "containers that are not counted"
+        return "an unknown number of containers"
     count = sum(n.containers or 0 for n in nodes)
     return (
-        f"{plural(count, 'container')} with {memory(sum(n.used_mb or 0 for n in nodes))}" if count else "no container"
+        f"{plural(count, 'container')} with {format_mb(sum(n.used_mb or 0 for n in nodes))}"
+        if count
+        else "no container"
     )
 
 
 def nodemanagers(state: YarnState, instances: Collection[str]) -> list[str]:
-    """Those among these instances. Raises UsageError where there is none."""
-    found = [e.instance for e in state.expected if e.role == NODE and e.instance in instances]
-    if not found:
+    """Return the NodeManagers among these instances. Raises UsageError if there is none."""
+    names = [e.instance for e in state.expected if e.role == NODE and e.instance in instances]
+    if not names:
         raise UsageError("no NodeManager is among these instances", hint="bdops yarn nodes")
-    return found
+    return names
 
 
-def draining(state: YarnState, instances: Collection[str]) -> tuple[Target, ...]:
-    """A drain that somebody asks for. Raises Refused where the cluster can do none, and as `nodemanagers`."""
-    if why := facts.why_no_drain(state):
+def plan_drain(state: YarnState, instances: Collection[str]) -> tuple[Target, ...]:
+    """Plan `bdops yarn drain`. Raises Refused if the cluster does not support a drain."""
+    if why := facts.drain_obstacle(state):
         raise Refused(f"no node can be drained: {why}", hint="bdops docs yarn", code="YARN_NO_DRAIN")
     return drain_targets(state, nodemanagers(state, instances))
 
 
-def _doubt(state: YarnState) -> str:
-    return next((f". WARNING: {file.doubt}" for file in state.excluded or () if file.doubt), "")
+def _drain_warnings(state: YarnState, workers: Sequence[Worker]) -> str:
+    blockers = facts.drain_blockers(state, workers)
+    doubt = next((f" WARNING: {file.doubt}" for file in state.excluded or () if file.doubt), "")
+    return f" {blockers.render()}{doubt}" if blockers else doubt
 
 
 def drain_targets(state: YarnState, instances: Collection[str]) -> tuple[Target, ...]:
-    """One for all NodeManagers among these instances; none where there is none."""
-    workers = _chosen(state, instances)
+    """Return one step that drains all NodeManagers among these instances, if there are any."""
+    workers = facts.workers_of(state, instances)
     names = tuple(name for w in workers for name in w.blames)
-    in_vain = facts.long_runs(state, workers)
     target = Target(
         name=f"drain {format_list(w.name for w in workers)}",
         acts=(GATE, DRAIN),
         role=DRAIN,
-        note=f"{_work(workers)} now; it waits for the end of their applications{in_vain}{_doubt(state)}",
-        args=as_json(Nodes(nodes=names, taken_down=names, pauses=True, already=_out(state, names))),
+        note=f"{_describe_work(workers)} now; waits for their applications to finish.{_drain_warnings(state, workers)}",
+        args=as_json(DrainArgs(nodes=names, taken_down=names, pauses=True, already=_out_of_service(state, names))),
     )
     return (target,) if names else ()
 
 
-def _out(state: YarnState, instances: Collection[str]) -> tuple[str, ...]:
-    """Those that drain or are drained; all where that was not told."""
+def _out_of_service(state: YarnState, instances: Collection[str]) -> tuple[str, ...]:
+    """Return the instances that are draining or drained, or all of them if that is unknown."""
     if state.nodes is None:
         return tuple(instances)
-    return tuple(name for w in _chosen(state, instances) if w.state in (DRAINING, DRAINED) for name in w.blames)
+    return tuple(
+        name for w in facts.workers_of(state, instances) if w.state in (DRAINING, DRAINED) for name in w.blames
+    )
 
 
 def drained_by(state: YarnState, steps: Sequence[Step]) -> tuple[set[str], set[str]]:
-    """Of the NodeManagers that these steps drain and do not stop: those that they took out, and those that an older
-    drain still keeps out."""
-    drains = [step_arguments(step, Nodes) for step in steps if DRAIN in step.acts]
+    """Split the nodes that these steps drain but do not stop: drained by them, and still out from an earlier drain."""
+    drains = [step_arguments(step, DrainArgs) for step in steps if DRAIN in step.acts]
     nodes = {name for drain in drains for name in drain.nodes} - {
         step.instance for step in steps if "stop" in step.acts
     }
     older = nodes & {name for drain in drains for name in drain.already}
-    return nodes - older, set(_out(state, older))
+    return nodes - older, set(_out_of_service(state, older))
 
 
 def undrain_targets(names: Sequence[str]) -> tuple[Target, ...]:
-    """One for these NodeManagers; none for none."""
+    """Return one step that undrains these NodeManagers, if there are any."""
     target = Target(
         name=f"undrain {format_list(map(host_of, names))}",
         acts=(UNDRAIN,),
         rank=1,
         role=UNDRAIN,
-        note="out of the exclude files, if these have it",
-        args=as_json(Nodes(nodes=tuple(names))),
+        note="removed from the exclude files, if listed",
+        args=as_json(DrainArgs(nodes=tuple(names))),
     )
     return (target,) if names else ()
 
@@ -114,16 +114,16 @@ def undrain_targets(names: Sequence[str]) -> tuple[Target, ...]:
 def targets(
     state: YarnState, instances: Collection[str], verb: str, killed_along: Mapping[str, str]
 ) -> tuple[Target, ...]:
-    """ResourceManagers start and restart first, and stop last: a drain needs the active one to stay.
+    """Plan a start, stop or restart. ResourceManagers start first and stop last, because a drain needs them.
 
-    `killed_along`: the NodeManagers whose service manager would kill their containers, each with why.
-    Raises Refused for the restart of a node that drains, where that would end its containers.
+    `killed_along` has the NodeManagers whose service manager would kill their containers, with the reason. Raises
+    Refused if a restart would kill the containers of a draining node.
     """
-    workers = _chosen(state, instances)
+    workers = facts.workers_of(state, instances)
     managers = tuple(_manager(m, verb) for m in state.managers or () if m.instance in instances)
     if verb == "restart":
         return (*managers, *(_restart(state, w, killed_along) for w in workers if w.state != DRAINED))
-    # A drained NodeManager takes 20 s to end, with its ports shut. A plain start would take it for running.
+    # A drained NodeManager takes 20 s to exit after closing its ports. A plain start would consider it running.
     nodes = tuple(_node(w, ("restart" if verb == "start" and w.state == DRAINED else verb,)) for w in workers)
     if verb == "stop":
         return (*drain_targets(state, instances), *nodes, *managers)
@@ -139,7 +139,7 @@ def _manager(manager: Manager, verb: str) -> Target:
         rank={"stop": 10 + order, "restart": order - 1, "start": 0}[verb],
         role=MANAGER,
         leader_last=verb != "start",
-        note=manager.ha_state or "does not answer",
+        note=manager.ha_state or "not responding",
     )
 
 
@@ -158,105 +158,113 @@ def _node(worker: Worker, acts: tuple[str, ...], note: str = "", args: Mapping[s
 
 
 def why_drained_first(worker: Worker, killed_along: Mapping[str, str]) -> str | None:
-    """Why a restart would end a node's containers; None when they go on, or it has none."""
+    """Return why a restart would kill a node's containers, or None if they survive."""
     if worker.ended or worker.state not in ("RUNNING", "UNHEALTHY", DRAINING):
         return None
-    if (lacking := facts.lacks(worker.own)) is None:
-        return "it does not tell whether recovery is on"
+    if (lacking := facts.missing_recovery_settings(worker.own)) is None:
+        return "it does not report whether recovery is on"
     return f"it lacks {', '.join(lacking)}" if lacking else killed_along.get(worker.instance or "")
 
 
 def _restart(state: YarnState, worker: Worker, killed_along: Mapping[str, str]) -> Target:
     why = why_drained_first(worker, killed_along)
     if why is None:
-        return _node(worker, (COUNT, "restart", RECOUNT), f"{_work([worker])} now")
+        return _node(worker, (COUNT, "restart", RECOUNT), f"{_describe_work([worker])} now")
     if worker.state == DRAINING:
         raise Refused(
-            f"{worker.name} is draining, and a restart would end its containers: {why}",
-            hint=f"leave it out, wait for the end of the drain, or `{command('bdops yarn undrain', worker.name)}`",
+            f"{worker.name} is draining, and a restart would kill its containers: {why}",
+            hint=f"Leave it out, wait for the drain, or run `{command('bdops yarn undrain', worker.name)}`.",
             code="YARN_DRAIN_RUNS",
         )
-    if facts.why_no_drain(state):
-        return _node(worker, ("restart",), f"its containers end: {why}")
-    args = as_json(Nodes(nodes=worker.blames, pauses=True))
-    note = f"drained first, with {_work([worker])} now: {why}{facts.long_runs(state, [worker])}{_doubt(state)}"
+    if facts.drain_obstacle(state):
+        return _node(worker, ("restart",), f"its containers are killed: {why}")
+    args = as_json(DrainArgs(nodes=worker.blames, pauses=True))
+    note = f"drained first, with {_describe_work([worker])} now: {why}.{_drain_warnings(state, [worker])}"
     return _node(worker, (DRAIN, UNDRAIN, "restart"), note, args)
 
 
-def taken_back(state: YarnState, step: Step) -> list[str]:
-    """The nodes that are out or on their way out, and that this step, a drain for a restart, would let in again."""
-    nodes = step_arguments(step, Nodes).nodes if DRAIN in step.acts and UNDRAIN in step.acts else ()
-    return [w.name for w in _chosen(state, nodes) if w.state in (DRAINING, DRAINED)]
+def readmitted_nodes(state: YarnState, step: Step) -> list[str]:
+    """Return the draining or drained nodes that this restart step would readmit."""
+    nodes = step_arguments(step, DrainArgs).nodes if DRAIN in step.acts and UNDRAIN in step.acts else ()
+    return [w.name for w in facts.workers_of(state, nodes) if w.state in (DRAINING, DRAINED)]
 
 
 def presumed_down(state: YarnState) -> list[str]:
-    """Those that need no heir and no drain only as their port refuses. A drained node shuts it long before it ends."""
+    """Return the servers that count as down only because their port refuses connections.
+
+    Drained nodes are left out, because they close the port long before they exit.
+    """
     managers = [m.instance for m in state.managers or () if m.error_kind == "not_running"]
     return managers + [name for w in facts.workers(state) if w.ended and w.state == "RUNNING" for name in w.blames]
 
 
 def consequences(state: YarnState, instances: Collection[str], verb: str) -> Iterator[str]:
-    """What users will notice."""
-    workers = _chosen(state, instances)
+    """Describe what users will notice."""
+    workers = facts.workers_of(state, instances)
     if verb == "start":
         return
-    if any(m.instance in instances for m in facts.actives(state)):
-        heirs = [m for m in state.managers or () if facts.why_no_heir(m) is None]
+    if any(m.instance in instances for m in facts.active_managers(state)):
+        standbys = [m for m in state.managers or () if facts.failover_obstacle(m) is None]
         yield (
             "the active ResourceManager changes: for some seconds no application or container starts"
-            if heirs
-            else "no application or container starts while the ResourceManager is away"
+            if standbys
+            else "no application or container starts while the ResourceManager is down"
         )
     if verb == "restart" and (out := [w.name for w in workers if w.state == DRAINED]):
-        yield f"left out, as YARN would not let them in: {format_list(out)} (drained; see `bdops yarn undrain`)"
+        yield f"skipped, because YARN would reject them: {format_list(out)} (drained; see `bdops yarn undrain`)"
     if workers and verb == "restart":
-        yield "while a NodeManager is away, no container starts there and its shuffle service does not answer"
+        yield "while a NodeManager is down, no container starts there and its shuffle service is unavailable"
     elif workers:
         yield f"{format_list(w.name for w in workers)}: out of service until `bdops yarn start`"
 
 
 def down(state: YarnState) -> dict[str, str]:
-    """Who does not serve. A new active ResourceManager knows no node at first: that is not the nodes' fault."""
-    found = {w.instance: f"YARN has it as {w.state}" for w in facts.workers(state) if w.state in ("LOST", DRAINED)}
-    return {n: why for n, why in found.items() if n} | {s.instance: s.error for s in facts.servers(state) if s.error}
+    """Return the servers that do not serve. Unregistered nodes do not count, as a failover forgets all nodes."""
+    names = {w.instance: f"YARN lists it as {w.state}" for w in facts.workers(state) if w.state in ("LOST", DRAINED)}
+    return {n: why for n, why in names.items() if n} | {s.instance: s.error for s in facts.servers(state) if s.error}
 
 
 def baseline(state: YarnState) -> Mapping[str, Any]:
-    """The nodes that work, those that are ill already, and the applications that wait already."""
+    """Record the working nodes, the unhealthy nodes and the waiting applications before a job."""
     workers = facts.workers(state)
     return {
         "working": [w.instance for w in workers if w.instance and w.takes_work],
         "unhealthy": [w.instance for w in workers if w.state == "UNHEALTHY"],
-        "waiting": [a.id for a in waiting(state)],
+        "waiting": [a.id for a in pending_apps(state)],
     }
 
 
-def manager_back(state: YarnState, instance: str, before: Mapping[str, Any]) -> Progress:
-    """It answers, one is active, the other could take over, and nodes and applications have found the active one."""
+def manager_recovered(state: YarnState, instance: str, before: Mapping[str, Any]) -> Progress:
+    """Wait until it responds, one is active, and the nodes and applications have reconnected to the active one."""
     manager = next(m for m in state.managers or () if m.instance == instance)
     if manager.ha_state not in ("active", "standby"):
-        return pending(f"its answer: {manager.error or manager.ha_state}")
-    if manager.ha_state == "standby" and (why := facts.why_no_heir(manager)) and "ZooKeeper" in why:
+        return pending(f"a response: {manager.error or manager.ha_state}")
+    if facts.lacks_zookeeper(manager):
         return pending("its connection to ZooKeeper")
     if state.nodes is None or state.apps is None:
         return pending(f"an active ResourceManager: {state.unread.get('nodes') or state.unread.get('apps')}")
-    expected = [w for w in _chosen(state, before.get("working", ())) if not w.ended and w.state != DRAINED]
+    expected = [w for w in facts.workers_of(state, before.get("working", ())) if not w.ended and w.state != DRAINED]
     if away := [w.name for w in expected if w.state not in REGISTERED]:
-        return pending(f"{format_list(away)} to register with {short(facts.actives(state)[0].instance)}")
-    reasons, waited = Reasons(state), set(before.get("waiting", ()))
-    if late := [a.id for a in waiting(state) if reasons.of(a) is RECOVERED and a.id not in waited]:
-        return pending(f"{plural(len(late), 'application')} to come back: {format_list(late, 2)}")
+        return pending(f"{format_list(away)} to register with {short_name(facts.active_managers(state)[0].instance)}")
+    return _applications_back(state, set(before.get("waiting", ())))
+
+
+def _applications_back(state: YarnState, already_waiting: set[str]) -> Progress:
+    analysis = PendingAnalysis(state)
+    recovering = (app.id for app in pending_apps(state) if analysis.app_reason(app) is Reason.RECOVERED)
+    if late := [app_id for app_id in recovering if app_id not in already_waiting]:
+        return pending(f"{plural(len(late), 'application')} to reconnect: {format_list(late, 2)}")
     return DONE
 
 
-def node_back(state: YarnState, instance: str, before: Mapping[str, Any]) -> Progress:
-    """It answers, and the ResourceManager has heard of this very process: the node is RUNNING all the time."""
-    (worker,) = _chosen(state, [instance])
+def node_recovered(state: YarnState, instance: str, before: Mapping[str, Any]) -> Progress:
+    """Wait for a heartbeat from the new process, because the node stays RUNNING throughout a restart."""
+    (worker,) = facts.workers_of(state, [instance])
     own, node = worker.own, worker.node
     if own is None or own.error:
-        return pending(f"its answer: {own.error if own else 'not asked'}")
+        return pending(f"a response: {own.error if own else 'not queried'}")
     if node is None or worker.state not in REGISTERED:
-        why = state.unread.get("nodes") or f"YARN has it as {worker.state or 'unknown'}"
+        why = state.unread.get("nodes") or f"YARN lists it as {worker.state or 'unknown'}"
         return pending(f"it to register: {why}")
     if own.started_at and node.health_at and node.health_at < own.started_at:
         return pending("its first heartbeat")

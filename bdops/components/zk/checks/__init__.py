@@ -9,8 +9,10 @@ from bdops.components.zk.checks import (
     data_loss,
     elections,
     files,
+    leader,
     load,
     logs,
+    membership,
     quorum,
     servers,
     snapshots,
@@ -19,9 +21,11 @@ from bdops.components.zk.state import ZkState
 
 CHECKS: tuple[Check[ZkState], ...] = (
     *quorum.CHECKS,
+    *leader.CHECKS,
     *consistency.CHECKS,
     *data_loss.CHECKS,
     *servers.CHECKS,
+    *membership.CHECKS,
     *elections.CHECKS,
     *logs.CHECKS,
     *load.CHECKS,

@@ -1,4 +1,4 @@
-"""What the checks of ZooKeeper can explain, and what explains them."""
+"""Which findings of ZooKeeper can cause which others."""
 
 from __future__ import annotations
 
@@ -51,13 +51,13 @@ CAUSATION = Causation(
         }
     ),
     unseen={
-        "zk": "not looked at in ZooKeeper: single znodes and their ACLs, and the clients' side: their pauses, "
-        "timeouts and addresses (`bdops zk log FILE` knows their logs too)"
+        "zk": "Not checked in ZooKeeper: single znodes, their ACLs, and the clients. `bdops zk log FILE` also explains "
+        "client logs."
     },
 )
 
 
 def silence(state: ZkState) -> Outage | None:
-    """That no server is reached, which explains all else; None when one is."""
+    """Return the outage if no server can be reached, which explains all other findings."""
     errors = {s.name: s.error if s.error_code in _NOT_REACHED else None for s in state.servers or ()}
     return Outage.of(errors, "ZK_SERVER_DOWN", "ZK_QUORUM", "ZK_LEADER")

@@ -1,106 +1,91 @@
-"""Whether all servers have the same data: clients read from each, and any of them may lead."""
+"""ZK_DATA_DIFFERS: all servers have the same data. Clients read from each server, and any of them may become leader."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
-from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.advice import Advice
+from bdops.checks.model import Check, Limits, Severity, Threshold, Verdict
+from bdops.components.zk.checks.findings import server_finding
 from bdops.components.zk.facts import ensemble
-from bdops.components.zk.facts.ensemble import short
+from bdops.components.zk.facts.ensemble import short_name
 from bdops.components.zk.facts.servers import (
     LOST_PERCENT,
-    ephemerals_alone,
-    in_step,
-    other_digests,
-    other_trees,
+    digest_mismatches,
+    diverged_trees,
+    only_ephemerals_differ,
+    synced_servers,
     znodes_missing,
 )
 from bdops.components.zk.state import ZkState
-from bdops.core.shell import command
 from bdops.core.units import plural
 
 
-def _data_differs(state: ZkState, limits: Limits) -> Verdict | None:
-    """Servers in step whose tree is smaller than another's; None where fewer than two tell (ZK_DATA_SIZE says so)."""
+def check_data_differs(state: ZkState, limits: Limits) -> Verdict | None:
+    """Return None if fewer than two servers report their znode count."""
     missing = znodes_missing(state)
     if len(missing) < 2:
         return None
     limit = limits["znodes_missing"]
+    metrics = (limit.metric(max(missing.values())),)
     znodes = {s.name: s.znodes or 0 for s in state.servers or ()}
-    fullest = max(missing, key=lambda name: znodes[name])
-    findings = tuple(
-        Finding(short(n), severity, f"{plural(znodes[n], 'znode')}, {short(fullest)} has {znodes[fullest]}", (n,))
-        for n, share in missing.items()
-        if (severity := limit.severity(share)) is not Severity.OK
+    largest = max(missing, key=lambda name: znodes[name])
+    smaller = {
+        name: server_finding(
+            name, severity, f"{plural(znodes[name], 'znode')}, but {short_name(largest)} has {znodes[largest]}"
+        )
+        for name, percent in missing.items()
+        if (severity := limit.severity(percent)) is not Severity.OK
+    }
+    diverged = tuple(
+        server_finding(name, Severity.WARNING, evidence)
+        for name, evidence in _diverged(state).items()
+        if name not in smaller
     )
-    less = len(findings)
-    known = {f.object for f in findings}
-    findings += tuple(
-        Finding(short(n), Severity.WARNING, f"its data is not that of the others: {why}", (n,))
-        for n, why in _other_data(state).items()
-        if short(n) not in known
-    )
-    summary = (
-        f"{plural(less, 'server')} with less data than {short(fullest)}"
-        if less
-        else f"{plural(len(findings), 'server')} with other data"
-        if findings
-        else f"{plural(len(missing), 'server')} with trees of similar size"
-    )
-    hint = _copy_anew(state) if findings and not less else None
-    return Verdict(summary, findings, (limit.metric(max(missing.values())),), hint=hint)
+    if smaller:
+        summary = f"{plural(len(smaller), 'server')} with less data than {short_name(largest)}"
+        return Verdict(summary, (*smaller.values(), *diverged), metrics)
+    if diverged:
+        return Verdict(
+            f"the data of {plural(len(diverged), 'server')} has diverged", diverged, metrics, advice=[_diagnose(state)]
+        )
+    return Verdict(f"{plural(len(missing), 'server')} with trees of similar size", metrics=metrics)
 
 
-def _other_data(state: ZkState) -> Mapping[str, str]:
-    """Servers whose data is not that of most, with what tells it."""
-    digests = {n: f"{plural(count, 'write')} gave another digest" for n, count in other_digests(state).items()}
-    return {**digests, **other_trees(state)}
+def _diverged(state: ZkState) -> dict[str, str]:
+    """Return the servers whose data differs from the majority's, with the evidence."""
+    digests = {
+        name: f"digest mismatch after {plural(count, 'write')}" for name, count in digest_mismatches(state).items()
+    }
+    return {**digests, **diverged_trees(state)}
 
 
-def _by_owner(state: ZkState) -> str:
-    """What to do about servers that differ in ephemeral znodes alone: the owners tell which are right."""
-    up = in_step(state)
-    znodes = {s.name: s.znodes for s in state.servers or () if s.name in up and s.znodes is not None}
-    one = min(other_trees(state))
-    other = min(name for name, number in znodes.items() if number != znodes[one])
-    return (
-        "They differ in ephemeral znodes alone, and most need not be right. Compare "
-        f"`{command('bdops zk tree', short(one), '--ephemerals')}` with that of {short(other)}. "
-        "Does the program that owns such a "
-        "znode still run in that session? Then the servers without it are wrong, else those that have it. Restart a "
-        "wrong one that leads. Then stop the wrong ones, one after the other, move the `version-2` folders of dataDir "
-        "and dataLogDir away, and start them"
-    )
-
-
-def _copy_anew(state: ZkState) -> str | None:
-    """What to do about a few servers whose data is not that of most; None where nothing tells which are right.
-
-    None too where no voter may stop now.
-    """
-    votes, up = ensemble.votes(state), in_step(state)
-    if votes is None or votes.spare(up) < 1 or any(s.ephemerals is None for s in state.servers or () if s.name in up):
+def _diagnose(state: ZkState) -> Advice | None:
+    """Advise a resync only if a voter may stop and it is known which servers are wrong."""
+    votes, in_sync = ensemble.votes(state), synced_servers(state)
+    servers = [s for s in state.servers or () if s.name in in_sync]
+    if votes is None or votes.spare(in_sync) < 1 or any(s.ephemerals is None for s in servers):
         return None
-    if ephemerals_alone(state):
-        return _by_owner(state)
-    first, odd = ensemble.leader(state), _other_data(state)
-    if first is None or len(odd) * 2 >= len(up):
+    if only_ephemerals_differ(state):
+        znodes = {s.name: s.znodes for s in servers if s.znodes is not None}
+        first = min(diverged_trees(state))
+        second = min(name for name, count in znodes.items() if count != znodes[first])
+        return Advice("zk.data.ephemerals_differ", server=short_name(first), other=short_name(second))
+    return _diagnose_minority(state, len(in_sync))
+
+
+def _diagnose_minority(state: ZkState, in_sync: int) -> Advice | None:
+    leader, diverged = ensemble.leader(state), _diverged(state)
+    if leader is None or len(diverged) * 2 >= in_sync:
         return None
-    if first.name in odd and len(odd) > 1:
-        return None  # another one of them might lead next, and be copied from
-    one, *rest = sorted(map(short, odd))
-    leads = f"Restart {one} first, so that another one leads. Then stop" if first.name in odd else "Stop"
-    others = f"Once it has joined, do the same with {', then with '.join(rest)}. " if rest else ""
-    return (
-        f"{leads} {one}, move the `version-2` folders of dataDir and dataLogDir away, and start it: it copies all "
-        f"from the leader. {others}Keep these folders for a while"
-    )
+    if leader.name not in diverged:
+        return Advice("zk.data.follower_diverged", servers=sorted(map(short_name, diverged)))
+    # With several diverged servers, another of them might become leader and be copied from.
+    return Advice("zk.data.leader_diverged", server=short_name(leader.name)) if len(diverged) == 1 else None
 
 
 CHECKS: tuple[Check[ZkState], ...] = (
     Check(
         "ZK_DATA_DIFFERS",
-        _data_differs,
+        check_data_differs,
         needs=("servers",),
         thresholds=(Threshold("znodes_missing", "%", LOST_PERCENT, 50),),
     ),

@@ -5,18 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import timedelta
 
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.zk.facts import ensemble
-from bdops.components.zk.facts.servers import NEW_TREE
+from bdops.components.zk.facts.servers import EMPTY_TREE_ZNODES
 from bdops.components.zk.state import Server, SnapshotMark, ZkState, Zxid
-from bdops.core.shell import command
 
 SMALLEST_TREE = 20
 """In a smaller tree a few ordinary deletions are a large share."""
 HALF_PERCENT = 50
 
 
-def _data_lost(state: ZkState, limits: Limits) -> Verdict | None:
+def check_data_lost(state: ZkState, limits: Limits) -> Verdict | None:
     """Return None if there is no leader, or no snapshot to compare with."""
     leader = ensemble.leader(state)
     if leader is None or leader.zxid is None:
@@ -30,7 +30,7 @@ def _data_lost(state: ZkState, limits: Limits) -> Verdict | None:
     if not findings:
         return Verdict("the zxid and the size of the tree agree with the snapshots")
     worst = max(findings, key=lambda finding: finding.severity.rank)
-    return Verdict(f"data was lost since snapshot {worst.object}", (worst,), hint=_hint(leader, worst.object))
+    return Verdict(f"data was lost since snapshot {worst.object}", (worst,), advice=[_diagnose(leader, worst.object)])
 
 
 def _against_snapshots(leader: Server, marks: tuple[SnapshotMark, ...], limit: Threshold) -> Iterator[Finding]:
@@ -49,7 +49,7 @@ def _lost_percent(leader: Server, mark: SnapshotMark) -> float:
     """Return the share of the snapshot's persistent znodes by which the tree has shrunk, or 0 if that is unknown."""
     if leader.znodes is None:
         return 0
-    before, now = mark.znodes - NEW_TREE, max(0, leader.znodes - (leader.ephemerals or 0) - NEW_TREE)
+    before, now = mark.znodes - EMPTY_TREE_ZNODES, max(0, leader.znodes - (leader.ephemerals or 0) - EMPTY_TREE_ZNODES)
     return max(0, 100 * (before - now) / before) if before >= SMALLEST_TREE else 0
 
 
@@ -64,16 +64,15 @@ def _started_empty_after_snapshot(leader: Server, state: ZkState) -> Iterator[Fi
         yield Finding(backups.newest, Severity.CRITICAL, detail)
 
 
-def _hint(leader: Server, snapshot: str) -> str:
-    if leader.znodes is not None and leader.znodes <= NEW_TREE:
-        return f"Stop the clients, and run `{command('bdops zk snapshot restore', snapshot, '--empty-ensemble')}`."
-    return f"See what is missing with `{command('bdops zk snapshot diff', snapshot)}`."
+def _diagnose(leader: Server, snapshot: str) -> Advice:
+    is_empty = leader.znodes is not None and leader.znodes <= EMPTY_TREE_ZNODES
+    return Advice("zk.data.wiped" if is_empty else "zk.data.partly_lost", snapshot=snapshot)
 
 
 CHECKS: tuple[Check[ZkState], ...] = (
     Check(
         "ZK_DATA_LOST",
-        _data_lost,
+        check_data_lost,
         needs=("servers",),
         uses=("backups",),
         thresholds=(Threshold("znodes_lost", "%", 75, 90),),

@@ -1,53 +1,79 @@
-"""Whether the servers can call each other, which nobody needs until one is restarted."""
+"""Checks of leader elections: how often they happen, and whether the next one can succeed."""
 
 from __future__ import annotations
 
-from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
-from bdops.components.zk.checks.logs import hint_by_logs
+from bdops.checks.advice import Advice, Hint
+from bdops.checks.model import Check, Limits, Severity, Threshold, Verdict
+from bdops.components.zk.checks.findings import server_finding
+from bdops.components.zk.checks.load import measurable_servers
+from bdops.components.zk.checks.logs import hint_from_logs
 from bdops.components.zk.facts import ensemble
-from bdops.components.zk.facts.ensemble import short
-from bdops.components.zk.facts.servers import HEARS_ITSELF, in_step, not_called
+from bdops.components.zk.facts.ensemble import short_name
+from bdops.components.zk.facts.servers import ElectionPortFault, election_port_faults, synced_servers
 from bdops.components.zk.state import ZkState
-from bdops.core.units import plural
-
-OWN_HOST = (
-    "On its own host the name in its `server.N` line means 127.0.0.1 or 127.0.1.1. Give it the host's real address in "
-    "/etc/hosts, or set `quorumListenOnAllIPs=true` in its zoo.cfg, and restart it after `bdops zk can-stop`"
-)
-THESE_FIRST = (
-    "Restart the servers named before any other, one after the other: `bdops zk restart NODE`. Another one that stops "
-    "before that may not join again"
-)
-NONE_SERVES = "Nothing is served now. Restart the servers named on their hosts, one right after the other"
-TOO_MANY = (
-    "Restart no server for now: it would not join again, as too few can answer it. Choose a quiet time, and restart "
-    "the servers named on their hosts, one right after the other, without waiting until each has joined, the leader "
-    "last. Once most of them are back they elect a leader. Nothing is served for some seconds, and nothing is lost"
-)
+from bdops.core.units import format_list, plural
 
 
-def _election_port(state: ZkState, limits: Limits) -> Verdict | None:
-    """None where no host told."""
-    told = {f.name for f in state.files or () if f.election_port}
-    told |= {s.name for s in state.servers or () if s.election_port}
-    if not told:
+def check_election_port(state: ZkState, limits: Limits) -> Verdict | None:
+    """Return None if no host reported its listening ports."""
+    reported = {item.name for item in (*(state.files or ()), *(state.servers or ())) if item.election_port}
+    if not reported:
         return None
-    silent = not_called(state)
-    findings = tuple(Finding(short(name), Severity.WARNING, why, (name,)) for name, why in silent.items())
-    if not findings:
-        return Verdict(f"{plural(len(told), 'server')} can be called by the others")
-    return Verdict(f"{plural(len(findings), 'server')} that the others cannot call", findings, hint=_hint(state))
+    faults = election_port_faults(state)
+    if not faults:
+        return Verdict(f"the election port is open on {plural(len(reported), 'server')}")
+    findings = tuple(server_finding(name, Severity.WARNING, fault.value) for name, fault in faults.items())
+    return Verdict(
+        f"the election port is unreachable on {format_list(map(short_name, faults))}",
+        findings,
+        advice=[_diagnose(state)],
+    )
 
 
-def _hint(state: ZkState) -> str:
-    silent, votes = not_called(state), ensemble.votes(state)
-    up = in_step(state)
-    if set(silent.values()) == {HEARS_ITSELF}:
-        return OWN_HOST
-    if all(s.serving is False for s in ensemble.servers(state)):
-        return hint_by_logs(state, silent) or NONE_SERVES
-    joins = votes is None or any(votes.quorum(up - silent.keys() - {name}) for name in silent)
-    return THESE_FIRST if joins else TOO_MANY
+def _diagnose(state: ZkState) -> Advice | Hint:
+    faults, votes = election_port_faults(state), ensemble.votes(state)
+    names = [short_name(name) for name in faults]
+    if set(faults.values()) == {ElectionPortFault.LOOPBACK}:
+        return Advice("zk.election_port.loopback")
+    if all(s.serving is False for s in ensemble.all_servers(state)):
+        return hint_from_logs(state, faults) or Advice("zk.election_port.outage", servers=names)
+    if votes is None or votes.quorum(synced_servers(state) - faults.keys()):
+        return Advice("zk.election_port.closed", servers=names, first=names[0])
+    return Advice("zk.election_port.closed_on_majority", servers=names)
 
 
-CHECKS: tuple[Check[ZkState], ...] = (Check("ZK_ELECTION_PORT", _election_port, uses=("servers", "files")),)
+def check_elections(state: ZkState, limits: Limits) -> Verdict | None:
+    """Return None before 3.6, without access to the hosts, and in the first hour, when a few elections are normal.
+
+    The host reports the age of the process. The server's own uptime restarts with each election.
+    """
+    limit = limits["elections"]
+    uptimes = {f.name: f.uptime_s or 0 for f in state.files or ()}
+    hourly = {
+        s: 3600 * s.elections / uptimes[s.name]
+        for s in measurable_servers(state)
+        if s.elections is not None and uptimes.get(s.name, 0) >= 3600
+    }
+    if not hourly:
+        return None
+    findings = tuple(
+        server_finding(s.name, severity, f"{s.elections} elections since its start, {rate:.0f} per hour")
+        for s, rate in hourly.items()
+        if (severity := limit.severity(rate)) is not Severity.OK
+    )
+    highest = max(hourly.values())
+    return Verdict(
+        f"up to {highest:.1f} elections per hour since the servers started", findings, (limit.metric(highest),)
+    )
+
+
+CHECKS: tuple[Check[ZkState], ...] = (
+    Check("ZK_ELECTION_PORT", check_election_port, uses=("servers", "files")),
+    Check(
+        "ZK_ELECTIONS",
+        check_elections,
+        needs=("servers",),
+        uses=("files",),
+        thresholds=(Threshold("elections", "", 10, None),),
+    ),
+)

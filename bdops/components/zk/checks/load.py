@@ -1,289 +1,226 @@
-"""Checks of how hard a server works: latency, queues, file descriptors, the size of the data, watches."""
+"""Checks of a server's load: latency, queues, connections, file descriptors, data size and watches."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
 
+from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict, worst
-from bdops.components.zk.checks.diagnosis import SERVERS_FIRST, nobody_serves
-from bdops.components.zk.collect.parse import WRITE_LIMIT_BYTES
+from bdops.components.zk.checks.diagnosis import diagnose_outage
+from bdops.components.zk.checks.findings import server_finding, unread_finding
 from bdops.components.zk.facts import ensemble
-from bdops.components.zk.facts.ensemble import short
+from bdops.components.zk.facts.ensemble import short_name
 from bdops.components.zk.facts.servers import ENOUGH_REQUESTS
 from bdops.components.zk.state import Server, ZkState
 from bdops.core.units import format_size, plural
 
 OUTSTANDING_LIMIT = 1000
-"""ZooKeeper's default of `globalOutstandingLimit`, which no interface tells."""
+"""The default of `globalOutstandingLimit`, which no interface reports."""
+MIN_SKEWED_CONNECTIONS = 20
 
 
-CROWD = 20
-"""With fewer connections than this no server is crowded."""
-
-
-def _readable(state: ZkState) -> Iterable[Server]:
-    """Those that a value is due from: a server that is known to be down is ZK_SERVER_DOWN's alone."""
-    return (s for s in ensemble.servers(state) if s.serving is not False and not s.apart)
+def measurable_servers(state: ZkState) -> list[Server]:
+    """Return the servers that should report metrics. ZK_SERVER_DOWN reports those that are down."""
+    return [s for s in ensemble.all_servers(state) if s.serving is not False and not s.apart]
 
 
 def _gauge(
-    state: ZkState,
-    limit: Threshold,
-    value: Callable[[Server], float | None],
-    show: Callable[[float], str],
-    *,
-    crowd: bool = False,
+    state: ZkState, limit: Threshold, measure: Callable[[Server], float | None], describe: Callable[[float], str]
 ) -> Verdict | None:
-    """Judge one value of every server by one limit; the summary and the metric are the worst's.
-
-    crowd: whether it grows with the number of clients.
-
-    None where all of them are configured not to tell it.
-    """
+    """Evaluate one metric of every server. Return None if all servers are configured not to report it."""
+    servers = measurable_servers(state)
     findings: list[Finding] = []
-    seen: list[float] = []
-    for server in _readable(state):
-        number = value(server)
-        if number is None:
-            why = server.error or f"{limit.name} was not read"
-            findings.append(Finding(short(server.name), Severity.UNKNOWN, why, (server.name,)))
+    values: list[float] = []
+    for server in servers:
+        value = measure(server)
+        if value is None:
+            findings.append(unread_finding(server, limit.name))
             continue
-        seen.append(number)
-        if (severity := limit.severity(number)) is not Severity.OK:
-            findings.append(Finding(short(server.name), severity, show(number), (server.name,)))
-    if not seen and findings and all(ensemble.tells_little(s) for s in _readable(state)):
+        values.append(value)
+        if (severity := limit.severity(value)) is not Severity.OK:
+            findings.append(server_finding(server.name, severity, describe(value)))
+    if values:
+        return Verdict(f"up to {describe(max(values))}", tuple(findings), (limit.metric(max(values)),))
+    return None if servers and all(map(ensemble.reports_only_srvr, servers)) else _not_reported(findings)
+
+
+def _not_reported(findings: list[Finding]) -> Verdict:
+    advice = None if findings else Advice("zk.server.none_serving")
+    return Verdict("no server reported this metric", tuple(findings), severity=Severity.UNKNOWN, advice=[advice])
+
+
+def _with_client_skew(state: ZkState, verdict: Verdict | None) -> Verdict | None:
+    """Add the diagnosis for a metric that grows with the number of clients."""
+    if verdict and verdict.metrics:
+        return replace(verdict, advice=[_diagnose_client_skew(state, verdict.findings)])
+    return verdict
+
+
+def _diagnose_client_skew(state: ZkState, findings: Iterable[Finding]) -> Advice | None:
+    """Explain a single busy server that has nearly all clients. Clients do not move back after a failover."""
+    connections = {s.name: s.connections for s in measurable_servers(state) if s.connections is not None}
+    busiest = max(connections, key=lambda name: connections[name], default="")
+    if len(connections) < 2 or _blamed(findings) != {busiest}:
         return None
-    if not seen:
-        return _nobody_told(findings)
-    hint = _crowded(state, findings) if crowd else None
-    return Verdict(f"at most {show(max(seen))}", tuple(findings), (limit.metric(max(seen)),), hint=hint)
-
-
-def _nobody_told(findings: list[Finding]) -> Verdict:
-    hint = None if findings else SERVERS_FIRST
-    return Verdict("no server told", tuple(findings), severity=Severity.UNKNOWN, hint=hint)
-
-
-def _crowded(state: ZkState, findings: Iterable[Finding]) -> str | None:
-    """What to do where the one server that is found busy has nearly all clients; None where that is not the cause.
-
-    A client goes to another server when its own stops, and stays there when that one is back.
-    """
-    told = {s.name: s.connections for s in _readable(state) if s.connections is not None}
-    most = max(told, key=lambda name: told[name], default="")
-    busy = {name for finding in findings for name in finding.blames}
-    if len(told) < 2 or busy != {most}:
+    count, total = connections[busiest], sum(connections.values())
+    if count < max(MIN_SKEWED_CONNECTIONS, 3 * (total - count)):
         return None
-    others = sum(told.values()) - told[most]
-    if told[most] < max(CROWD, 3 * others):
-        return None
-    return (
-        f"{short(most)} has {told[most]} of {told[most] + others} connections. A client stays with its server until "
-        "that one stops: restart some of them, a few at a time, and see that their addresses name all servers. Do not "
-        f"restart {short(most)}: all would go to the next one together"
+    return Advice("zk.load.client_skew", server=short_name(busiest), count=count, total=total)
+
+
+def _diagnose_prometheus(state: ZkState, findings: Iterable[Finding]) -> Advice | None:
+    busy = _blamed(findings) & {f.name for f in state.files or () if f.prometheus}
+    for server in measurable_servers(state):
+        if server.name in busy and (server.version or "").startswith(("3.6.", "3.7.")):
+            return Advice("zk.load.prometheus", version=server.version)
+    return None
+
+
+def _blamed(findings: Iterable[Finding]) -> set[str]:
+    return {name for finding in findings for name in finding.blames}
+
+
+def check_latency(state: ZkState, limits: Limits) -> Verdict:
+    servers = measurable_servers(state)
+    slow_disks = list(_slow_fsync_findings(state, limits["slow_syncs"]))
+    findings = [*slow_disks, *filter(None, (_latency_finding(server, limits) for server in servers))]
+    reporting = [s for s in servers if s.latency_avg_ms is not None and s.requests_received is not None]
+    if not reporting:
+        return _not_reported(findings)
+    measured = [s for s in reporting if (s.requests_received or 0) >= ENOUGH_REQUESTS]
+    values = {
+        "latency_avg": [s.latency_avg_ms or 0 for s in measured],
+        "latency_p99": [p99 for s in measured if (p99 := _p99_ms(s)) is not None],
+    }
+    metrics = tuple(limits[name].metric(max(latencies)) for name, latencies in values.items() if latencies)
+    if slow_disks:
+        return Verdict(f"slow transaction log disk on {plural(len(slow_disks), 'server')}", tuple(findings), metrics)
+    summary = f"average latency up to {metrics[0].value:.1f} ms" if metrics else "too few requests to evaluate"
+    advice = _diagnose_client_skew(state, findings) or _diagnose_prometheus(state, findings)
+    return Verdict(summary, tuple(findings), metrics, advice=[advice], notices=[_untimed_fsyncs(state)])
+
+
+def _p99_ms(server: Server) -> float | None:
+    return max(
+        (ms for ms in (server.read_latency_p99_ms, server.update_latency_p99_ms) if ms is not None), default=None
     )
 
 
-def _measured(state: ZkState, findings: Iterable[Finding]) -> str | None:
-    """What to do where each request waits until it is counted for Prometheus (ZOOKEEPER-4289, mended in 3.8)."""
-    counted = {f.name for f in state.files or () if f.prometheus}
-    busy = {name for finding in findings for name in finding.blames} & counted
-    old = {s.version for s in _readable(state) if s.name in busy and (s.version or "").startswith(("3.6.", "3.7."))}
-    if not old:
-        return None
-    return (
-        f"ZooKeeper {old.pop()} lets each request wait until it is counted for Prometheus. Upgrade to 3.8 or later. "
-        "Until then take `metricsProvider.className` out of zoo.cfg, and `bdops zk restart`. No better? Look at the "
-        "disk under dataLogDir"
-    )
-
-
-def _slow_syncs(state: ZkState, limits: Limits) -> tuple[list[Finding], str]:
-    """Servers whose disk often keeps writes waiting, and what the summary says of it.
-
-    An average hides them: clients that ask for little, and often, outnumber the writes that wait for seconds.
-    """
-    limit = limits["slow_syncs"]
-    files = {f.name: f.uptime_s for f in state.files or ()}  # ZooKeeper 3.5 does not tell its own.
-    findings = []
-    untimed = 0
-    for s in _readable(state):
-        up_s = s.uptime_s or files.get(s.name)
-        if s.slow_syncs is None or up_s is None:
-            untimed += s.slow_syncs or 0
-            continue
-        hourly = 3600 * s.slow_syncs / max(up_s, 3600)
-        if (severity := limit.severity(hourly)) is not Severity.OK:
-            detail = f"its disk took over a second for {plural(s.slow_syncs, 'write')}, {hourly:.0f} an hour"
-            findings.append(Finding(short(s.name), severity, detail, (s.name,)))
-    told = f"; since the servers' start {plural(untimed, 'write')} waited over a second for a disk" if untimed else ""
-    return findings, told
-
-
-def _latency(state: ZkState, limits: Limits) -> Verdict:
-    findings, waited = _slow_syncs(state, limits)
-    slow_disk = bool(findings)
-    few: list[str] = []
-    averages: list[float] = []
-    slowest: list[float] = []
-    for s in _readable(state):
-        if s.latency_avg_ms is None or s.requests_received is None:
-            findings.append(Finding(short(s.name), Severity.UNKNOWN, s.error or "latency was not read", (s.name,)))
-            continue
-        if s.requests_received < ENOUGH_REQUESTS:
-            few.append(short(s.name))
-            continue
-        # Only mntr and the AdminServer tell percentiles.
-        p99 = max((v for v in (s.read_latency_p99_ms, s.update_latency_p99_ms) if v is not None), default=None)
-        averages.append(s.latency_avg_ms)
-        slowest += [] if p99 is None else [p99]
-        severity = worst(
-            limits[name].severity(value)
-            for name, value in (("latency_avg", s.latency_avg_ms), ("latency_p99", p99))
-            if value is not None
+def _latency_finding(server: Server, limits: Limits) -> Finding | None:
+    if server.latency_avg_ms is None or server.requests_received is None:
+        return unread_finding(server, "latency")
+    p99 = _p99_ms(server)
+    severity = worst(
+        (
+            limits["latency_avg"].severity(server.latency_avg_ms),
+            Severity.OK if p99 is None else limits["latency_p99"].severity(p99),
         )
-        if severity is not Severity.OK:
-            told = (("", s.latency_avg_ms, " on average"), ("p99 ", p99, ""), ("at most ", s.latency_max_ms, ""))
-            numbers = ", ".join(f"{before}{ms:.0f} ms{after}" for before, ms, after in told if ms is not None)
-            findings.append(Finding(short(s.name), severity, numbers, (s.name,)))
-    if not averages and not few:
-        return _nobody_told(findings)
-    summary = f"at most {max(averages):.1f} ms on average" if averages else ""
-    summary += f", p99 {max(slowest):.0f} ms" if slowest else ""
-    if few:
-        summary += f"{'; ' if summary else ''}too few requests to judge: {', '.join(few)}"
-    summary += waited
-    metrics = [limits["latency_avg"].metric(max(averages))] if averages else []
-    metrics += [limits["latency_p99"].metric(max(slowest))] if slowest else []
-    return Verdict(
-        summary,
-        tuple(findings),
-        tuple(metrics),
-        hint=None if slow_disk else _crowded(state, findings) or _measured(state, findings),
     )
+    if severity is Severity.OK or server.requests_received < ENOUGH_REQUESTS:
+        return None
+    latencies = {"average": server.latency_avg_ms, "p99": p99, "maximum": server.latency_max_ms}
+    detail = ", ".join(f"{name} {ms:.0f} ms" for name, ms in latencies.items() if ms is not None)
+    return server_finding(server.name, severity, detail)
 
 
-def _outstanding(state: ZkState, limits: Limits) -> Verdict | None:
-    """Against so many as a server takes before it stops reading: the voters share the limit of the ensemble."""
-    voters = len(ensemble.configured(state) or ())
-    most = OUTSTANDING_LIMIT // (voters - 1 if voters > 2 else 1)
+def _uptime_s(state: ZkState, server: Server) -> float | None:
+    """ZooKeeper 3.5 does not report its uptime, but its host does."""
+    return server.uptime_s or next((f.uptime_s for f in state.files or () if f.name == server.name), None)
 
-    def used(server: Server) -> float | None:
-        return None if server.outstanding_requests is None else 100 * server.outstanding_requests / most
 
-    return _gauge(
+def _slow_fsync_findings(state: ZkState, limit: Threshold) -> Iterator[Finding]:
+    """Averages hide slow fsyncs, because fast reads outnumber the writes that wait for seconds."""
+    for server in measurable_servers(state):
+        uptime_s = _uptime_s(state, server)
+        if server.slow_syncs is None or uptime_s is None:
+            continue
+        hourly = 3600 * server.slow_syncs / max(uptime_s, 3600)
+        if (severity := limit.severity(hourly)) is not Severity.OK:
+            detail = f"fsync took over a second for {plural(server.slow_syncs, 'write')}, {hourly:.0f} per hour"
+            yield server_finding(server.name, severity, detail)
+
+
+def _untimed_fsyncs(state: ZkState) -> Advice | None:
+    count = sum(s.slow_syncs or 0 for s in measurable_servers(state) if _uptime_s(state, s) is None)
+    return Advice("zk.load.slow_fsyncs", count=count) if count else None
+
+
+def check_outstanding_requests(state: ZkState, limits: Limits) -> Verdict | None:
+    """Compare with the queue length at which a server stops reading. The followers share the global limit."""
+    voters = len(ensemble.configured_members(state) or ())
+    maximum = OUTSTANDING_LIMIT // (voters - 1 if voters > 2 else 1)
+    verdict = _gauge(
         state,
         limits["outstanding_used"],
-        used,
-        lambda v: f"{v * most / 100:.0f} of {most} outstanding requests",
-        crowd=True,
+        lambda s: None if s.outstanding_requests is None else 100 * s.outstanding_requests / maximum,
+        lambda percent: f"{percent * maximum / 100:.0f} of {maximum} outstanding requests",
     )
+    return _with_client_skew(state, verdict)
 
 
-def _connections(state: ZkState, limits: Limits) -> Verdict | None:
-    """None where no server tells its limit, or none has one.
-
-    Who has most connections is asked for only where all together are near the limit of one client.
-    """
+def check_client_connections(state: ZkState, limits: Limits) -> Verdict | None:
+    """Return None if no server reports a limit. The busiest client is only known when the total is near the limit."""
     limit = limits["connections_used"]
     findings: list[Finding] = []
-    shares: list[float] = []
-    refused_once: list[str] = []
-    for s in _readable(state):
-        if not s.connections_limit or s.connections is None:
+    percents: list[float] = []
+    notices: list[Advice] = []
+    for server in measurable_servers(state):
+        if not server.connections_limit or server.connections is None:
             continue
-        most = s.connections if s.busiest_client_connections is None else s.busiest_client_connections
-        share = 100 * most / s.connections_limit
-        if s.busiest_client_connections is None and limit.severity(share) is not Severity.OK:
-            # They may be of many clients, as the server does not tell whose they are. Those that were refused may have
-            # been so months ago: of today's its log tells (ZK_SERVER_LOG).
-            if s.connections_refused:
-                refused_once.append(f"{short(s.name)} has refused {s.connections_refused} since its start")
-            continue
-        shares.append(share)
-        if (severity := limit.severity(share)) is not Severity.OK:
-            refused = f"; {s.connections_refused} refused since its start" if s.connections_refused else ""
-            detail = f"client {s.busiest_client} has {most} of {s.connections_limit} connections{refused}"
-            findings.append(Finding(short(s.name), severity, detail, (s.name,)))
-    if not shares:
-        return Verdict(f"whose the connections are is not told; {', '.join(refused_once)}") if refused_once else None
-    summary = "; ".join((f"at most {max(shares):.0f} % of the connections that one client may have", *refused_once))
-    return Verdict(summary, tuple(findings), (limit.metric(max(shares)),))
+        busiest = server.busiest_client_connections
+        percent = 100 * (server.connections if busiest is None else busiest) / server.connections_limit
+        severity = limit.severity(percent)
+        if severity is not Severity.OK and server.connections_refused:
+            notices.append(
+                Advice("zk.load.connections_refused", server=short_name(server.name), count=server.connections_refused)
+            )
+        if severity is Severity.OK:
+            percents.append(percent)
+        elif busiest is not None:  # Otherwise the connections may belong to many clients.
+            percents.append(percent)
+            detail = f"client {server.busiest_client} has {busiest} of {server.connections_limit} connections"
+            findings.append(server_finding(server.name, severity, detail))
+    if not percents:
+        return Verdict("the servers do not report connections per client", notices=notices) if notices else None
+    summary = f"a client uses up to {max(percents):.0f} % of maxClientCnxns"
+    return Verdict(summary, tuple(findings), (limit.metric(max(percents)),), notices=notices)
 
 
-def _files(state: ZkState, limits: Limits) -> Verdict | None:
-    def used(server: Server) -> float | None:
-        if server.open_files is None or not server.max_open_files:
-            return None
-        return 100 * server.open_files / server.max_open_files
-
-    return _gauge(state, limits["open_files"], used, lambda v: f"{v:.1f} % of the file descriptors in use")
-
-
-def _data_size(state: ZkState, limits: Limits) -> Verdict | None:
-    size = _gauge(state, limits["data_size"], lambda s: s.data_size_bytes, lambda v: f"{format_size(v)} of data")
-    count = _gauge(state, limits["znodes"], lambda s: s.znodes, lambda v: f"{v:.0f} znodes")
-    told = [v for v in (size, count) if v]
-    if not told:
-        return None
-    findings = dict.fromkeys(finding for v in told for finding in v.findings)
-    severity = worst(v.severity or worst(f.severity for f in v.findings) for v in told)
-    metrics = tuple(metric for v in told for metric in v.metrics)
-    summary = ", ".join(dict.fromkeys(v.summary for v in told))
-    return Verdict(summary, tuple(findings), metrics, severity, hint=nobody_serves(state))
-
-
-def _elections(state: ZkState, limits: Limits) -> Verdict | None:
-    """None where no server tells (before 3.6), or no host; or in the first hour, when a few are usual.
-
-    The count is from the start of the process, which its host tells: the server's own uptime begins anew with each
-    election.
-    """
-    limit = limits["elections"]
-    ages = {f.name: f.uptime_s or 0 for f in state.files or ()}
-    hourly = {
-        s: 3600 * s.elections / ages[s.name]
-        for s in _readable(state)
-        if s.elections is not None and ages.get(s.name, 0) >= 3600
-    }
-    if not hourly:
-        return None
-    findings = tuple(
-        Finding(short(s.name), severity, f"{s.elections} times since its start, {rate:.0f} an hour", (s.name,))
-        for s, rate in hourly.items()
-        if (severity := limit.severity(rate)) is not Severity.OK
+def check_file_descriptors(state: ZkState, limits: Limits) -> Verdict | None:
+    return _gauge(
+        state,
+        limits["open_files"],
+        lambda s: 100 * s.open_files / s.max_open_files if s.open_files is not None and s.max_open_files else None,
+        lambda percent: f"{percent:.1f} % of the file descriptors in use",
     )
-    summary = f"at most {max(hourly.values()):.1f} elections an hour since the servers' start"
-    return Verdict(summary, findings, (limit.metric(max(hourly.values())),))
 
 
-def _large_writes(state: ZkState, limits: Limits) -> Verdict | None:
-    """None where no leader tells: ZooKeeper before 3.4.12, or none leads.
-
-    A write over the default limit that went through shows that the limit was raised, if not to what.
-    """
-    first = ensemble.leader(state)
-    if first is None or first.largest_write_bytes is None:
+def check_data_size(state: ZkState, limits: Limits) -> Verdict | None:
+    size = _gauge(state, limits["data_size"], lambda s: s.data_size_bytes, lambda size: f"{format_size(size)} of data")
+    count = _gauge(state, limits["znodes"], lambda s: s.znodes, lambda count: f"{count:.0f} znodes")
+    verdicts = [verdict for verdict in (size, count) if verdict]
+    if not verdicts:
         return None
-    largest, most = first.largest_write_bytes, first.write_limit_bytes or WRITE_LIMIT_BYTES
-    if first.write_limit_bytes is None and largest > most:
-        return None
-    limit = limits["write_size"]
-    share = 100 * largest / most
-    summary = f"the largest write had {format_size(largest)}, {share:.0f} % of what a server takes"
-    if (severity := limit.severity(share)) is Severity.OK:
-        return Verdict(summary, metrics=(limit.metric(share),))
-    return Verdict(summary, (Finding(short(first.name), severity, summary, (first.name,)),), (limit.metric(share),))
+    return Verdict(
+        ", ".join(dict.fromkeys(v.summary for v in verdicts)),
+        tuple(dict.fromkeys(finding for v in verdicts for finding in v.findings)),
+        tuple(metric for v in verdicts for metric in v.metrics),
+        worst(v.severity or worst(f.severity for f in v.findings) for v in verdicts),
+        advice=[diagnose_outage(state)],
+    )
 
 
-def _watches(state: ZkState, limits: Limits) -> Verdict | None:
-    return _gauge(state, limits["watches"], lambda s: s.watches, lambda v: f"{v:.0f} watches", crowd=True)
+def check_watches(state: ZkState, limits: Limits) -> Verdict | None:
+    return _with_client_skew(
+        state, _gauge(state, limits["watches"], lambda s: s.watches, lambda count: f"{count:.0f} watches")
+    )
 
 
 CHECKS: tuple[Check[ZkState], ...] = (
     Check(
         "ZK_LATENCY",
-        _latency,
+        check_latency,
         needs=("servers",),
         thresholds=(
             Threshold("latency_avg", "ms", 100, 500),
@@ -294,30 +231,27 @@ CHECKS: tuple[Check[ZkState], ...] = (
     ),
     Check(
         "ZK_OUTSTANDING_REQUESTS",
-        _outstanding,
+        check_outstanding_requests,
         needs=("servers",),
         thresholds=(Threshold("outstanding_used", "%", 50, 90),),
     ),
     Check(
         "ZK_CLIENT_CONNECTIONS",
-        _connections,
+        check_client_connections,
         needs=("servers",),
         thresholds=(Threshold("connections_used", "%", 80, 100),),
     ),
-    Check("ZK_FILE_DESCRIPTORS", _files, needs=("servers",), thresholds=(Threshold("open_files", "%", 80, 90),)),
+    Check(
+        "ZK_FILE_DESCRIPTORS",
+        check_file_descriptors,
+        needs=("servers",),
+        thresholds=(Threshold("open_files", "%", 80, 90),),
+    ),
     Check(
         "ZK_DATA_SIZE",
-        _data_size,
+        check_data_size,
         needs=("servers",),
         thresholds=(Threshold("data_size", "bytes", 512 << 20, 2 << 30), Threshold("znodes", "", 1_000_000, 5_000_000)),
     ),
-    Check("ZK_WATCHES", _watches, needs=("servers",), thresholds=(Threshold("watches", "", 200_000, 1_000_000),)),
-    Check(
-        "ZK_ELECTIONS",
-        _elections,
-        needs=("servers",),
-        uses=("files",),
-        thresholds=(Threshold("elections", "", 10, None),),
-    ),
-    Check("ZK_LARGE_WRITES", _large_writes, needs=("servers",), thresholds=(Threshold("write_size", "%", 80, None),)),
+    Check("ZK_WATCHES", check_watches, needs=("servers",), thresholds=(Threshold("watches", "", 200_000, 1_000_000),)),
 )

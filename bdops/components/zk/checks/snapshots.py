@@ -1,4 +1,4 @@
-"""Is there a snapshot where the inventory wants some, is it whole, and has a restore proved one?"""
+"""The shared snapshot checks, for ZooKeeper."""
 
 from __future__ import annotations
 

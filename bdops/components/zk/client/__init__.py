@@ -1,1 +1,1 @@
-"""What speaks to a ZooKeeper server: its AdminServer, its four-letter words, and a session of a client."""
+"""Clients for a ZooKeeper server's AdminServer, four-letter commands and sessions."""

@@ -1,6 +1,6 @@
-"""The AdminServer: ZooKeeper's commands over HTTP, all of them on one connection that is kept open.
+"""A client for the AdminServer, which runs ZooKeeper's commands over one HTTP connection.
 
-ZooKeeper Administrator's Guide, "The AdminServer". Off in builds without Jetty, or by admin.enableServer=false.
+See "The AdminServer" in the Administrator's Guide. It is off without Jetty, or with admin.enableServer=false.
 """
 
 from __future__ import annotations
@@ -34,16 +34,15 @@ class AdminServer:
         self._http.close()
 
     def ask(self, command: str) -> dict[str, Any]:
-        """The answer to a command, as the JSON object that it is.
+        """Return the JSON response to a command.
 
-        Raises Unreachable: code ZK_NOT_SERVING when the server says so, ZK_REFUSED and its like without a connection,
-        ZK_SILENT, ZK_CLOSED, ZK_TLS, ZK_GARBAGE otherwise.
+        Raises Unreachable, with the code ZK_NOT_SERVING if the server reports that, and otherwise one from `wire`.
         """
         try:
-            answer = self._http.ask(f"{self._path}/{command}")
+            response = self._http.ask(f"{self._path}/{command}")
         except (HttpFailed, LoginRefused) as e:
             raise describe_http_error(e, where=self.where, asked=command, timeout_s=self._timeout_s) from None
-        return self._data_of(command, answer.status, answer.body)
+        return self._data_of(command, response.status, response.body)
 
     def _data_of(self, command: str, status: int, body: bytes) -> dict[str, Any]:
         if status != 200:
@@ -65,10 +64,10 @@ class AdminServer:
 
     def _garbage(self, command: str, seen: str) -> BdopsError:
         return Unreachable(
-            f"the answer to {command} is not an AdminServer's: {seen}",
+            f"the response to {command} is not from an AdminServer: {seen}",
             where=self.where,
-            hint="before 3.6 it fails so where zoo.cfg has `secureClientPort` alone: `admin_port: null` does without it"
+            hint="Before 3.6, this happens if zoo.cfg has only `secureClientPort`. Set `admin_port: null`."
             if seen == "HTTP 500"
-            else "check `admin_port` and `admin_path` of the zk settings (admin.serverPort, admin.commandURL)",
+            else "Check `admin_port` and `admin_path` in the inventory (admin.serverPort, admin.commandURL).",
             code="ZK_GARBAGE",
         )

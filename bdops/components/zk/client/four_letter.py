@@ -1,7 +1,6 @@
-"""Four-letter words: one question to the client port, one answer, and the server closes the connection.
+"""Four-letter commands: one request to the client port and one response, after which the server disconnects.
 
-ZooKeeper Administrator's Guide, "The Four Letter Words"; since 3.5.3 only whitelisted words are answered,
-by default `srvr` alone.
+Since 3.5.3 only whitelisted commands are allowed, by default just `srvr`.
 """
 
 from __future__ import annotations
@@ -19,128 +18,127 @@ MAX_ANSWER_BYTES = 64 << 20
 
 NOT_SERVING = "not currently serving requests"
 _NOT_WHITELISTED = "is not executed because it is not in the whitelist"
-# Of the answers to mntr, srvr and conf.
+# How the responses to mntr, srvr and conf begin.
 _BEGINNINGS = (b"zk_", b"Zookeeper version", b"clientPort")
-# For the question whether a silent server speaks TLS.
+# The time reserved to test whether an unresponsive server expects TLS.
 _PROBE_S = 0.2
+_TOO_MANY = "This machine may have reached `maxClientCnxns` (60 by default). See the server's log."
 _TLS_ALERT_OR_HANDSHAKE = (b"\x15\x03", b"\x16\x03")
 
 
-def ask(word: str, address: tuple[str, int], *, timeout_s: float, tls: ssl.SSLContext | None = None) -> str:
-    """The answer of the server at `address` (host, port) to one word.
+def send_command(word: str, address: tuple[str, int], *, timeout_s: float, tls: ssl.SSLContext | None = None) -> str:
+    """Send one command, and return the response.
 
-    Raises NotAuthorised (code ZK_WORD_NOT_WHITELISTED) when the server refuses the word, Unreachable for
-    everything else that is no answer: refused, silent, TLS where none is wanted and the reverse, garbage.
+    Raises NotAuthorised (ZK_WORD_NOT_WHITELISTED) if the command is not allowed, and Unreachable for any other failure.
     """
     where = f"{address[0]}:{address[1]}"
     deadline = time.monotonic() + timeout_s
-    answer = bytearray()
+    response = bytearray()
     with connect(address, timeout_s=timeout_s, tls=tls) as connection:
         try:
             connection.sendall(word.encode("ascii"))
-            _receive(connection, answer, deadline - min(_PROBE_S, timeout_s / 4))
+            _receive(connection, response, deadline - min(_PROBE_S, timeout_s / 4))
         except TimeoutError as e:
-            if tls is None and not answer and _wants_tls(connection, deadline):
-                raise _speaks_tls(where) from None
-            if answer.startswith(_BEGINNINGS):
+            if tls is None and not response and _wants_tls(connection, deadline):
+                raise _tls_error(where) from None
+            if response.startswith(_BEGINNINGS):
                 raise Unreachable(
-                    f"its answer to {word} was cut off: {len(answer)} bytes came within {format_duration(timeout_s)}",
+                    f"its response to {word} was cut off: {len(response)} bytes came within "
+                    f"{format_duration(timeout_s)}",
                     where=where,
-                    hint="the server or the network is slow, or the server has just stopped; try a longer --timeout",
+                    hint="The server or network is slow, or the server has just stopped. Try a longer --timeout.",
                     code="ZK_SILENT",
                 ) from None
-            if answer:
-                raise _garbage(word, answer, where) from None
-            raise describe_io_error(e, where=where, asked=f"the word {word}", timeout_s=timeout_s) from None
+            if response:
+                raise _garbage(word, response, where) from None
+            raise describe_io_error(e, where=where, asked=f"the {word} command", timeout_s=timeout_s) from None
         except OSError as e:
-            raise describe_io_error(e, where=where, asked=f"the word {word}", timeout_s=timeout_s) from None
-    if len(answer) > MAX_ANSWER_BYTES:
+            raise describe_io_error(
+                e, where=where, asked=f"the {word} command", timeout_s=timeout_s, hint=_TOO_MANY
+            ) from None
+    if len(response) > MAX_ANSWER_BYTES:
         raise Unreachable(
-            f"the answer to {word} is larger than {format_size(MAX_ANSWER_BYTES)}", where=where, code="ZK_GARBAGE"
+            f"the response to {word} is larger than {format_size(MAX_ANSWER_BYTES)}", where=where, code="ZK_GARBAGE"
         )
-    return _text_of(word, bytes(answer), where, tls=tls is not None)
+    return _text_of(word, bytes(response), where, tls=tls is not None)
 
 
-def _receive(connection: socket.socket, answer: bytearray, deadline: float) -> None:
-    """Add all that comes until the server closes. Raises TimeoutError past the deadline."""
-    while len(answer) <= MAX_ANSWER_BYTES:
+def _receive(connection: socket.socket, response: bytearray, deadline: float) -> None:
+    """Append to the response until the server closes the connection. Raises TimeoutError at the deadline."""
+    while len(response) <= MAX_ANSWER_BYTES:
         left_s = deadline - time.monotonic()
         if left_s <= 0:
             raise TimeoutError
         connection.settimeout(left_s)
         if not (chunk := connection.recv(65536)):
             break
-        answer += chunk
+        response += chunk
 
 
 def _wants_tls(connection: socket.socket, deadline: float) -> bool:
-    """Whether a silent server waits for the rest of a TLS record, of which a word is one byte short.
+    """Return whether the server is waiting for a TLS record header, which is one byte longer than a command.
 
-    A few bytes more are no TLS either: such a server then complains or closes, a hung one stays silent.
+    After a few more bytes, a TLS server sends an alert or disconnects. A hung server stays silent.
     """
-    answer = bytearray()
+    response = bytearray()
     try:
         connection.sendall(b"\r\n\r\n")
-        _receive(connection, answer, deadline)
+        _receive(connection, response, deadline)
     except ConnectionError:
         return True
     except OSError:
         return False
-    return not answer or answer.startswith(_TLS_ALERT_OR_HANDSHAKE)
+    return not response or response.startswith(_TLS_ALERT_OR_HANDSHAKE)
 
 
-def _speaks_tls(where: str) -> BdopsError:
+def _tls_error(where: str) -> BdopsError:
     return Unreachable(
-        "the client port speaks TLS", where=where, hint="set `tls` in the inventory's zk settings", code="ZK_TLS"
+        "the client port uses TLS", where=where, hint="Set `tls` in the inventory's zk settings.", code="ZK_TLS"
     )
 
 
-def _text_of(word: str, answer: bytes, where: str, *, tls: bool) -> str:
-    if not tls and answer.startswith(_TLS_ALERT_OR_HANDSHAKE):
-        raise _speaks_tls(where)
-    if not answer:
-        raise _no_answer(word, where, tls)
+def _text_of(word: str, response: bytes, where: str, *, tls: bool) -> str:
+    if not tls and response.startswith(_TLS_ALERT_OR_HANDSHAKE):
+        raise _tls_error(where)
+    if not response:
+        raise _empty_response_error(word, where, tls)
     try:
-        text = answer.decode()
+        text = response.decode()
     except UnicodeDecodeError:
-        raise _garbage(word, answer, where) from None
+        raise _garbage(word, response, where) from None
     if _NOT_WHITELISTED in text:
         raise NotAuthorised(
-            f"the word {word} is not executed because it is not in the whitelist",
+            f"the four-letter command {word} is not in the whitelist",
             where=where,
-            hint=f"add {word} to 4lw.commands.whitelist in zoo.cfg, or switch the AdminServer on",
+            hint=f"Add {word} to 4lw.commands.whitelist in zoo.cfg, or enable the AdminServer.",
             code="ZK_WORD_NOT_WHITELISTED",
         )
     return text
 
 
-def _no_answer(word: str, where: str, tls: bool) -> BdopsError:
-    guess = f"a port that {'wants a client certificate' if tls else 'speaks TLS'} does so, and "
+def _empty_response_error(word: str, where: str, tls: bool) -> BdopsError:
+    tls_cause = "require a client certificate" if tls else "use TLS"
     return Unreachable(
-        f"the connection was closed without an answer to {word}",
+        f"the connection was closed without a response to {word}",
         where=where,
-        hint=f"{guess}a server that has maxClientCnxns connections from us does so: look at the server's log",
+        hint=f"The port may {tls_cause}, or this machine may have reached maxClientCnxns. See the server's log.",
         code="ZK_CLOSED",
     )
 
 
-def expect(answer: str, marker: str, *, word: str, where: str) -> str:
-    """The answer, if it has `marker` in it as this word's answers do.
-
-    Raises Unreachable (code ZK_NOT_SERVING) when the server says that it does not serve, Unreachable (code
-    ZK_GARBAGE) when the answer is something else altogether.
-    """
-    if NOT_SERVING in answer:
+def expect(response: str, marker: str, *, word: str, where: str) -> str:
+    """Return the response if it contains `marker`. Otherwise raise Unreachable (ZK_NOT_SERVING or ZK_GARBAGE)."""
+    if NOT_SERVING in response:
         raise Unreachable("the server is not serving requests: it has no quorum", where=where, code="ZK_NOT_SERVING")
-    if marker not in answer:
-        raise _garbage(word, answer.encode(), where)
-    return answer
+    if marker not in response:
+        raise _garbage(word, response.encode(), where)
+    return response
 
 
-def _garbage(word: str, answer: bytes | bytearray, where: str) -> BdopsError:
+def _garbage(word: str, response: bytes | bytearray, where: str) -> BdopsError:
     return Unreachable(
-        f"the answer to {word} is not ZooKeeper's: {bytes(answer[:40])!r}",
+        f"the response to {word} is not from ZooKeeper: {bytes(response[:40])!r}",
         where=where,
-        hint="is this the client port of a ZooKeeper server?",
+        hint="Check that this is the client port of a ZooKeeper server.",
         code="ZK_GARBAGE",
     )

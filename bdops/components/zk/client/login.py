@@ -1,7 +1,7 @@
-"""The login of a session by SASL, on each connection that it makes. ZooKeeper has no say in which mechanism: its
-servers have one, by the section `Server` of their JAAS file.
+"""SASL authentication of each connection of a session.
 
-kazoo's own wants the package pure-sasl, and for Kerberos another one that has to be compiled.
+The mechanism is not negotiated: the `Server` section of the servers' JAAS file determines it. kazoo's own SASL needs
+pure-sasl, and for Kerberos a package that must be compiled.
 """
 
 from __future__ import annotations
@@ -24,19 +24,19 @@ if TYPE_CHECKING:
     from kazoo.client import KazooClient
 
 DIGEST_SERVICE, DIGEST_HOST = "zookeeper", "zk-sasl-md5"
-"""What every server takes itself for with DIGEST-MD5 (ZooKeeper's SecurityUtils)."""
-OF_ONE_SERVER = ("ZK_LOGIN_CUT", "ZK_LOGIN_REFUSED", "ZK_NO_SASL", "KERBEROS_NO_SERVER")
-"""Another server may take us all the same. Without a ticket, or a password, none does."""
+"""Every server uses this identity with DIGEST-MD5 (ZooKeeper's SecurityUtils)."""
+PER_SERVER_ERRORS = ("ZK_LOGIN_CUT", "ZK_LOGIN_REFUSED", "ZK_NO_SASL", "KERBEROS_NO_SERVER")
+"""After these errors another server may still accept the client. Without a ticket or password, none will."""
 _XID = 1
 
-Ask = Callable[[bytes], bytes | None]
+Exchange = Callable[[bytes], bytes | None]
 
 
 class Login:
-    """Who a client is, to each server that it comes to. `error`: why it is nobody."""
+    """Authenticates a client to each server that it connects to. `error` is the final failure, if there is one."""
 
     def __init__(self, instances: Sequence[Instance], *, timeout_s: float) -> None:
-        # As kazoo has the names: in small letters.
+        # kazoo lowercases host names.
         self._instances = {i.host.address.lower(): i for i in instances}
         self._timeout_s = timeout_s
         self._refused: dict[str, BdopsError] = {}
@@ -44,25 +44,25 @@ class Login:
         self.error: BdopsError | None = None
 
     def take_over(self, client: KazooClient) -> None:
-        """Have the client, which is not started yet, log in by this one."""
+        """Make a client that has not been started yet authenticate through this object."""
         client._connection = _Connection(self, client, timeout_s=self._timeout_s, sasl_options={})
 
     def wait(self, timeout_s: float) -> bool:
-        """Whether a server has taken the login in time. Raises why none does."""
+        """Return whether a server accepted the credentials in time. Raises the error if none does."""
         in_time = self._settled.wait(timeout_s)
         if error := self.error if in_time else next(iter(self._refused.values()), None):
             raise error
         return in_time
 
-    def on(self, address: str, ask: Ask) -> None:
-        """Log in to the server there. Raises kazoo's errors: after AuthFailedError it tries no other server."""
+    def on(self, address: str, ask: Exchange) -> None:
+        """Authenticate to one server. Raises kazoo's errors; after AuthFailedError it tries no other server."""
         instance = self._instances[address]
         try:
             _log_in(_mechanism(instance, self._timeout_s), instance, ask)
         except BdopsError as e:
             self._refused[address] = e
-            final = [one for one in self._refused.values() if one.code != "ZK_LOGIN_CUT"]
-            if e.code in OF_ONE_SERVER and len(final) < len(self._instances):
+            final = [error for error in self._refused.values() if error.code != "ZK_LOGIN_CUT"]
+            if e.code in PER_SERVER_ERRORS and len(final) < len(self._instances):
                 raise ConnectionDropped(e.message) from None
             self.error = e
             self._settled.set()
@@ -84,14 +84,14 @@ class _Connection(LimitedConnection):
             header, body, at = self._read_header(timeout)
             if header.err:
                 raise EXCEPTIONS[header.err]
-            answer, _ = SASL.deserialize(body, at)
-            return None if answer is None else bytes(answer)
+            response, _ = SASL.deserialize(body, at)
+            return None if response is None else bytes(response)
 
         self._login.on(host, ask)
 
 
 def _mechanism(instance: Instance, timeout_s: float) -> Mechanism:
-    """The client's side of the login. Raises ConfigError, NotAuthorised and Unreachable."""
+
     settings: Settings = instance.settings
     sasl = settings.sasl or Sasl()
     if sasl.mechanism == "GSSAPI":
@@ -105,54 +105,55 @@ def _mechanism(instance: Instance, timeout_s: float) -> Mechanism:
     return DigestMd5(sasl.user, reveal(sasl.password), DIGEST_SERVICE, DIGEST_HOST)
 
 
-def _log_in(mechanism: Mechanism, instance: Instance, ask: Ask) -> None:
-    """All messages of it. Raises NotAuthorised when the server refuses one, or does not prove who it is."""
+def _log_in(mechanism: Mechanism, instance: Instance, ask: Exchange) -> None:
+    """Run the exchange. Raises NotAuthorised if the server rejects it, or fails to authenticate itself."""
     sasl = instance.settings.sasl
     rounds = 0
     while not mechanism.is_done():
         try:
-            answer = ask(mechanism.auth_bytes())
+            response = ask(mechanism.auth_bytes())
         except ConnectionDropped:
             raise Unreachable(
-                "the server closes the connection at the login",
+                "the server closed the connection during authentication",
                 where=instance.name,
-                hint="so does one that refuses it, before 3.6, and one that loses its leader: its log says why",
+                hint="See the server's log. This happens when it loses its leader and, before 3.6, when it "
+                "rejects the credentials.",
                 code="ZK_LOGIN_CUT",
             ) from None
         except ZookeeperError:
             raise refusal(sasl, rounds, instance.name) from None
-        if answer is None and rounds == 0:
+        if response is None and rounds == 0:
             raise NotAuthorised(
-                "the server has no logins: its JAAS file has no section `Server`, or it was started without that file",
+                "the server has no SASL: it was started without a JAAS file that has a `Server` section",
                 where=instance.name,
-                hint="-Djava.security.auth.login.config=FILE of the server; or leave `sasl` out of the zk settings",
+                hint="Start the server with -Djava.security.auth.login.config=FILE, or remove `sasl` from the "
+                "inventory.",
                 code="ZK_NO_SASL",
             )
         try:
-            mechanism.receive(answer or b"")
+            mechanism.receive(response or b"")
         except ValueError as e:
-            if answer is None:  # it takes us as nobody (allowSaslFailedClients)
+            if response is None:  # It treats the client as anonymous (allowSaslFailedClients)
                 raise refusal(sasl, rounds, instance.name) from None
             raise NotAuthorised(
-                f"the server did not prove who it is: {e}", where=instance.name, code="ZK_LOGIN_REFUSED"
+                f"the server failed to authenticate itself: {e}", where=instance.name, code="ZK_LOGIN_REFUSED"
             ) from None
         rounds += 1
 
 
 def refusal(sasl: Sasl, rounds: int, where: str) -> NotAuthorised:
-    """The error that a refused login is: the server says no more than that, and after how many answers. Pure."""
+    """Explain a rejection. The server gives no reason, so the number of completed rounds is the only clue."""
     if sasl.mechanism == "GSSAPI":
         return NotAuthorised(
-            "the server refuses the Kerberos login",
+            "the server rejected the Kerberos credentials",
             where=where,
-            hint=f"{SERVER_REJECTED_HINT}. It may also have no rule for our realm (auth_to_local), or want "
-            f"`sasl.mechanism: "
-            "DIGEST-MD5`",
+            hint=f"{SERVER_REJECTED_HINT.rstrip('.')}. It may also lack an auth_to_local rule for this realm, "
+            f"or use DIGEST-MD5.",
             code="ZK_LOGIN_REFUSED",
         )
     if rounds == 0:
         return NotAuthorised(
-            "the server takes no logins by DIGEST-MD5",
+            "the server does not support DIGEST-MD5",
             where=where,
             hint="Use Kerberos with `sasl: {mechanism: GSSAPI}`. From ZooKeeper 3.9.6 on, DIGEST-MD5 needs "
             "`-Dzookeeper.fips-mode=false` on the servers.",
@@ -161,6 +162,6 @@ def refusal(sasl: Sasl, rounds: int, where: str) -> NotAuthorised:
     return NotAuthorised(
         f"the server does not know user {sasl.user!r} with this password",
         where=where,
-        hint=f"check sasl.user, and the password in {sasl.password}: the server has both in its JAAS file",
+        hint=f"Compare sasl.user and the password in {sasl.password} with the server's JAAS file.",
         code="ZK_LOGIN_REFUSED",
     )

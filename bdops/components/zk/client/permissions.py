@@ -1,4 +1,4 @@
-"""Whether the inventory's login may restart servers and take snapshots, found out without a change."""
+"""Tests, without changing anything, whether the inventory's user may restart servers and take snapshots."""
 
 from __future__ import annotations
 
@@ -8,19 +8,19 @@ from bdops.components.zk.settings import Settings
 from bdops.core.model import Deployment
 
 
-def missing_right(deployment: Deployment, command: str, timeout_s: float) -> str | None:
-    """See Component. Of all that a snapshot needs on the root znode, CREATE alone is tried."""
+def missing_permission(deployment: Deployment, command: str, timeout_s: float) -> str | None:
+    """Return the permission that a command lacks. Of those that a snapshot needs, only CREATE is tested."""
     settings: Settings = deployment.settings
     if command in ("restart", "start") and settings.restart.verify_write:
         under = settings.restart.probe_under
         if not may_create(deployment.instances, under=under, timeout_s=timeout_s):
-            return f"the login needs CREATE on {under}, where each restarted server is tried (`restart.probe_under`)"
+            return f"the user needs CREATE on {under}, where each restarted server is tested (`restart.probe_under`)"
     # With `sasl`, and from servers that send no snapshots, the files are copied by SSH instead.
     if command == "snapshot create" and settings.sasl is None and _sends_snapshots(deployment, timeout_s):
         if settings.user is None or settings.password is None:
-            return "the AdminServer wants a login for a snapshot: set `user` and `password` of zk in the inventory"
+            return "the AdminServer needs credentials for a snapshot; set `user` and `password` of zk in the inventory"
         if not may_create(deployment.instances, under="/", timeout_s=timeout_s):
-            return f"the user {settings.user} needs all permissions on the root znode. Is its password right?"
+            return f"the user {settings.user} needs all permissions on the root znode, and a correct password"
     return None
 
 

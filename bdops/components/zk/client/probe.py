@@ -1,4 +1,4 @@
-"""A write on one server, proved: create, read and delete a znode there. It is ephemeral, so that a kill leaves none."""
+"""Tests a write through one server. The znode is ephemeral, so a killed bdops leaves nothing behind."""
 
 from __future__ import annotations
 
@@ -30,8 +30,8 @@ def verify_write(instance: Instance, *, under: str, timeout_s: float) -> str:
     value = instance.name.encode()
     with session([instance], timeout_s=min(request_timeout(SESSION_S), timeout_s)) as client:
         owner = client.client_id[0]
-        answer_of(client.create_async(path, value, ephemeral=True), path, timeout_s)
-        read, stat = answer_of(client.get_async(path), path, timeout_s)
+        await_result(client.create_async(path, value, ephemeral=True), path, timeout_s)
+        read, stat = await_result(client.get_async(path), path, timeout_s)
         if read != value or stat.ephemeralOwner != owner:
             raise OperationFailed(
                 f"the znode {path} has {read!r} of session {stat.ephemeralOwner:#x}, where {value!r} of session "
@@ -39,8 +39,8 @@ def verify_write(instance: Instance, *, under: str, timeout_s: float) -> str:
                 where=instance.name,
                 code="ZK_PROBE_FAILED",
             )
-        answer_of(client.delete_async(path), path, timeout_s)
-        if answer_of(client.exists_async(path), path, timeout_s) is not None:
+        await_result(client.delete_async(path), path, timeout_s)
+        if await_result(client.exists_async(path), path, timeout_s) is not None:
             raise OperationFailed(
                 f"the znode {path} is still there after its deletion", where=instance.name, code="ZK_PROBE_FAILED"
             )
@@ -52,9 +52,9 @@ def verify_write(instance: Instance, *, under: str, timeout_s: float) -> str:
 
 
 def may_create(instances: Sequence[Instance], *, under: str, timeout_s: float) -> bool:
-    """Whether the login may create a znode below `under`. Raises what `verify_write` does.
+    """Return whether the user may create a znode below `under`.
 
-    Nothing is created: the transaction has a second part that always fails, and ACLs are looked at before that.
+    Nothing is created: the transaction has a second operation that always fails, and ACLs are checked first.
     """
     from kazoo.exceptions import NoAuthError
 
@@ -63,21 +63,21 @@ def may_create(instances: Sequence[Instance], *, under: str, timeout_s: float) -
         transaction = client.transaction()
         transaction.create(f"{root.rstrip('/')}/{PREFIX}", ephemeral=True, sequence=True)
         transaction.check(root, 2**31 - 1)
-        created, _ = answer_of(transaction.commit_async(), root, timeout_s)
+        created, _ = await_result(transaction.commit_async(), root, timeout_s)
     return not isinstance(created, NoAuthError)
 
 
 def read_probes(instances: Sequence[Instance], *, under: str, timeout_s: float) -> dict[str, str]:
-    """Probes that are there now, path to session (hex). Raises what `verify_write` does."""
+    """Map the path of each existing probe to its session ID."""
     root = "/" + under.strip("/")
     with session(instances, timeout_s=timeout_s) as client:
-        names = answer_of(client.get_children_async(root), root, timeout_s)
-        found = {}
+        names = await_result(client.get_children_async(root), root, timeout_s)
+        probes = {}
         for name in sorted(n for n in names if n.startswith(PREFIX)):
             path = f"{root.rstrip('/')}/{name}"
-            if stat := answer_of(client.exists_async(path), path, timeout_s):
-                found[path] = f"{stat.ephemeralOwner:#x}"
-    return found
+            if stat := await_result(client.exists_async(path), path, timeout_s):
+                probes[path] = f"{stat.ephemeralOwner:#x}"
+    return probes
 
 
 def delete_probe(instances: Sequence[Instance], path: str, *, timeout_s: float) -> None:
@@ -85,22 +85,22 @@ def delete_probe(instances: Sequence[Instance], path: str, *, timeout_s: float) 
     assert path.rpartition("/")[2].startswith(PREFIX), path
 
     def delete(client: KazooClient) -> None:
-        answer_of(client.delete_async(path), path, timeout_s)
+        await_result(client.delete_async(path), path, timeout_s)
 
     with session(instances, timeout_s=timeout_s) as client:
         _unless_gone(delete, client)
 
 
-def _unless_gone(act: Callable[[KazooClient], None], client: KazooClient) -> None:
+def _unless_gone(action: Callable[[KazooClient], None], client: KazooClient) -> None:
     try:
-        act(client)
+        action(client)
     except ConfigError as e:
         if e.code != "ZK_NO_NODE":
             raise
 
 
-def answer_of(answer: Any, path: str, timeout_s: float) -> Any:
-    """What an asynchronous call has brought, or its error in words that say what to do."""
+def await_result(pending: Any, path: str, timeout_s: float) -> Any:
+    """Return the result of an asynchronous call, translating kazoo's errors."""
     from kazoo.exceptions import (
         AuthFailedError,
         ConnectionLoss,
@@ -114,22 +114,22 @@ def answer_of(answer: Any, path: str, timeout_s: float) -> Any:
 
     error: BdopsError
     try:
-        return answer.get(timeout=timeout_s)
+        return pending.get(timeout=timeout_s)
     except NoAuthError:
         error = NotAuthorised(
-            f"the ACL does not let us write {path}",
-            hint="set `user` and `password`, or `sasl`, in the zk settings, or `restart: {probe_under: "
-            "/a/znode/that/we/may}`, or `restart: {verify_write: false}`",
+            f"the ACL does not allow writing {path}",
+            hint="Set `user` and `password`, or `sasl`. Or set `restart.probe_under` to a writable znode, or "
+            "`restart.verify_write` to false.",
             code="ZK_NO_AUTH",
         )
     except NoNodeError:
         error = ConfigError(
             f"there is no znode {path}, or none above it",
-            hint="`restart.probe_under` of the zk settings must be a znode that exists",
+            hint="Set `restart.probe_under` to an existing znode.",
             code="ZK_NO_NODE",
         )
     except (AuthFailedError, SessionClosedRequireSaslError):
-        raise  # `session` has the words
+        raise  # `session` translates these.
     except (KazooTimeoutError, ConnectionLoss, SessionExpiredError) as e:
         error = Unreachable(f"the session was lost at {path}: {type(e).__name__}", code="ZK_SESSION_LOST")
     except KazooException as e:

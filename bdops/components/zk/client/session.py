@@ -1,4 +1,4 @@
-"""A client session, for what only the ZooKeeper protocol tells: the tree of znodes."""
+"""Opens client sessions, for what only the ZooKeeper protocol provides."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 TLS_PROBE_S = 2.0
 CONFIG_NODE = "/zookeeper/config"
-WRONG_PORT = "does it run? Is this its client port (`clientPort` in zoo.cfg)?"
+WRONG_PORT = "Check that the server runs, and that this is its `clientPort`."
 LOGIN_FAILED = frozenset(
     {
         "ZK_IDENTITY_WANTED",
@@ -35,14 +35,14 @@ LOGIN_FAILED = frozenset(
         "KERBEROS_NO_SERVER",
     }
 )
-"""The codes of errors of a session that was given, and is of no use without a login."""
+"""The error codes of a session that was granted, but is useless without authentication."""
 
 
 @contextmanager
 def session(instances: Sequence[Instance], *, timeout_s: float) -> Iterator[KazooClient]:
-    """A session with any of the servers, closed at the end, logged in where the inventory has a login (`sasl`).
+    """Open a session with any of the servers, authenticated if the inventory has `sasl`.
 
-    Raises Unreachable when none takes us in time, and what the login is refused for: NotAuthorised, ConfigError.
+    Raises Unreachable if none grants one in time, and NotAuthorised or ConfigError if authentication fails.
     """
     from kazoo.exceptions import AuthFailedError, SessionClosedRequireSaslError
 
@@ -51,7 +51,7 @@ def session(instances: Sequence[Instance], *, timeout_s: float) -> Iterator[Kazo
     if settings.sasl:
         from bdops.components.zk.client.login import Login
 
-        # Not all of it: who waits for the session is to hear why there is none.
+        # Authentication gets less time, so that its error arrives before the session's timeout.
         login = Login(instances, timeout_s=timeout_s * 0.8)
     tls = tls_context(settings.tls) if settings.tls else None
     client = zookeeper_client(_hosts(instances), timeout_s=timeout_s, tls=tls, auth_data=_identity(settings))
@@ -60,32 +60,30 @@ def session(instances: Sequence[Instance], *, timeout_s: float) -> Iterator[Kazo
     try:
         connected = client.start_async()
         if not (login.wait(timeout_s) if login else connected.wait(timeout_s)):
-            why = _why_none(instances)
-            raise Unreachable(
-                f"no server gave us a session within {format_duration(timeout_s)}"
-                + (f": {why.message}" if why else ""),
-                where=_hosts(instances),
-                hint="`bdops zk status` shows which servers serve, and how they are reached"
-                if why is None
-                else why.hint or (WRONG_PORT if why.code in ("ZK_REFUSED", "ZK_CONNECT_TIMEOUT") else None),
-                code="ZK_NO_SESSION",
-            )
+            raise _no_session(instances, timeout_s)
         try:
             yield client
         except (AuthFailedError, SessionClosedRequireSaslError):
-            # With an error of the login: on a later connection, when a ticket has expired.
-            raise (login and login.error) or _identity_wanted() from None
+            # The login has an error if the ticket expired before a reconnect.
+            raise (login and login.error) or _authentication_required() from None
     finally:
         client.stop()
         client.close()
 
 
-def ensemble_config(instance: Instance, *, timeout_s: float) -> tuple[str, int | None]:
-    """What this one server has in `/zookeeper/config`, which every client may read: members, weights, version.
+def _no_session(instances: Sequence[Instance], timeout_s: float) -> Unreachable:
+    message, cause = f"no server granted a session within {format_duration(timeout_s)}", _diagnose_no_session(instances)
+    hint: str | None = "See which servers are serving with `bdops zk status`."
+    if cause:
+        message += f": {cause.message}"
+        hint = cause.hint or (WRONG_PORT if cause.code in ("ZK_REFUSED", "ZK_CONNECT_TIMEOUT") else None)
+    return Unreachable(message, where=_hosts(instances), hint=hint, code="ZK_NO_SESSION")
 
-    Nothing where it stands alone, or is older than 3.5 (ZOOKEEPER-107). With it the last transaction that the server
-    has applied, which is in the header of each of its answers (ReplyHeader). Raises what `session` does, and
-    NotAuthorised.
+
+def ensemble_config(instance: Instance, *, timeout_s: float) -> tuple[str, int | None]:
+    """Return this server's `/zookeeper/config`, and its last zxid from the reply header.
+
+    The text is empty for a standalone server, and before 3.5 (ZOOKEEPER-107).
     """
     from kazoo.exceptions import NoNodeError
 
@@ -97,11 +95,8 @@ def ensemble_config(instance: Instance, *, timeout_s: float) -> tuple[str, int |
         return bytes(data).decode(errors="replace"), client.last_zxid or None
 
 
-def _why_none(instances: Sequence[Instance]) -> BdopsError | None:
-    """What a server says that gives no session, which kazoo keeps to itself; None where one of them serves.
-
-    Raises what is wrong with TLS.
-    """
+def _diagnose_no_session(instances: Sequence[Instance]) -> BdopsError | None:
+    """Find out why no session was granted, which kazoo hides. Return None if a server serves; raise a TLS error."""
     from bdops.components.zk.client import four_letter
 
     errors: list[BdopsError] = []
@@ -110,8 +105,8 @@ def _why_none(instances: Sequence[Instance]) -> BdopsError | None:
         address = (instance.host.address, settings.client_port)
         tls = tls_context(settings.tls) if settings.tls else None
         try:
-            answer = four_letter.ask("srvr", address, timeout_s=request_timeout(TLS_PROBE_S), tls=tls)
-            four_letter.expect(answer, "Zookeeper version", word="srvr", where=":".join(map(str, address)))
+            response = four_letter.send_command("srvr", address, timeout_s=request_timeout(TLS_PROBE_S), tls=tls)
+            four_letter.expect(response, "Zookeeper version", word="srvr", where=":".join(map(str, address)))
         except BdopsError as e:
             errors.append(e)
         else:
@@ -122,17 +117,17 @@ def _why_none(instances: Sequence[Instance]) -> BdopsError | None:
     return next((e for e in errors if e.code != "ZK_WORD_NOT_WHITELISTED"), None)
 
 
-def result_of(answer: Any, path: str, timeout_s: float) -> Any:
+def result_of(response: Any, path: str, timeout_s: float) -> Any:
     """Wait for the result of a read. Raises NotAuthorised and Unreachable."""
     from kazoo.exceptions import ConnectionLoss, NoAuthError, SessionExpiredError
     from kazoo.handlers.threading import KazooTimeoutError
 
     try:
-        return answer.get(timeout=timeout_s)
+        return response.get(timeout=timeout_s)
     except NoAuthError:
         raise NotAuthorised(
-            f"the ACL of {path} does not let us read it",
-            hint="`user` and `password`, or `sasl`, of the zk settings must be somebody whom it names",
+            f"the ACL of {path} does not allow reading it",
+            hint="Set `user` and `password`, or `sasl`, to an identity that the ACL allows.",
             code="ZK_NO_AUTH",
         ) from None
     except (KazooTimeoutError, ConnectionLoss, SessionExpiredError) as e:
@@ -141,12 +136,11 @@ def result_of(answer: Any, path: str, timeout_s: float) -> Any:
         ) from None
 
 
-def _identity_wanted() -> BdopsError:
-    """What a server says to a client that has a session, and not the identity that it must have (SASL, mostly)."""
+def _authentication_required() -> BdopsError:
+
     return Unreachable(
-        "the server answers no client without a login (sessionRequireClientSASLAuth, enforce.auth.enabled)",
-        hint="`sasl` of the zk settings: {mechanism: GSSAPI} with Kerberos, {mechanism: DIGEST-MD5, user: ..., "
-        "password: ...} without; `restart: {verify_write: false}` lets restarts do without a session",
+        "the server requires authentication (sessionRequireClientSASLAuth, enforce.auth.enabled)",
+        hint="Set `sasl` in the zk settings. To restart without a session, set `restart: {verify_write: false}`.",
         code="ZK_IDENTITY_WANTED",
     )
 

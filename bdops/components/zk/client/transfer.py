@@ -1,7 +1,6 @@
-"""Whole snapshots over the AdminServer: streamed out of a server, and posted back into one (ZooKeeper 3.9).
+"""Downloads and restores snapshots through the AdminServer (ZooKeeper 3.9).
 
-ZooKeeper Administrator's Guide, "snapshot" and "restore" of the AdminServer. Both want an identity that has all
-permissions on the root znode, and `serializeLastProcessedZxid.enabled`.
+Both commands need an identity with all permissions on the root znode, and `serializeLastProcessedZxid.enabled`.
 """
 
 from __future__ import annotations
@@ -26,20 +25,20 @@ T = TypeVar("T")
 
 MAX_ERROR_BYTES = 64 << 10
 TRANSFER_TIMEOUTS = 30
-"""A whole transfer may take this many times the timeout of one answer."""
+"""A whole transfer may take this many times the timeout of one response."""
 RATE_LIMIT_S = 330.0
 """A little more than the AdminServer's own limit, which is five minutes by default."""
 
 
 class RateLimited(OperationFailed):
-    """The AdminServer does so only every now and then (`admin.rateLimiterIntervalInMS`, five minutes by default)."""
+    """The AdminServer's rate limit applies (`admin.rateLimiterIntervalInMS`, five minutes by default)."""
 
     default_code = "ZK_RATE_LIMITED"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Endpoint:
-    """An AdminServer, and who we are to it. `identity` is `user:password`; it is in no error."""
+    """An AdminServer and its credentials. `identity` is `user:password`, and must never be printed."""
 
     address: tuple[str, int]
     path: str = "/commands"
@@ -55,13 +54,13 @@ class Endpoint:
 
 
 def endpoint_of(instance: Instance) -> Endpoint:
-    """How an instance's AdminServer is reached. Raises ConfigError when it has none, or a secret is not to be had."""
+    """Return an instance's AdminServer. Raises ConfigError if it has none, or a secret cannot be read."""
     settings: Settings = instance.settings
     if settings.admin_port is None:
         raise ConfigError(
             "snapshots go through the AdminServer, and the inventory says that it is off",
             where=instance.name,
-            hint="admin.enableServer=true in zoo.cfg, and `admin_port` of the zk settings",
+            hint="Set admin.enableServer=true in zoo.cfg, and `admin_port` in the inventory.",
             code="ZK_NO_ADMIN",
         )
     identity = None
@@ -78,22 +77,22 @@ def endpoint_of(instance: Instance) -> Endpoint:
 
 
 class SnapshotStream:
-    """A snapshot on its way. `started_zxid`: the last transaction applied when the server began to write it."""
+    """A snapshot being downloaded. `started_zxid` is the last transaction when the server began to write it."""
 
-    def __init__(self, answer: Response, endpoint: Endpoint, timeout_s: float) -> None:
-        self._answer, self._endpoint, self._timeout_s = answer, endpoint, timeout_s
-        self.started_zxid = answer.headers.get("last_zxid")
-        size = answer.headers.get("snapshot_size")
+    def __init__(self, response: Response, endpoint: Endpoint, timeout_s: float) -> None:
+        self._response, self._endpoint, self._timeout_s = response, endpoint, timeout_s
+        self.started_zxid = response.headers.get("last_zxid")
+        size = response.headers.get("snapshot_size")
         self.size_bytes = int(size) if size and size.isdigit() else None
 
     def read(self, size: int, /) -> bytes:
         """Raises Unreachable when the server stops in the middle."""
         try:
-            return self._answer.read(size)
+            return self._response.read(size)
         except HttpFailed as e:
             where = self._endpoint.where
             if not isinstance(e.cause, OSError):
-                raise Unreachable("the snapshot broke off", where=where, code="ZK_CLOSED") from None
+                raise Unreachable("the snapshot download was interrupted", where=where, code="ZK_CLOSED") from None
             raise describe_http_error(e, where=where, asked="snapshot", timeout_s=self._timeout_s) from None
 
 
@@ -103,15 +102,15 @@ def snapshot_stream(endpoint: Endpoint, *, timeout_s: float) -> Iterator[Snapsho
 
     Raises Unreachable, NotAuthorised, RateLimited, and OperationFailed with what the server lacks.
     """
-    with _request(endpoint, "GET", "snapshot?streaming=true", timeout_s=timeout_s) as answer:
-        yield SnapshotStream(answer, endpoint, timeout_s)
+    with _request(endpoint, "GET", "snapshot?streaming=true", timeout_s=timeout_s) as response:
+        yield SnapshotStream(response, endpoint, timeout_s)
 
 
 def post_restore(endpoint: Endpoint, file: BinaryIO, size_bytes: int, *, timeout_s: float) -> None:
-    """Put a snapshot in place of all that a server has. Raises as `snapshot_stream`."""
+    """Replace all data of one server with a snapshot. Raises as `snapshot_stream` does."""
     headers = {"Content-Type": "application/octet-stream", "Content-Length": str(size_bytes)}
-    with _request(endpoint, "POST", "restore", timeout_s=timeout_s, body=file, headers=headers) as answer:
-        answer.read(MAX_ERROR_BYTES)
+    with _request(endpoint, "POST", "restore", timeout_s=timeout_s, body=file, headers=headers) as response:
+        response.read(MAX_ERROR_BYTES)
 
 
 @contextmanager
@@ -136,16 +135,16 @@ def _request(
     )
     target = f"{endpoint.path.rstrip('/')}/{command}"
     try:
-        with http, http.stream(target, method=method, body=body, headers=headers) as answer:
-            if answer.status != 200:
-                raise refusal(name, answer.status, answer.read(MAX_ERROR_BYTES), endpoint.where)
-            yield answer
+        with http, http.stream(target, method=method, body=body, headers=headers) as response:
+            if response.status != 200:
+                raise refusal(name, response.status, response.read(MAX_ERROR_BYTES), endpoint.where)
+            yield response
     except (HttpFailed, LoginRefused) as e:
         raise describe_http_error(e, where=endpoint.where, asked=name, timeout_s=timeout_s) from None
 
 
-def patiently(call: Callable[[], T], what: str, context: ActionContext) -> T:
-    """What `call` returns, which is called again while the server says that it is too early. Raises RateLimited."""
+def retry_rate_limited(call: Callable[[], T], what: str, context: ActionContext) -> T:
+    """Retry `call` while the server's rate limit applies. Raises RateLimited at the deadline."""
     deadline = time.monotonic() + RATE_LIMIT_S
     while True:
         try:
@@ -158,36 +157,37 @@ def patiently(call: Callable[[], T], what: str, context: ActionContext) -> T:
 
 
 def refusal(command: str, status: int, body: bytes, where: str) -> BdopsError:
-    """The error that an AdminServer's refusal is. Pure."""
-    said = _said(body)
+    """Translate an AdminServer's error response."""
+    message = _error_message(body)
     if status in (401, 403):
         return NotAuthorised(
-            f"the AdminServer does not let us {command}: {said or f'HTTP {status}'}",
+            f"the AdminServer does not allow a {command}: {message or f'HTTP {status}'}",
             where=where,
-            hint="`user` and `password` of the zk settings: a digest identity with all permissions on the root znode; "
-            "a login by `sasl` does not count there",
+            hint="Set `user` and `password` to a digest identity with all permissions on the root znode. `sasl` "
+            "does not "
+            "apply here.",
             code="ZK_NO_AUTH",
         )
     if status == 429:
         return RateLimited(
-            f"the AdminServer does a {command} only every so often",
+            f"the AdminServer rate-limits the {command} command",
             where=where,
-            hint="admin.rateLimiterIntervalInMS in zoo.cfg",
+            hint="Wait, or lower admin.rateLimiterIntervalInMS in zoo.cfg.",
         )
     hints = {
-        404: f"the command {command} is there since ZooKeeper 3.9",
-        503: f"admin.{command}.enabled=true in zoo.cfg; is the server serving?",
-        500: "serializeLastProcessedZxid.enabled=true in zoo.cfg; the server's log says more",
+        404: f"The {command} command needs ZooKeeper 3.9.",
+        503: f"Check that the server is serving, and that zoo.cfg has admin.{command}.enabled=true.",
+        500: "Set serializeLastProcessedZxid.enabled=true in zoo.cfg, and see the server's log.",
     }
     return OperationFailed(
-        f"the AdminServer refuses the {command}: HTTP {status}" + (f", {said}" if said else ""),
+        f"the AdminServer refuses the {command}: HTTP {status}" + (f", {message}" if message else ""),
         where=where,
-        hint=hints.get(status, "the server's log says more"),
+        hint=hints.get(status, "See the server's log."),
         code="ZK_COMMAND_FAILED",
     )
 
 
-def _said(body: bytes) -> str | None:
+def _error_message(body: bytes) -> str | None:
     import json
 
     try:

@@ -1,4 +1,4 @@
-"""Sockets to a ZooKeeper server, with TLS where it is set, and the words for all the ways in which they fail."""
+"""Connects to a ZooKeeper server, and translates socket, TLS and HTTP errors."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ from bdops.transport.http_errors import (
 
 
 def tls_context(tls: Tls) -> ssl.SSLContext:
-    """The TLS side of the settings. Raises ConfigError for files and secrets that cannot be used."""
+    """Build the TLS context. Raises ConfigError for unusable files and secrets."""
     return net.tls_context(tls, code="ZK_TLS_FILES")
 
 
 def connect(address: tuple[str, int], *, timeout_s: float, tls: ssl.SSLContext | None) -> socket.socket:
-    """A connected socket, over TLS if asked. Raises Unreachable with the reason in words."""
+    """Return a connected socket, with TLS if it is given. Raises Unreachable."""
     where = f"{address[0]}:{address[1]}"
     deadline = time.monotonic() + timeout_s
     try:
@@ -46,7 +46,7 @@ def connect(address: tuple[str, int], *, timeout_s: float, tls: ssl.SSLContext |
 
 
 def describe_connect_error(error: Exception, *, where: str, timeout_s: float) -> BdopsError:
-    """Why no connection came to be, as an Unreachable: code ZK_REFUSED, ZK_NO_POD, ZK_NO_ROUTE, ..."""
+    """Translate a failure to connect: ZK_REFUSED, ZK_CONNECT_TIMEOUT, ZK_NO_POD, ZK_NO_NAME or ZK_NO_ROUTE."""
     if isinstance(error, ConnectionRefusedError):
         return Unreachable("connection refused: nothing listens there", where=where, code="ZK_REFUSED")
     if isinstance(error, TimeoutError):
@@ -58,13 +58,15 @@ def describe_connect_error(error: Exception, *, where: str, timeout_s: float) ->
     return Unreachable(f"no connection: {getattr(error, 'strerror', None) or error}", where=where, code="ZK_NO_ROUTE")
 
 
-def describe_io_error(error: OSError, *, where: str, asked: str, timeout_s: float) -> BdopsError:
-    """Why a connected server gave no answer to `asked`, as an Unreachable: code ZK_SILENT, ZK_TLS or ZK_CLOSED."""
+def describe_io_error(
+    error: OSError, *, where: str, asked: str, timeout_s: float, hint: str | None = None
+) -> BdopsError:
+    """Translate a failure of the request `asked`: ZK_SILENT, ZK_TLS, or ZK_CLOSED with the given `hint`."""
     if isinstance(error, TimeoutError):
         return Unreachable(
-            f"accepts connections, but did not answer {asked} within {format_duration(timeout_s)}",
+            f"accepts connections, but did not respond to {asked} within {format_duration(timeout_s)}",
             where=where,
-            hint="a paused or overloaded process does so: look at it on its host",
+            hint="Check on its host whether the process is paused or overloaded.",
             code="ZK_SILENT",
         )
     if isinstance(error, ssl.SSLCertVerificationError):
@@ -76,42 +78,39 @@ def describe_io_error(error: OSError, *, where: str, asked: str, timeout_s: floa
         )
     if isinstance(error, ssl.SSLError) and wants_certificate(str(error)):
         return NotAuthorised(
-            f"the server wants a client certificate that it trusts ({error.reason})",
+            f"the server requires a client certificate that it trusts ({error.reason})",
             where=where,
-            hint="set `tls.cert` and `tls.key`, or renew that certificate",
+            hint="Set `tls.cert` and `tls.key`, or renew that certificate.",
             code="ZK_TLS",
         )
     if isinstance(error, ssl.SSLEOFError) and asked != "the TLS handshake":
-        # With TLS 1.3 a client takes the handshake for done before the server has looked at its certificate.
+        # With TLS 1.3 the client's handshake finishes before the server has checked its certificate.
         return NotAuthorised(
-            "the server closed the connection right after the TLS handshake: it wants a client certificate, or another "
-            "one",
+            "the server disconnected right after the TLS handshake: it requires a client certificate, or another one",
             where=where,
-            hint="set `tls.cert` and `tls.key`",
+            hint="Set `tls.cert` and `tls.key`.",
             code="ZK_TLS",
         )
-    if isinstance(error, ssl.SSLError) and (hint := disagreement_hint(str(error))):
-        why = f"the server and we have no TLS in common ({error.reason})"
-        return Unreachable(why, where=where, hint=hint, code="ZK_TLS")
+    if isinstance(error, ssl.SSLError) and (mismatch := disagreement_hint(str(error))):
+        why = f"no TLS version or cipher in common with the server ({error.reason})"
+        return Unreachable(why, where=where, hint=mismatch, code="ZK_TLS")
     if isinstance(error, ssl.SSLError) or asked == "the TLS handshake":
         return Unreachable(
             f"the TLS handshake failed: {getattr(error, 'reason', None) or error.strerror or error}",
             where=where,
-            hint="does this port speak TLS? Without it, remove `tls` (or `admin_tls`) from the zk settings",
+            hint="If this port does not use TLS, remove `tls` (or `admin_tls`) from the zk settings.",
             code="ZK_TLS",
         )
     return Unreachable(
         f"the connection broke at {asked}: {error.strerror or error}",
         where=where,
-        hint="a server does so that has `maxClientCnxns` connections (60) from this machine: see its log"
-        if asked.startswith("the word ")
-        else None,
+        hint=hint,
         code="ZK_CLOSED",
     )
 
 
 def describe_http_error(error: HttpFailed | LoginRefused, *, where: str, asked: str, timeout_s: float) -> BdopsError:
-    """The same for a question by HTTP: a failure has one code, and the same words on every port."""
+    """Translate an HTTP failure, with the same codes and messages as on the client port."""
     cause, port = error.cause, where.partition("/")[0]
     if isinstance(error, NoConnection) and cause:
         return describe_connect_error(cause, where=port, timeout_s=timeout_s)
@@ -120,8 +119,8 @@ def describe_http_error(error: HttpFailed | LoginRefused, *, where: str, asked: 
     if isinstance(cause, OSError):
         return describe_io_error(cause, where=where, asked=asked, timeout_s=timeout_s)
     return Unreachable(
-        f"the answer to {asked} is not an AdminServer's: {type(cause).__name__}",
+        f"the response to {asked} is not from an AdminServer: {type(cause).__name__}",
         where=where,
-        hint="check `admin_port` and `admin_path` of the zk settings (admin.serverPort, admin.commandURL)",
+        hint="Check `admin_port` and `admin_path` in the inventory (admin.serverPort, admin.commandURL).",
         code="ZK_GARBAGE",
     )

@@ -1,8 +1,8 @@
-"""Reading an ensemble: every server at once, each by its AdminServer and its four-letter words.
+"""Collects a ZooKeeper state by querying all servers in parallel.
 
-The AdminServer tells most on one connection; the word `conf` adds the configuration's version and the
-observers. Where the AdminServer does not answer, the words `srvr`, `mntr` and `isro` stand in for it. What neither
-tells of the ensemble's configuration is in a znode that any client may read (from 3.5 on), else in zoo.cfg on the host.
+The AdminServer reports most values over one connection, and the `conf` command adds the configuration's version and the
+observers. Without an AdminServer, `srvr`, `mntr` and `isro` replace it. If the members are still unknown, they are read
+from `/zookeeper/config` (since 3.5), or else from zoo.cfg on the host.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from bdops.components.zk.client.admin import AdminServer
 from bdops.components.zk.client.session import LOGIN_FAILED, ensemble_config
 from bdops.components.zk.client.wire import tls_context
 from bdops.components.zk.collect import parse
-from bdops.components.zk.collect.host_files import Running, read_running
+from bdops.components.zk.collect.host_files import ServerProcess, read_process
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.settings import Settings
 from bdops.components.zk.state import ExpectedServer, Server, ZkState, Zxid
@@ -31,56 +31,55 @@ from bdops.core.model import Deployment, Instance, Tls
 from bdops.errors import BdopsError
 from bdops.transport.ssh.pool import SshPool
 
-# Of a hung AdminServer's time, so that the words still get theirs.
+# A hung AdminServer gets only this share of the timeout, so that the four-letter commands get the rest.
 _ADMIN_SHARE = 0.5
-# How often a server that seems behind is asked again: the leader's transactions need a moment to arrive.
-_AGAIN_EVERY_S = 0.1
-_AGAIN_FOR_S = 0.5
+# A server that seems behind is polled again, because the leader's transactions need a moment to arrive.
+_POLL_INTERVAL_S = 0.1
+_POLL_S = 0.5
 
-# They may stop listening at their election port (ZOOKEEPER-3320), as 3.4 does, whose hosts are asked anyway.
-_MAY_BE_DEAF = re.compile(r"3\.5\.[0-5]\b")
+# These versions may stop listening on their election port (ZOOKEEPER-3320). The hosts of 3.4 are queried anyway.
+_ELECTION_PORT_BUG = re.compile(r"3\.5\.[0-5]\b")
 
-# The least time in which it is worth while to ask the hosts.
+# With less time left, the hosts are not queried.
 _HOSTS_S = 0.5
 _CONFIGURATION = {"members", "config_version", "weighted"}
 
 _NO_CONNECTION = {"ZK_REFUSED", "ZK_CONNECT_TIMEOUT", "ZK_NO_ROUTE", "ZK_NO_POD"}
 _NOT_SERVING = _NO_CONNECTION | {"ZK_SILENT", "ZK_NOT_SERVING"}
 
-# Nothing listens at its port, or another program does: 8080 is everybody's.
+# Nothing listens on the port, or another program does, as is common on 8080.
 _NO_ADMIN = {"ZK_REFUSED", "ZK_GARBAGE"}
 
-# What is wrong with a client that has a session: an ACL, or its login, which comes after it.
-_SESSION_HAD = LOGIN_FAILED | {"ZK_NO_AUTH"}
+# These errors occur after the session was granted.
+_AFTER_SESSION_ERRORS = LOGIN_FAILED | {"ZK_NO_AUTH"}
 
-# Where all connections together are this share of what one client may have, it is asked who has them.
+# The clients are listed only when all connections together reach this share of one client's limit.
 _NEAR_LIMIT = 0.8
 
-# The least time in which a session that is not had says something of the server.
+# With less time, a failure to open a session says nothing about the server.
 _SESSION_S = 1.0
 
-# What each word's answer has in it when it is ZooKeeper's.
+# A text that identifies each command's response as ZooKeeper's.
 _MARKERS = {"srvr": "Zookeeper version", "mntr": "zk_version", "conf": "clientPort", "isro": "r"}
 
 
 def read_state(deployment: Deployment, *, timeout_s: float, pool: SshPool | None = None) -> ZkState:
-    """The ensemble's servers as they are now. Never raises for one that does not answer; back by `timeout_s`.
+    """Collect the servers within `timeout_s`. Errors are recorded in the state.
 
-    `pool` has connections to the hosts, where there are some already; they are needed for old servers, and for those
-    without a quorum.
+    `pool` has existing SSH connections, which are needed for old servers and for servers without a quorum.
     """
     began = time.monotonic()
     end = began + timeout_s
-    # A little less, so that a server's own reason arrives before the deadline of all does.
+    # Each server gets less, so that its own error arrives before the overall deadline.
     each_s = timeout_s * 0.7
     read = read_all(
         {i.name: partial(read_server, i, timeout_s=each_s) for i in deployment.instances}, timeout_s=each_s * 1.1
     )
     servers = {i.name: read.values.get(i.name) or _unread(i, read) for i in deployment.instances}
-    # Slow servers need as long for a second answer as for the first.
-    again_s = _AGAIN_FOR_S if read.late else max(_AGAIN_FOR_S, time.monotonic() - began)
-    servers |= _read_again(deployment, servers, until=min(end, time.monotonic() + again_s))
-    servers |= _compared_again(deployment, servers, until=min(end, time.monotonic() + again_s))
+    # A slow server needs as long for the second response as for the first.
+    again_s = _POLL_S if read.late else max(_POLL_S, time.monotonic() - began)
+    servers |= _poll_lagging(deployment, servers, until=min(end, time.monotonic() + again_s))
+    servers |= _recheck_znode_counts(deployment, servers, until=min(end, time.monotonic() + again_s))
     state = ZkState(
         cluster=deployment.cluster,
         taken_at=datetime.now(UTC),
@@ -89,16 +88,16 @@ def read_state(deployment: Deployment, *, timeout_s: float, pool: SshPool | None
         servers=tuple(servers[i.name] for i in deployment.instances),
         max_behind=deployment.settings.restart.max_behind,
     )
-    # Before, as its host need not be asked then; after, as only the hosts know the membership of ZooKeeper 3.4.
-    state = ensemble.with_leader_apart(state)
-    told = _by_hosts(deployment, state, pool, until=end)
-    return ensemble.with_leader_apart(
-        replace(state, servers=tuple(told.get(s.name, s) for s in state.servers or ())) if told else state
+    # Infer the leader before, to avoid querying its host, and after, because only the hosts know the members of 3.4.
+    state = ensemble.with_non_serving_leader(state)
+    from_hosts = _query_hosts(deployment, state, pool, until=end)
+    return ensemble.with_non_serving_leader(
+        replace(state, servers=tuple(from_hosts.get(s.name, s) for s in state.servers or ())) if from_hosts else state
     )
 
 
 def read_server(instance: Instance, *, timeout_s: float) -> Server:
-    """One server, by whichever of its interfaces answer. What fails is told in the Server's errors."""
+    """Query one server through whichever interfaces respond. Errors are recorded in the result."""
     settings: Settings = instance.settings
     end = time.monotonic() + timeout_s
     try:
@@ -108,30 +107,39 @@ def read_server(instance: Instance, *, timeout_s: float) -> Server:
     admin: dict[str, Any] = {}
     admin_error: BdopsError | None = None
     if settings.admin_port is not None:
-        admin, admin_error = _by_admin(instance, settings.admin_port, tls, timeout_s=timeout_s * _ADMIN_SHARE)
+        admin, admin_error = _query_admin(instance, settings.admin_port, tls, timeout_s=timeout_s * _ADMIN_SHARE)
     words: dict[str, Any] = {}
     words_error: BdopsError | None = None
-    if admin_error is None or admin_error.code != "ZK_NOT_SERVING":
-        wanted = ("conf",) if admin else ("srvr", "mntr", "conf", "isro")
-        if settings.four_letter_words or not admin:
-            words, words_error = by_words(instance, wanted, tls, until=end)
-    # Where both know a value the words' is as good; but `members` of `conf` has the observers too.
-    fields = {**admin, **words} if "members" in words else {**words, **admin}
-    if "members" in words:
-        fields["observers_known"] = True
-    # ZooKeeper 3.4 has no znode with the members: where all words are open, a client learns no more.
-    told_all = words_error is None and str(fields.get("version")).startswith("3.4.")
-    if _may_have_members(fields) and not told_all and not fields.keys() >= _CONFIGURATION | {"zxid"}:
-        told = _by_session(instance, timeout_s=end - time.monotonic())
-        fields |= told | ({"zxid": fields["zxid"]} if "zxid" in fields else {})
-    elif words and _epoch_is_empty(fields) and (left_s := end - time.monotonic()) >= _SESSION_S:
-        fields["session"] = _by_session(instance, timeout_s=left_s).get("session")
+    if _code(admin_error) != "ZK_NOT_SERVING" and (settings.four_letter_words or not admin):
+        words, words_error = query_words(
+            instance, ("conf",) if admin else ("srvr", "mntr", "conf", "isro"), tls, until=end
+        )
+    # Either source will do, except that only the members from `conf` include the observers.
+    fields = {**admin, **words, "observers_known": True} if "members" in words else {**words, **admin}
+    fields |= _from_session(instance, fields, has_words=bool(words), all_words=words_error is None, until=end)
     fields |= _near_limits(instance, fields, tls, with_admin=bool(admin), until=end)
     if "mode" in fields:
-        no_admin = settings.admin_port is None or (admin_error is not None and admin_error.code in _NO_ADMIN)
-        no_words = words_error is not None and words_error.code == "ZK_WORD_NOT_WHITELISTED"
-        fields["closed"] = ("admin",) * no_admin + ("words",) * no_words
+        no_admin = settings.admin_port is None or _code(admin_error) in _NO_ADMIN
+        fields["closed"] = ("admin",) * no_admin + ("words",) * (_code(words_error) == "ZK_WORD_NOT_WHITELISTED")
     return _server(instance, fields, admin_error, words_error)
+
+
+def _code(error: BdopsError | None) -> str | None:
+    return error.code if error else None
+
+
+def _from_session(
+    instance: Instance, fields: Mapping[str, Any], *, has_words: bool, all_words: bool, until: float
+) -> dict[str, Any]:
+    """Open a session if it can supply missing fields, or show whether an empty epoch accepts writes."""
+    # ZooKeeper 3.4 has no znode with the members, so a session adds nothing to the four-letter commands.
+    is_exhausted = all_words and str(fields.get("version")).startswith("3.4.")
+    left_s = until - time.monotonic()
+    if _may_have_members(fields) and not is_exhausted and not fields.keys() >= _CONFIGURATION | {"zxid"}:
+        return _query_session(instance, timeout_s=left_s) | ({"zxid": fields["zxid"]} if "zxid" in fields else {})
+    if has_words and _epoch_is_empty(fields) and left_s >= _SESSION_S:
+        return {"session": _query_session(instance, timeout_s=left_s).get("session")}
+    return {}
 
 
 def _may_have_members(fields: Mapping[str, Any]) -> bool:
@@ -139,15 +147,15 @@ def _may_have_members(fields: Mapping[str, Any]) -> bool:
 
 
 def _epoch_is_empty(fields: Mapping[str, Any]) -> bool:
-    """Whether nothing was written since the election: nobody wants to, or nothing is committed."""
+    """Return whether nothing was written since the election, because the ensemble is idle or cannot commit."""
     return fields.get("mode") in ("leader", "follower") and "zxid" in fields and not Zxid.of(fields["zxid"]).counter
 
 
-def _by_session(instance: Instance, *, timeout_s: float) -> dict[str, Any]:
-    """The configuration and the last zxid as a client reads them; `session` is false where none was to be had.
+def _query_session(instance: Instance, *, timeout_s: float) -> dict[str, Any]:
+    """Read the configuration and the last zxid as a client. `session` is false if none was granted.
 
-    A session is a write, so it is opened only for what no word tells. Where nothing is committed, its end takes longer
-    than `timeout_s`: that is not waited for, as the server's other answers would be lost with it.
+    If writes do not commit, closing the session outlasts `timeout_s`. That is not awaited, as the server's other
+    responses would be lost.
     """
     left_s = max(0.1, timeout_s)
     read = read_all({instance.name: partial(_session_fields, instance, timeout_s=left_s)}, timeout_s=left_s)
@@ -158,55 +166,68 @@ def _session_fields(instance: Instance, *, timeout_s: float) -> dict[str, Any]:
     try:
         text, zxid = ensemble_config(instance, timeout_s=timeout_s)
     except BdopsError as e:
-        # One that was cut had been given: that proves neither that writes are committed now, nor that they are not.
+        # A lost session had been granted, which shows neither that writes commit now nor that they do not.
         if e.code in ("ZK_SESSION_LOST", "ZK_LOGIN_CUT"):
             return {}
-        return {"session": True, "session_error": describe_error(e)} if e.code in _SESSION_HAD else {"session": False}
-    told = parse.conf_fields(text)
-    if "members" in told:
-        told["observers_known"] = True
-    return {"session": True, **told, **({"zxid": hex(zxid)} if zxid else {})}
+        return (
+            {"session": True, "session_error": describe_error(e)}
+            if e.code in _AFTER_SESSION_ERRORS
+            else {"session": False}
+        )
+    config = parse.conf_fields(text)
+    if "members" in config:
+        config["observers_known"] = True
+    return {"session": True, **config, **({"zxid": hex(zxid)} if zxid else {})}
 
 
-def _by_hosts(deployment: Deployment, state: ZkState, pool: SshPool | None, *, until: float) -> dict[str, Server]:
-    """What some servers do not tell, from their hosts: the membership (ZooKeeper 3.4 has no other way), or their id.
+def _query_hosts(deployment: Deployment, state: ZkState, pool: SshPool | None, *, until: float) -> dict[str, Server]:
+    """Read from the hosts what the servers do not report: their members, their ID, and their election port.
 
-    One without a quorum tells neither, and a wrong line or a wrong id may be why it has none. Of some versions it is
-    asked whether the others can call them: a gate has to know.
+    A server without a quorum reports none of these, and a wrong line or ID may be why it has no quorum.
     """
     servers = {s.name: s for s in state.servers or ()}
-    untold = {s.name for s in servers.values() if s.serving and not s.members and s.mode != "standalone"}
-    untold |= {s.name for s in servers.values() if s.error_code == "ZK_NOT_SERVING"}
-    deaf = {s.name for s in servers.values() if s.serving and _MAY_BE_DEAF.match(s.version or "")}
-    deaf -= {s.name for s in servers.values() if s.mode == "standalone"}
-    wanted = [i for i in deployment.instances if i.name in untold.union(deaf, ensemble.unplaced(state))]
+    without_members = {name for name, server in servers.items() if _lacks_members(server)}
+    names = without_members.union(
+        ensemble.unidentified_servers(state), (s.name for s in servers.values() if _may_stop_listening(s))
+    )
+    instances = [i for i in deployment.instances if i.name in names]
     left_s = until - time.monotonic()
-    if not wanted or left_s < _HOSTS_S:
+    if not instances or left_s < _HOSTS_S:
         return {}
-    with nullcontext(pool) if pool else SshPool([i.host for i in wanted]) as hosts:
-        ask = partial(read_running, hosts, known=(), timeout_s=left_s)  # nobody wants their logs here
-        read = read_all({i.name: partial(ask, i) for i in wanted}, timeout_s=left_s)
-    return {name: _with_host(servers[name], running, members=name in untold) for name, running in read.values.items()}
+    with nullcontext(pool) if pool else SshPool([i.host for i in instances]) as hosts:
+        query = partial(read_process, hosts, known=(), timeout_s=left_s)
+        processes = read_all({i.name: partial(query, i) for i in instances}, timeout_s=left_s).values
+    return {name: _with_host(servers[name], p, members=name in without_members) for name, p in processes.items()}
 
 
-def _with_host(server: Server, running: Running, *, members: bool) -> Server:
-    """A server with what its host tells: its id, and its members where nothing else told them."""
+def _lacks_members(server: Server) -> bool:
+    return server.error_code == "ZK_NOT_SERVING" or bool(
+        server.serving and not server.members and server.mode != "standalone"
+    )
+
+
+def _may_stop_listening(server: Server) -> bool:
+    return bool(server.serving and server.mode != "standalone" and _ELECTION_PORT_BUG.match(server.version or ""))
+
+
+def _with_host(server: Server, running: ServerProcess, *, members: bool) -> Server:
+    """Add the ID from the host and, with `members`, the members too."""
     server = replace(server, election_port=running.election_port)
     if fields := running.membership() if members else {}:
         return replace(server, **fields)
-    changed = running.unsure if members and running.text else None
+    changed = running.changed_members_file if members and running.text else None
     if not members or not server.serving:
         return replace(server, myid=running.myid if server.myid is None else server.myid, changed_file=changed)
     if changed is None:
         return server
-    why = f"{changed} was changed after the server's start, so that it may not be what runs"
+    why = f"{changed} was changed after the server's start, so it may differ from the running configuration"
     return replace(server, words_error=why, changed_file=changed)
 
 
 def _server(
     instance: Instance, fields: dict[str, Any], admin_error: BdopsError | None, words_error: BdopsError | None
 ) -> Server:
-    """Put together what was read, and decide whether the server serves."""
+    """Build the Server, and decide whether it serves."""
     if fields.get("mode") == "leader" and words_error and words_error.code == "ZK_NOT_SERVING":
         words_error = None  # It leads, and serves no clients on purpose: leaderServes=no.
     server = Server(
@@ -217,37 +238,37 @@ def _server(
     )
     if "mode" in fields:
         return replace(server, serving=True)
-    # The client port's own words count more: that is where clients go.
-    telling = words_error or admin_error
-    serving = False if telling and telling.code in _NOT_SERVING else None
-    why, code = (describe_error(telling), telling.code) if telling else ("no answer told its mode", None)
+    # The client port's error matters more, because clients connect there.
+    error = words_error or admin_error
+    serving = False if error and error.code in _NOT_SERVING else None
+    why, code = (describe_error(error), error.code) if error else ("no response reported its mode", None)
     return replace(server, serving=serving, error=why, error_code=code)
 
 
-def _by_admin(
+def _query_admin(
     instance: Instance, port: int, tls: ssl.SSLContext | None, *, timeout_s: float
 ) -> tuple[dict[str, Any], BdopsError | None]:
     fields: dict[str, Any] = {}
     try:
         with admin_server(instance, port, tls, timeout_s=timeout_s) as admin:
-            # First: it says so when the server does not serve, where `monitor` breaks with a 500. And it counts today's
-            # znodes: after a restore the metrics have those of the old tree until a restart.
+            # `server_stats` comes first, because it reports a server that does not serve, where `monitor` fails with a
+            # 500. Its znode count wins too: after a restore, `monitor` counts the old tree until a restart.
             fields = parse.stats_fields(admin.ask("server_stats"))
             fields = parse.monitor_fields(admin.ask("monitor")) | fields
             if fields.get("mode") != "standalone":
-                fields |= parse.voting_view_fields(_if_had(admin, "voting_view"))
-                fields |= parse.leader_fields(_if_had(admin, "leader"))
-            fields |= parse.configuration_fields(_if_had(admin, "configuration"))
+                fields |= parse.voting_view_fields(_optional_command(admin, "voting_view"))
+                fields |= parse.leader_fields(_optional_command(admin, "leader"))
+            fields |= parse.configuration_fields(_optional_command(admin, "configuration"))
     except BdopsError as e:
         return fields, e
     return fields, None
 
 
-def _if_had(admin: AdminServer, command: str) -> dict[str, Any]:
-    """The answer to a command that not every version has: nothing where it is unknown, or breaks.
+def _optional_command(admin: AdminServer, command: str) -> dict[str, Any]:
+    """Return the response to a command that some versions lack, or {} if it is unknown or fails.
 
-    ZooKeeper 3.5 has no `leader` and no `voting_view`, and its `configuration` breaks where the only client port is the
-    secure one (ZOOKEEPER-3633). Neither is a fault of the server.
+    ZooKeeper 3.5 has no `leader` and `voting_view`, and its `configuration` fails if the only client port is the secure
+    one (ZOOKEEPER-3633).
     """
     try:
         return admin.ask(command)
@@ -260,30 +281,30 @@ def _if_had(admin: AdminServer, command: str) -> dict[str, Any]:
 def _near_limits(
     instance: Instance, fields: Mapping[str, Any], tls: ssl.SSLContext | None, *, with_admin: bool, until: float
 ) -> dict[str, Any]:
-    """What is asked only of a server that may be near a limit: few are, and the answers are long."""
-    found: dict[str, Any] = {}
+    """Fetch the long responses that are needed only for a server near a limit."""
+    result: dict[str, Any] = {}
     if fields.get("connections_limit") and fields.get("connections", 0) >= _NEAR_LIMIT * fields["connections_limit"]:
-        found |= _clients(instance, tls, with_admin=with_admin, timeout_s=until - time.monotonic())
+        result |= _clients(instance, tls, with_admin=with_admin, timeout_s=until - time.monotonic())
     if with_admin and fields.get("largest_write_bytes", 0) >= parse.LARGE_WRITE_BYTES:
-        found |= _write_limit(instance, tls, timeout_s=until - time.monotonic())
-    return found
+        result |= _write_limit(instance, tls, timeout_s=until - time.monotonic())
+    return result
 
 
 def _clients(instance: Instance, tls: ssl.SSLContext | None, *, with_admin: bool, timeout_s: float) -> dict[str, Any]:
-    """Which client has most connections; nothing where the server does not tell."""
+    """Return the client with the most connections, if the server reports it."""
     settings: Settings = instance.settings
     try:
         if with_admin and settings.admin_port is not None:
             with admin_server(instance, settings.admin_port, tls, timeout_s=max(0.01, timeout_s)) as admin:
                 return parse.connections_fields(admin.ask("connections"))
         address = (instance.host.address, settings.client_port)
-        return parse.cons_fields(four_letter.ask("cons", address, timeout_s=max(0.01, timeout_s), tls=tls))
+        return parse.cons_fields(four_letter.send_command("cons", address, timeout_s=max(0.01, timeout_s), tls=tls))
     except BdopsError:
         return {}
 
 
 def _write_limit(instance: Instance, tls: ssl.SSLContext | None, *, timeout_s: float) -> dict[str, Any]:
-    """`jute.maxbuffer` of a server, which may have been raised; nothing where it does not tell."""
+    """Return the server's `jute.maxbuffer`, if it reports it."""
     settings: Settings = instance.settings
     try:
         with admin_server(instance, settings.admin_port or 0, tls, timeout_s=max(0.01, timeout_s)) as admin:
@@ -298,10 +319,10 @@ def admin_server(instance: Instance, port: int, tls: ssl.SSLContext | None, *, t
     return AdminServer((instance.host.address, port), settings.admin_path, timeout_s=timeout_s, tls=admin_tls)
 
 
-def by_words(
+def query_words(
     instance: Instance, words: tuple[str, ...], tls: ssl.SSLContext | None, *, until: float
 ) -> tuple[dict[str, Any], BdopsError | None]:
-    """Ask each word; a word that is not whitelisted does not end it, a server that does not answer does."""
+    """Send each four-letter command. Continue after one that is not whitelisted, but stop at any other error."""
     settings: Settings = instance.settings
     address = (instance.host.address, settings.client_port)
     where = f"{address[0]}:{address[1]}"
@@ -310,7 +331,7 @@ def by_words(
     refused_words: list[str] = []
     for word in words:
         try:
-            text = four_letter.ask(word, address, timeout_s=max(0.01, until - time.monotonic()), tls=tls)
+            text = four_letter.send_command(word, address, timeout_s=max(0.01, until - time.monotonic()), tls=tls)
             four_letter.expect(text, _MARKERS[word], word=word, where=where)
         except BdopsError as e:
             if e.code != "ZK_WORD_NOT_WHITELISTED":
@@ -322,17 +343,17 @@ def by_words(
             fields["read_only"] = text.strip() == "ro"
         else:
             parser = {"srvr": parse.srvr_fields, "mntr": parse.mntr_fields, "conf": parse.conf_fields}[word]
-            fields = parser(text) | fields  # `srvr` counts today's znodes too, and `mntr` may not
+            fields = parser(text) | fields  # The znode count of `mntr` may be stale.
     if not refused:
         return fields, None
     error = refused[0]
     if len(refused) > 1:
-        error.message = f"the words {', '.join(refused_words)} are not executed because they are not in the whitelist"
+        error.message = f"the four-letter commands {', '.join(refused_words)} are not in the whitelist"
     return fields, error
 
 
-def _read_again(deployment: Deployment, servers: dict[str, Server], *, until: float) -> dict[str, Server]:
-    """Zxids once more of those behind the leader, until they have reached what the leader had, or `until`."""
+def _poll_lagging(deployment: Deployment, servers: dict[str, Server], *, until: float) -> dict[str, Server]:
+    """Poll the zxids of servers behind the leader until they reach the leader's zxid, or until the deadline."""
     leader = next((s for s in servers.values() if s.mode == "leader" and s.zxid), None)
     if leader is None or leader.zxid is None:
         return {}
@@ -347,28 +368,28 @@ def _read_again(deployment: Deployment, servers: dict[str, Server], *, until: fl
                 again[name] = replace(servers[name], **fields)
                 if not Zxid.of(zxid).behind(goal):
                     del behind[name]
-        time.sleep(min(_AGAIN_EVERY_S, max(0.0, until - time.monotonic())))
+        time.sleep(min(_POLL_INTERVAL_S, max(0.0, until - time.monotonic())))
     return again
 
 
-def _compared_again(deployment: Deployment, servers: dict[str, Server], *, until: float) -> dict[str, Server]:
-    """Once more the zxid and the znodes of those that have other trees at the same zxid.
+def _recheck_znode_counts(deployment: Deployment, servers: dict[str, Server], *, until: float) -> dict[str, Server]:
+    """Query again the servers whose znode counts differ at the same zxid.
 
-    A write may have come between the two numbers of one answer. Twice in a row that is no chance.
+    A write can fall between the two numbers of one response, but hardly twice in a row.
     """
     numbers: dict[str | None, set[int | None]] = {}
     for server in servers.values():
         numbers.setdefault(server.zxid, set()).add(server.znodes)
-    odd = [i for i in deployment.instances if (z := servers[i.name].zxid) and len(numbers[z] - {None}) > 1]
+    differing = [i for i in deployment.instances if (z := servers[i.name].zxid) and len(numbers[z] - {None}) > 1]
     left_s = until - time.monotonic()
-    if not odd or left_s <= 0:
+    if not differing or left_s <= 0:
         return {}
-    read = read_all({i.name: partial(_position, i, timeout_s=left_s) for i in odd}, timeout_s=left_s)
+    read = read_all({i.name: partial(_position, i, timeout_s=left_s) for i in differing}, timeout_s=left_s)
     return {name: replace(servers[name], **fields) for name, fields in read.values.items() if fields}
 
 
 def _position(instance: Instance, *, timeout_s: float) -> dict[str, Any]:
-    """The last zxid of a server, and how many znodes it has then."""
+    """Return a server's last zxid and its znode count."""
     settings: Settings = instance.settings
     tls = tls_context(settings.tls) if settings.tls else None
     fields: dict[str, Any] = {}
@@ -379,13 +400,13 @@ def _position(instance: Instance, *, timeout_s: float) -> dict[str, Any]:
                 if "znodes" not in fields:
                     fields = parse.monitor_fields(admin.ask("monitor")) | fields
         except BdopsError:
-            pass  # the words may answer
+            pass  # The four-letter commands may work.
     if "zxid" not in fields:
         end = time.monotonic() + timeout_s
-        fields, error = by_words(instance, ("srvr",), tls, until=end)
+        fields, error = query_words(instance, ("srvr",), tls, until=end)
         if error and error.code == "ZK_WORD_NOT_WHITELISTED":
-            fields = by_words(instance, ("mntr",), tls, until=end)[0]
-            fields |= _by_session(instance, timeout_s=end - time.monotonic())
+            fields = query_words(instance, ("mntr",), tls, until=end)[0]
+            fields |= _query_session(instance, timeout_s=end - time.monotonic())
     return {name: fields[name] for name in ("zxid", "znodes") if name in fields}
 
 
@@ -403,7 +424,7 @@ def _expected(instance: Instance) -> ExpectedServer:
 
 
 def _unread(instance: Instance, read: Collected) -> Server:
-    """One that did not answer in time, which is its fault, or that we could not read, which need not be."""
+    """A timeout means that the server does not serve. After any other error, that is unknown."""
     why = read.unread[instance.name]
     if instance.name in read.late:
         return Server(name=instance.name, serving=False, error=why, error_code="ZK_SILENT")

@@ -1,4 +1,4 @@
-"""A ZooKeeper ensemble as one of its servers tells of it."""
+"""Discovers a ZooKeeper ensemble from one of its servers."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from bdops.plugin.discovery import DiscoveredServer, Discovery, reachable_addres
 
 
 def discover(instance: Instance, timeout_s: float) -> Discovery:
-    """The members, by the znode that every client may read (from ZooKeeper 3.5 on). Raises what the session does."""
+    """Read the members from `/zookeeper/config`, which exists since ZooKeeper 3.5."""
     text, _ = ensemble_config(instance, timeout_s=timeout_s)
     members: tuple[Member, ...] = conf_fields(text).get("members", ())
     if not members:
@@ -19,24 +19,24 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
             roles=("participant",),
             settings={"client_port": instance.settings.client_port},
         )
-        return Discovery(servers=[alone], notes=("ZooKeeper tells of no other server: add them if there are any",))
-    return Discovery(servers=[found(m, instance) for m in members])
+        return Discovery(servers=[alone], notes=("ZooKeeper reports no other servers; add them if there are any",))
+    return Discovery(servers=[discovered_server(m, instance) for m in members])
 
 
-def found(member: Member, asked: Instance) -> DiscoveredServer:
-    """One member. The server that was `asked` has the client port of those that do not tell theirs. Pure."""
+def discovered_server(member: Member, seed: Instance) -> DiscoveredServer:
+    """Convert a member. One without a client port gets that of the `seed` server."""
     quorum = (member.address or "").split("|")[0]
     host, peer, election = quorum.rsplit(":", 2)
     own, _, port = (member.client or "").rpartition(":")
-    if asked.settings.tls:
-        port = ""  # they tell the port without TLS
+    if seed.settings.tls:
+        port = ""  # The members list the plain-text port.
     return DiscoveredServer(
-        # A server may have itself as 0.0.0.0 among the members.
-        address=reachable_address((own.strip("[]"), host.strip("[]")), asked.host.address),
+        # A server may list itself as 0.0.0.0.
+        address=reachable_address((own.strip("[]"), host.strip("[]")), seed.host.address),
         roles=(member.role,),
         settings={
             "myid": member.id,
-            "client_port": int(port or asked.settings.client_port),
+            "client_port": int(port or seed.settings.client_port),
             "peer_port": int(peer),
             "election_port": int(election),
         },

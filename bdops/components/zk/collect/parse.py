@@ -1,7 +1,7 @@
-"""What ZooKeeper's answers mean: text and JSON in, fields of `state.Server` out. Pure.
+"""Parses ZooKeeper's responses into fields of `Server`.
 
-Names of the metrics: ZooKeeperServer.dumpMonitorValues and LeaderZooKeeperServer's and QuorumPeer's
-additions to it. The words have them as `zk_avg_latency`, the AdminServer as `avg_latency`.
+The metric names come from ZooKeeperServer.dumpMonitorValues, LeaderZooKeeperServer and QuorumPeer. `mntr` prefixes them
+with `zk_`, and the AdminServer does not.
 """
 
 from __future__ import annotations
@@ -59,11 +59,11 @@ _MODES = {
 
 
 def monitor_fields(monitor: Mapping[str, Any]) -> Fields:
-    """Of the AdminServer's `monitor`. A metric that is absent, or no number, is left out: unknown, not zero."""
+    """Parse the AdminServer's `monitor`. A metric that is absent, or no number, is left out: unknown, not zero."""
     fields: Fields = {}
     for name, (metric, kind) in _METRICS.items():
         number = _number(monitor.get(metric), kind)
-        # The JVM reports -1 where it cannot tell (file descriptors on some systems).
+        # The JVM reports -1 for an unknown value (file descriptors on some systems).
         if number is not None and number >= 0:
             fields[name] = number
     if mode := _MODES.get(str(monitor.get("server_state"))):
@@ -78,16 +78,13 @@ def monitor_fields(monitor: Mapping[str, Any]) -> Fields:
 
 
 def mntr_fields(text: str) -> Fields:
-    """Of the word `mntr`: lines of `zk_name<TAB>value`. Lines of another shape are skipped."""
+    """Parse `mntr`: lines of `zk_name<TAB>value`. Lines of another shape are skipped."""
     pairs = (line.split("\t", 1) for line in text.splitlines() if line.startswith("zk_") and "\t" in line)
     return monitor_fields({name.removeprefix("zk_"): value.strip() for name, value in pairs})
 
 
 def stats_fields(stats: Mapping[str, Any]) -> Fields:
-    """Of the AdminServer's `server_stats`: the last zxid, whether the server is read-only, its number of znodes.
-
-    From 3.6 on it alone counts slow writes to the disk; before, `monitor` and `mntr` do.
-    """
+    """Parse the AdminServer's `server_stats`. Since 3.6 it is the only source of the slow fsync count."""
     fields: Fields = {}
     if (znodes := _number(stats.get("node_count"), int)) is not None:
         fields["znodes"] = znodes
@@ -103,7 +100,7 @@ def stats_fields(stats: Mapping[str, Any]) -> Fields:
 
 
 def srvr_fields(text: str) -> Fields:
-    """Of the word `srvr`, the only one that is whitelisted by default."""
+    """Parse `srvr`, the only one that is whitelisted by default."""
     values = dict(line.split(": ", 1) for line in text.splitlines() if ": " in line)
     fields: Fields = {}
     if mode := _MODES.get(values.get("Mode", "")):
@@ -129,11 +126,9 @@ def srvr_fields(text: str) -> Fields:
 
 
 def conf_fields(text: str) -> Fields:
-    """Of the word `conf`: the server's id, and the ensemble's configuration with its version.
+    """Parse `conf`: the server's ID, and the members with their version. A standalone server has no `members`.
 
-    Groups and weights are printed by QuorumHierarchical.toString, `group.1=1:2:3` and `weight.1=2`.
-
-    A standalone server has no membership: `members` is then left out.
+    QuorumHierarchical prints groups and weights as `group.1=1:2:3` and `weight.1=2`.
     """
     fields: Fields = {}
     members: list[Member] = []
@@ -160,7 +155,7 @@ def conf_fields(text: str) -> Fields:
 
 
 def _weighed(member: Member, weights: Mapping[int, int], groups: Mapping[int, int]) -> Member:
-    """A voter with its group and weight, which is 1 where it is not said (QuorumHierarchical.parse)."""
+    """Add a voter's group and weight. The weight defaults to 1 (QuorumHierarchical.parse)."""
     if member.id not in groups or member.role != "participant":
         return member
     return replace(member, group=groups[member.id], weight=weights.get(member.id, 1))
@@ -180,7 +175,7 @@ def _member(key: str, value: str) -> Member | None:
 
 
 def voting_view_fields(view: Mapping[str, Any]) -> Fields:
-    """Of the AdminServer's `voting_view`: the voters alone, so observers are not known."""
+    """Parse the AdminServer's `voting_view`: the voters alone, so observers are not known."""
     current = view.get("current_config")
     if not isinstance(current, dict) or not current:
         return {}
@@ -194,33 +189,33 @@ def voting_view_fields(view: Mapping[str, Any]) -> Fields:
 
 
 def leader_fields(leader: Mapping[str, Any]) -> Fields:
-    """Of the AdminServer's `leader`: the id of the server that this one follows (or its own)."""
+    """Parse the AdminServer's `leader`: the id of the server that this one follows (or its own)."""
     number = _number(leader.get("leader_id"), int)
     return {} if number is None or number < 0 else {"leader_id": number}
 
 
 def configuration_fields(configuration: Mapping[str, Any]) -> Fields:
-    """Of the AdminServer's `configuration`: what otherwise the word `conf` alone tells of the server itself."""
-    told = {
+    """Parse the AdminServer's `configuration`, which replaces a part of `conf`."""
+    numbers = {
         "myid": _number(configuration.get("server_id"), int),
         "connections_limit": _number(configuration.get("max_client_cnxns"), int),
     }
-    return {name: number for name, number in told.items() if number is not None and number >= 0}
+    return {name: number for name, number in numbers.items() if number is not None and number >= 0}
 
 
 def properties_fields(properties: Mapping[str, Any]) -> Fields:
-    """Of the AdminServer's `system_properties`: how large a write may be."""
+    """Parse the maximum write size from the AdminServer's `system_properties`."""
     return {"write_limit_bytes": _number(properties.get("jute.maxbuffer"), int) or WRITE_LIMIT_BYTES}
 
 
-def connections_fields(answer: Mapping[str, Any]) -> Fields:
-    """Of the AdminServer's `connections`; the limit counts those of the secure port apart."""
-    ports = (answer.get(name) or () for name in ("connections", "secure_connections"))
+def connections_fields(response: Mapping[str, Any]) -> Fields:
+    """Parse the AdminServer's `connections`; the limit counts the secure port separately."""
+    ports = (response.get(name) or () for name in ("connections", "secure_connections"))
     return _busiest([_client(c.get("remote_socket_address")) for c in port] for port in ports)
 
 
 def cons_fields(text: str) -> Fields:
-    """Of the word `cons`: lines of ` /10.0.0.1:47949[1](queued=0,...)`."""
+    """Parse `cons`: lines of ` /10.0.0.1:47949[1](queued=0,...)`."""
     return _busiest([[_client(address) for address in re.findall(r"^ *(\S+)\[[0-9a-f]+\]\(", text, re.MULTILINE)]])
 
 
@@ -233,12 +228,12 @@ def _client(address: object) -> str | None:
 
 def _busiest(ports: Iterable[Iterable[str | None]]) -> Fields:
     most = [Counter(c for c in port if c).most_common(1) for port in ports]
-    found = max((m[0] for m in most if m), key=lambda m: m[1], default=None)
-    return {"busiest_client": found[0], "busiest_client_connections": found[1]} if found else {}
+    busiest = max((m[0] for m in most if m), key=lambda m: m[1], default=None)
+    return {"busiest_client": busiest[0], "busiest_client_connections": busiest[1]} if busiest else {}
 
 
 def short_version(text: str) -> str:
-    """`3.9.5` of `3.9.5-293c895a..., built on 2026-02-11 20:18 UTC`."""
+    """Return `3.9.5` for `3.9.5-293c895a..., built on 2026-02-11 20:18 UTC`."""
     return text.split(",", 1)[0].split("-", 1)[0].strip()
 
 

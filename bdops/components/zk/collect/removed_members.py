@@ -1,6 +1,6 @@
 """Servers that `bdops zk members` has removed, and that the inventory still lists. The checks leave them out.
 
-Each removal leaves an empty marker file in the state folder, named after the instance.
+Each removal leaves an empty marker file in the state directory, named after the instance.
 """
 
 from __future__ import annotations
@@ -35,10 +35,10 @@ def read_removed(state: ZkState) -> tuple[str, ...]:
 
 def _outside(state: ZkState) -> set[str]:
     """Return the inventory's servers that the ensemble's configuration does not have."""
-    voters = ensemble.configured(state)
-    if voters is None or ensemble.reference(state) is None:
+    voters = ensemble.configured_members(state)
+    if voters is None or ensemble.config_source(state) is None:
         return set()
-    return {e.name for e in state.expected or ()} - voters - (ensemble.configured(state, "observer") or set())
+    return {e.name for e in state.expected or ()} - voters - (ensemble.configured_members(state, "observer") or set())
 
 
 def _marker(instance: str) -> Path:
@@ -65,7 +65,7 @@ def without_removed(state: ZkState) -> ZkState:
 def ignoring_removed(check: Check[ZkState]) -> Check[ZkState]:
     """Return the check that evaluates only the servers which were not removed."""
 
-    def judge(state: ZkState, limits: Limits) -> Verdict | None:
+    def evaluate(state: ZkState, limits: Limits) -> Verdict | None:
         return check.evaluate(without_removed(state), limits)
 
-    return replace(check, evaluate=judge)
+    return replace(check, evaluate=evaluate)

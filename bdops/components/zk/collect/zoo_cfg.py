@@ -1,7 +1,7 @@
-"""What the text of a zoo.cfg means, and which of its lines mean nothing. Pure.
+"""Interprets a zoo.cfg, and finds the keys that ZooKeeper ignores.
 
-ZooKeeper takes every key that it does not know for a Java property, and puts `zookeeper.` before its name
-(QuorumPeerConfig.parseProperties). So a wrong one changes nothing, and no log tells it.
+ZooKeeper turns every unknown key into a Java property with the prefix `zookeeper.` (QuorumPeerConfig.parseProperties).
+So a wrong key changes nothing, and is not logged.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from typing import Any
 
 from bdops.components.zk.collect.parse import WRITE_LIMIT_BYTES
 
-_OF_JAVA = ("jute.maxbuffer", "readonlymode.enabled", "znode.container.", "leader.nodelay", "follower.nodelay")
+_JAVA_PROPERTIES = ("jute.maxbuffer", "readonlymode.enabled", "znode.container.", "leader.nodelay", "follower.nodelay")
 """Java properties that have no `zookeeper.` in their names."""
 
 _NAMES = """
@@ -28,12 +28,12 @@ ssl.quorum.keyStore.password ssl.quorum.keyStore.passwordPath ssl.quorum.trustSt
 ssl.quorum.trustStore.password ssl.quorum.trustStore.passwordPath ssl.trustStore.location ssl.trustStore.password
 ssl.trustStore.passwordPath standaloneEnabled
 """
-_OFTEN_SET = _NAMES.split()
-_BY_LETTERS = {key.lower(): key for key in _OFTEN_SET}
+_COMMON_KEYS = _NAMES.split()
+_BY_LOWERCASE = {key.lower(): key for key in _COMMON_KEYS}
 
 
 def settings_of(values: Mapping[str, str], options: Mapping[str, str]) -> dict[str, Any]:
-    """Fields of `ServerFiles`, of the values of a zoo.cfg and the options of the process's Java."""
+    """Return the fields of `ServerFiles` for the values of a zoo.cfg and the process's Java options."""
     tick, keeps = values.get("tickTime", "3000"), values.get("autopurge.snapRetainCount", "3")
     limit = options.get("jute.maxbuffer", str(WRITE_LIMIT_BYTES))
 
@@ -50,32 +50,32 @@ def settings_of(values: Mapping[str, str], options: Mapping[str, str]) -> dict[s
         "syncs": values.get("forceSync", options.get("zookeeper.forceSync")) != "no",
         "write_limit_bytes": int(limit) if limit.isdigit() else None,
         "prometheus": "Prometheus" in values.get("metricsProvider.className", ""),
-        "unread_settings": unread(values),
+        "unread_settings": ignored_keys(values),
     }
 
 
 def _hours(interval: str) -> int | None:
-    """Of `autopurge.purgeInterval`: hours, in newer versions also `30m` or `1d` (QuorumPeerConfig.parseProperties)."""
-    found = re.fullmatch(r"(-?\d+)\s*(ms|s|m|h|d)?", interval)
-    if found is None:
+    """Parse `autopurge.purgeInterval`: hours, or in newer versions also `30m` or `1d`."""
+    match = re.fullmatch(r"(-?\d+)\s*(ms|s|m|h|d)?", interval)
+    if match is None:
         return None
-    number, scale = int(found[1]), {"ms": 0, "s": 0, "m": 0, "d": 24}.get(found[2], 1)
+    number, scale = int(match[1]), {"ms": 0, "s": 0, "m": 0, "d": 24}.get(match[2], 1)
     return max(1, number * scale) if number > 0 else number
 
 
-def unread(keys: Iterable[str]) -> tuple[str, ...]:
-    """Those of a zoo.cfg that do nothing there, as far as that is sure."""
-    there = set(keys)
-    return tuple(key for key in sorted(there) if (meant := instead(key)) and meant not in there)
+def ignored_keys(keys: Iterable[str]) -> tuple[str, ...]:
+    """Return the keys that certainly have no effect in zoo.cfg."""
+    present = set(keys)
+    return tuple(key for key in sorted(present) if (replacement := replacement_key(key)) and replacement not in present)
 
 
-def instead(key: str) -> str | None:
-    """What to set instead of a key that does nothing in zoo.cfg; None for one that may be right."""
-    if key.startswith(_OF_JAVA):
+def replacement_key(key: str) -> str | None:
+    """Return the replacement for a key that has no effect in zoo.cfg, or None if the key may be right."""
+    if key.startswith(_JAVA_PROPERTIES):
         return f"-D{key}"
     if key.startswith("zookeeper."):
         return key.removeprefix("zookeeper.")
-    if key in _OFTEN_SET:
+    if key in _COMMON_KEYS:
         return None
-    near = get_close_matches(key.lower(), _BY_LETTERS, n=1, cutoff=0.9)
-    return _BY_LETTERS[near[0]] if near else None
+    near = get_close_matches(key.lower(), _BY_LOWERCASE, n=1, cutoff=0.9)
+    return _BY_LOWERCASE[near[0]] if near else None

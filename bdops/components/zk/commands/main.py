@@ -1,4 +1,4 @@
-"""bdops zk: what there is to see of an ensemble."""
+"""`bdops zk`, and its commands that only read."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ maintenance.register(app)
 
 @app.command(reads=True)
 def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """Each server's mode, zxid, latency, connections and data; who leads, and how many may stop.
+    """Show each server's mode, zxid, latency and load.
 
     Example: bdops zk status prod/zk
     """
@@ -32,7 +32,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
 
 @app.command(reads=True)
 def config(ctx: typer.Context, selector: SelectorArgument = None, state: StateOption = None) -> None:
-    """The dynamic configuration: voters, observers, version; each server's copy, and what differs from the inventory.
+    """Compare the members across servers and inventory.
 
     Example: bdops zk config prod/zk
     """
@@ -52,7 +52,7 @@ def tree(
     ] = None,
     ephemerals: Annotated[bool, typer.Option("--ephemerals", help="Only znodes that a session owns.")] = False,
 ) -> None:
-    """The znodes with their children, bytes and owners, streamed: any size in little memory.
+    """List znodes with their size, children and owner.
 
     Example: bdops zk tree prod/zk --root /brokers --depth 2
     """

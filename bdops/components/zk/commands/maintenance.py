@@ -1,4 +1,4 @@
-"""`bdops zk members` and `bdops zk purge`: who is in the ensemble, and the files that its servers no longer need."""
+"""`bdops zk members` and `bdops zk purge`."""
 
 from __future__ import annotations
 
@@ -16,17 +16,17 @@ from bdops.errors import BdopsError, UsageError
 if TYPE_CHECKING:
     from bdops.cli.session import Session
 
-New = Annotated[str, typer.Argument(metavar="NEW", help="The new server: it is in the inventory, and runs.")]
-Old = Annotated[str, typer.Argument(metavar="MEMBER", help="Its name in the inventory, or its id. It may be dead.")]
+New = Annotated[str, typer.Argument(metavar="NEW", help="A running server that is in the inventory.")]
+Old = Annotated[str, typer.Argument(metavar="MEMBER", help="Its inventory name or its ID. It may be down.")]
 Address = Annotated[
     str | None,
-    typer.Option("--address", metavar="HOST", help="At which the other servers reach it (default: the inventory's)."),
+    typer.Option("--address", metavar="HOST", help="Its address for the other servers (default: the inventory's)."),
 ]
 
 
 def register(app: App) -> None:
-    """Give `bdops zk` these commands."""
-    members = App(help="Add, remove and replace members of the ensemble, without a restart.")
+
+    members = App(help="Add, remove or replace members without a restart.")
     app.add_typer(members, name="members")
     for verb in (add, remove, replace):
         members.command()(verb)
@@ -34,7 +34,9 @@ def register(app: App) -> None:
 
 
 def add(ctx: typer.Context, new: New, address: Address = None, accept_risk: AcceptRisk = None) -> None:
-    """Make a running server a member, with the role that the inventory gives it. Also changes a member's role.
+    """Add a running server to the ensemble.
+
+    It gets the role that the inventory gives it. This also changes an existing member's role.
 
     Example: bdops zk members add node4 --dry-run
     """
@@ -42,7 +44,9 @@ def add(ctx: typer.Context, new: New, address: Address = None, accept_risk: Acce
 
 
 def remove(ctx: typer.Context, member: Old, accept_risk: AcceptRisk = None) -> None:
-    """Take a member out of the ensemble. Its process is not stopped.
+    """Remove a member from the ensemble.
+
+    Its process is not stopped.
 
     Example: bdops zk members remove node5
     """
@@ -50,7 +54,7 @@ def remove(ctx: typer.Context, member: Old, accept_risk: AcceptRisk = None) -> N
 
 
 def replace(ctx: typer.Context, member: Old, new: New, address: Address = None, accept_risk: AcceptRisk = None) -> None:
-    """Put a running server in the place of a member, in one change.
+    """Replace a member with a running server.
 
     Example: bdops zk members replace node3 node4
     """
@@ -62,41 +66,45 @@ def _change(session: Session, new: str | None, old: str | None, address: str | N
     from bdops.components.zk.operations import members
 
     if "" in (new, old):
-        raise UsageError("the name of a server is empty", hint="`bdops zk config` shows the members")
+        raise UsageError("the name of a server is empty", hint="List the members with `bdops zk config`.")
     options = {"accepted": accepted_risks(["zk"], risks)}
     session.selections("zk", None)  # an inventory without ZooKeeper, or a wrong -c, has its own error
     try:
         session.selections("zk", new)
     except UsageError as e:
-        add_it = "a new server must be in the inventory first: add its host, and name it under the cluster's `zk`"
-        e.hint = f"{add_it}. Or: {e.hint}" if e.hint else add_it
+        add_it = "First add the new server's host to the inventory, and list it under the cluster's `zk`."
+        e.hint = f"{add_it} {e.hint}" if e.hint else add_it
         raise
     selection = session.selection("zk", new)
     if new and len(selection.names) != 1:
-        raise UsageError(f"{new} is {len(selection.names)} servers", hint="name one: members join one at a time")
+        raise UsageError(
+            f"{new} matches {len(selection.names)} servers", hint="Name one server. Members join one at a time."
+        )
     cluster = selection.deployment.name
     state = session.state("zk", cluster, None, frozenset({"servers"}))
     joiner = next(i for i in selection.deployment.instances if i.name == selection.names[0])
     joins = members.as_member(state, joiner, address) if new else None
-    change = members.change_of(state, joins, members.member_named(state, old) if old else None)
+    change = members.plan_change(state, joins, members.member_named(state, old) if old else None)
     targets = members.targets(state, change)
-    # The voters are the ensemble's id, and this changes them: the gate compares the members instead.
+    # The voters identify the ensemble and are about to change, so the gate compares the members instead.
     plan_and_run(session, "zk", cluster, lambda *_: targets, command=session.command, options=options, nameless=True)
     if targets and not session.dry_run:
-        names = ensemble.ids(state)
-        for name in (ensemble.short(names[m.id]) for m in change.leaving if m.id in names):
+        names = ensemble.names_by_id(state)
+        for name in (ensemble.short_name(names[m.id]) for m in change.leaving if m.id in names):
             stop = command("bdops zk stop", name)
-            session.say(f"next: `{stop}` if it still runs, then take it out of the inventory")
-        session.say("clients keep their own list of servers: change it in Kafka, HDFS and the others")
+            session.say(f"next: `{stop}` if it still runs, then remove it from the inventory")
+        session.say("update the server list in Kafka, HDFS and all other clients")
 
 
 def purge(
     ctx: typer.Context,
     selector: SelectorArgument = None,
-    keep: Annotated[int, typer.Option("--keep", min=3, help="How many whole snapshots stay on each server.")] = 3,
+    keep: Annotated[int, typer.Option("--keep", min=3, help="How many complete snapshots to keep on each server.")] = 3,
     detailed_exitcode: DetailedExitcode = False,
 ) -> None:
-    """Remove the old snapshots and transaction logs on the servers that no recovery needs. Also on a stopped server.
+    """Delete old snapshots and transaction logs.
+
+    Only files that no recovery needs are deleted. This also works on a stopped server.
 
     Example: bdops zk purge --keep 5 --dry-run
     """
@@ -109,18 +117,18 @@ def purge(
         targets, failed = [], {}
         for instance in (i for i in selection.deployment.instances if i.name in selection.names):
             try:
-                found = Purger(site.pool, instance).target(keep)
+                target = Purger(site.pool, instance).target(keep)
             except BdopsError as e:
                 failed[instance.name] = e
                 continue
-            if isinstance(found, str):
-                session.say(f"nothing to remove on {instance.host.name}: {found}")
+            if isinstance(target, str):
+                session.say(f"nothing to remove on {instance.host.name}: {target}")
             else:
-                targets.append(found)
+                targets.append(target)
         if len(failed) == len(selection.names):
             raise next(iter(failed.values()))
         session.leave_out({name: "; ".join(filter(None, (e.message, e.hint))) for name, e in failed.items()})
-        # When all disks are full no server answers, and none tells an id.
+        # If all disks are full, no server responds, so the ensemble's identity cannot be required.
         plan_and_run(
             session,
             "zk",

@@ -1,4 +1,4 @@
-"""`bdops zk snapshot`: how snapshots of an ensemble are made and proved."""
+"""The commands of `bdops zk snapshot` that are specific to ZooKeeper."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 
 def register(app: App) -> None:
-    """Give `bdops zk` its snapshots."""
+
     verbs = snapshots_app(app, "zk", "ZooKeeper")
 
     @verbs.command()
@@ -40,7 +40,9 @@ def register(app: App) -> None:
         destination: Destination = None,
         accept_risk: AcceptRisk = None,
     ) -> None:
-        """Take a snapshot of the most advanced server into a file, read it to its end, and note its zxid and digests.
+        """Save a snapshot of the tree to a file.
+
+        It is taken from the most advanced server, read back completely, and recorded with its zxid and digests.
 
         Example: bdops zk snapshot create --destination /backup/zk
         """
@@ -48,12 +50,12 @@ def register(app: App) -> None:
         from bdops.snapshots.directory import validate_name
 
         snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
-        asked = snapshots.occasion()
-        id = validate_name(name or asked.dated(snapshots.deployment.cluster))
+        request = snapshots.occasion()
+        id = validate_name(name or request.dated(snapshots.deployment.cluster))
         accepted = accepted_risks(["zk"], accept_risk)
         snapshots.carry_out(
             "create",
-            lambda driver, state: creating(snapshots.open_repository(driver), state, id, asked, accepted),
+            lambda driver, state: creating(snapshots.open_repository(driver), state, id, request, accepted),
             accepted=accepted,
         )
 
@@ -64,7 +66,9 @@ def register(app: App) -> None:
         selector: SelectorArgument = None,
         destination: Destination = None,
     ) -> None:
-        """Prove a snapshot: start a throw-away server from it on this machine, compare the tree, note the proof.
+        """Test a snapshot by restoring it locally.
+
+        A temporary server is started from it on this machine, and its tree is compared with the file.
 
         Example: bdops zk snapshot drill
         """
@@ -73,7 +77,7 @@ def register(app: App) -> None:
 
         snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
         server, now = temp_server_factory("zk", snapshots.deployment.settings.zookeeper_home), datetime.now(UTC)
-        snapshots.change("drill", lambda vault: planning.drill(vault, snapshot, now, server))
+        snapshots.change("drill", lambda repository: planning.drill(repository, snapshot, now, server))
 
     @verbs.command(reads=True)
     def verify(
@@ -82,27 +86,29 @@ def register(app: App) -> None:
         selector: SelectorArgument = None,
         destination: Destination = None,
     ) -> None:
-        """Read snapshots to their end: checksum, format, digests. A damaged one is named, and does not count any more.
+        """Verify the checksums and format of snapshots.
+
+        A damaged snapshot is reported, and no longer counts as good.
 
         Example: bdops zk snapshot verify
         """
         from bdops.components.zk.snapshots.planning import verified
 
-        Snapshots(get_session(ctx), "zk", selector, destination).show(lambda vault: verified(vault, snapshot))
+        Snapshots(get_session(ctx), "zk", selector, destination).show(lambda repository: verified(repository, snapshot))
 
     @verbs.command(reads=True)
     def diff(
         ctx: typer.Context,
-        before: Annotated[str, typer.Argument(metavar="SNAPSHOT", help="The earlier one: its name, or a part of it.")],
+        before: Annotated[str, typer.Argument(metavar="SNAPSHOT", help="The earlier snapshot, or a part of its name.")],
         after: Annotated[
-            str | None, typer.Argument(metavar="[SNAPSHOT]", help="The later one (default: the live tree).")
+            str | None, typer.Argument(metavar="[SNAPSHOT]", help="The later snapshot (default: the live tree).")
         ] = None,
         root: Annotated[str, typer.Option("--root", metavar="PATH", help="This znode and those below it.")] = "/",
-        ephemerals: Annotated[bool, typer.Option("--ephemerals", help="Also ephemeral znodes.")] = False,
+        ephemerals: Annotated[bool, typer.Option("--ephemerals", help="Include ephemeral znodes.")] = False,
         detailed_exitcode: ExitOnDifference = False,
         destination: Destination = None,
     ) -> None:
-        """What differs between two snapshots, or between one and the live tree: znodes, data, ACLs. Any size.
+        """Compare a snapshot with another or the live tree.
 
         Example: bdops zk snapshot diff nightly-1 --root /config
         """
@@ -110,12 +116,12 @@ def register(app: App) -> None:
 
         session = get_session(ctx)
         with (
-            Snapshots(session, "zk", None, destination).opened() as vault,
-            between(vault, before, after, root=root, ephemerals=ephemerals) as found,
+            Snapshots(session, "zk", None, destination).opened() as repository,
+            between(repository, before, after, root=root, ephemerals=ephemerals) as difference,
         ):
-            session.show(found.report())
-            session.say(str(found))
-        if found.totals.all and detailed_exitcode:
+            session.show(difference.report())
+            session.say(str(difference))
+        if difference.totals.all and detailed_exitcode:
             session.exit_code = ExitCode.CHANGES_PENDING
 
     @verbs.command()
@@ -130,34 +136,36 @@ def register(app: App) -> None:
             bool,
             typer.Option(
                 "--empty-ensemble",
-                help="For an ensemble that lost all data: stop every server, put the file into its data "
-                "folders, and start it (over SSH).",
+                help="For an ensemble that lost its data: stop all servers, install the snapshot over SSH, and "
+                "start them.",
             ),
         ] = False,
         destination: Destination = None,
     ) -> None:
-        """Put a snapshot in place of the whole tree, on every server, while no client is connected.
+        """Replace the whole tree with a snapshot.
 
-        What is there now is kept as a snapshot first. Then every server is restarted, the leader last: an election
-        would bring the old tree back. With --empty-ensemble, where every server is down or has nothing, it goes into
-        the data folders; what is in these is moved aside and kept.
+        No client may be connected. The current tree is saved as a snapshot first. Then every server is restarted, the
+        leader last, because an election would bring the old tree back. With --empty-ensemble, every server must be
+        down or empty. The snapshot goes into the data directories, whose old files are moved aside and kept.
 
         Example: bdops zk snapshot restore nightly-1 --into-place
         """
         if into_place == empty_ensemble:
             raise UsageError(
-                "a restore replaces the whole tree of the ensemble: say how",
-                hint="--into-place where it serves, --empty-ensemble where its data is lost; "
-                "`drill` restores beside it, `diff` shows what differs",
+                "a restore replaces the whole tree, and needs either --into-place or --empty-ensemble",
+                hint="Use --into-place if the ensemble serves, or --empty-ensemble if its data is lost. To only test a "
+                "snapshot, use `bdops zk snapshot drill`.",
             )
         snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
-        asked = snapshots.occasion()
+        request = snapshots.occasion()
         if empty_ensemble:
             snapshots.carry_out(
-                "restore", lambda driver, state: driver.rebuilding(destination, snapshot, asked), nameless=True
+                "restore", lambda driver, state: driver.rebuilding(destination, snapshot, request), nameless=True
             )
         else:
-            snapshots.carry_out("restore", lambda driver, state: driver.replacing(destination, snapshot, state, asked))
+            snapshots.carry_out(
+                "restore", lambda driver, state: driver.replacing(destination, snapshot, state, request)
+            )
 
     @verbs.command("export", reads=True)
     def export_(
@@ -171,18 +179,20 @@ def register(app: App) -> None:
         ] = None,
         destination: Destination = None,
     ) -> None:
-        """Write a subtree as JSON, with data and ACLs. Ephemeral znodes are told, and left out.
+        """Export a subtree as JSON, with data and ACLs.
+
+        Ephemeral znodes are reported, but not exported.
 
         Example: bdops zk snapshot export config.json --root /config --from nightly-1
         """
         from bdops.components.zk.snapshots.planning import export
 
         session = get_session(ctx)
-        with Snapshots(session, "zk", selector, destination).opened() as vault:
-            told = export(vault, source, root, file)
-        session.show(told.report(file))
-        if told.ephemeral_count:
-            session.say(f"left out, they belong to sessions: {', '.join(told.ephemerals)}")
+        with Snapshots(session, "zk", selector, destination).opened() as repository:
+            result = export(repository, source, root, file)
+        session.show(result.report(file))
+        if result.ephemeral_count:
+            session.say(f"ephemeral znodes that were not exported: {', '.join(result.ephemerals)}")
 
     @verbs.command("import")
     def import_(
@@ -210,13 +220,13 @@ def register(app: App) -> None:
         from bdops.components.zk.snapshots.risks import IMPORT_NOT_SAVED
 
         snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
-        accepted, asked = accepted_risks(["zk"], accept_risk), snapshots.occasion()
+        accepted, request = accepted_risks(["zk"], accept_risk), snapshots.occasion()
 
         def plan(driver: Any, state: Any) -> Proposal:
             saves = (
                 overwrite and IMPORT_NOT_SAVED not in accepted and can_snapshot(state, snapshots.deployment.instances)
             )
-            before = snapshot_before_import(snapshots.open_repository(driver), file, asked) if saves else None
+            before = snapshot_before_import(snapshots.open_repository(driver), file, request) if saves else None
             return importing(file.absolute(), under, overwrite=overwrite, before=before)
 
         snapshots.carry_out("import", plan, accepted=accepted)

@@ -1,4 +1,4 @@
-"""How each server stands towards the ensemble: what gates, order and verification have in common. Pure."""
+"""Facts about each server's relation to the ensemble. Checks, gates and restarts share them."""
 
 from __future__ import annotations
 
@@ -11,85 +11,81 @@ from bdops.components.zk.state import Server, ZkState, Zxid
 from bdops.core.units import plural
 
 LOST_PERCENT = 10
-"""A server in step that has so much less than another has lost data; by less they differ while clients write."""
+"""A synced server with this much less data than another has lost data. Concurrent writes explain less."""
 
 
-CALLED_BACK = frozenset({*(f"3.5.{n}" for n in range(8)), "3.6.0"})
-"""Versions in which a server calls another one back at the address that this one has for itself."""
+CALLBACK_BUG_VERSIONS = frozenset({*(f"3.5.{n}" for n in range(8)), "3.6.0"})
+"""The versions that call a peer back at the address that the peer lists for itself (ZOOKEEPER-2164)."""
 
-NEW_TREE = 5
-"""ZooKeeper makes so many znodes itself (four before 3.5). HDFS's failover controllers add no more than four."""
+EMPTY_TREE_ZNODES = 5
+"""The number of znodes in an empty tree (four before 3.5)."""
 ENOUGH_REQUESTS = 100
-"""Averages of fewer requests than this say more about the start of the JVM than about the server."""
+"""An average over fewer requests reflects the JVM's startup more than the server."""
 
 SLOW_MS = 500
-"""A server that takes so long for an answer holds up all writes, once the quorum needs it."""
-
-DEAF = "it does not listen on its election port"
-HEARS_ITSELF = "it listens on its election port for its own host alone"
+"""A server with this average latency delays all writes once the quorum needs it."""
 
 
-class Standing(Enum):
-    """Where a server is. Of a voter only IN_STEP counts towards the quorum."""
+class SyncStatus(Enum):
+    """A server's status. Only an IN_SYNC voter counts towards the quorum."""
 
-    IN_STEP = "in step"
+    IN_SYNC = "in sync"
     BEHIND = "behind"
-    """It takes part in the broadcast, and has too many transactions to catch up with for its vote to help."""
+    """It is in the broadcast phase, but too far behind for its vote to help."""
     JOINING = "joining"
-    """It runs, and looks for a leader, synchronises with it, or serves read-only: it recovers, or waits for others."""
+    """It runs, but is looking for a leader, syncing with it, or read-only."""
     OBSERVING = "observing"
-    """It serves, and never votes, and the others count it as a voter (`peerType=observer` in its own file alone). Where
-    no server tells who votes, the inventory does."""
+    """It is an observer by its own zoo.cfg, but the others (or the inventory) count it as a voter."""
     DOWN = "down"
     """No process listens."""
     UNKNOWN = "unknown"
-    """Silent, or it does not tell enough; it may be in step for all that is known."""
+    """It does not respond or reports too little, so it may be in sync."""
 
 
-def standing(server: Server, first: Server | None, *, max_behind: int) -> Standing:
-    """Of one server, compared with `first` (`ensemble.newest`)."""
+def sync_status(server: Server, leader: Server | None, *, max_behind: int) -> SyncStatus:
+    """Return a server's status, compared with the most advanced server."""
     if server.serving is not True:
         if server.serving is False and server.error_code == "ZK_REFUSED":
-            return Standing.DOWN
+            return SyncStatus.DOWN
         if server.serving is False and server.error_code == "ZK_NOT_SERVING":
-            return Standing.JOINING
-        return Standing.UNKNOWN
+            return SyncStatus.JOINING
+        return SyncStatus.UNKNOWN
     if server.read_only or server.mode == "read-only":
-        return Standing.JOINING
+        return SyncStatus.JOINING
     if server.mode is None:
-        return Standing.UNKNOWN
-    if server.mode == "standalone":  # Beside an ensemble it has a history of its own, and no place in the other one.
-        return Standing.IN_STEP if server is first else Standing.JOINING
+        return SyncStatus.UNKNOWN
+    if server.mode == "standalone":  # Next to an ensemble, it has a separate history.
+        return SyncStatus.IN_SYNC if server is leader else SyncStatus.JOINING
     if server.peer_state is not None and "broadcast" not in server.peer_state:
-        return Standing.JOINING
-    if server is first:
-        return Standing.IN_STEP
-    missing = ensemble.lag(server, first) if first else None
+        return SyncStatus.JOINING
+    if server is leader:
+        return SyncStatus.IN_SYNC
+    missing = ensemble.lag(server, leader) if leader else None
     if missing is None:
-        return Standing.UNKNOWN
-    return Standing.BEHIND if missing > max_behind else Standing.IN_STEP
+        return SyncStatus.UNKNOWN
+    return SyncStatus.BEHIND if missing > max_behind else SyncStatus.IN_SYNC
 
 
-def standings(state: ZkState) -> Mapping[str, Standing]:
-    """Of every server that was looked at or should have been, by instance name."""
-    first = ensemble.newest(state)
-    found = {s.name: standing(s, first, max_behind=state.max_behind) for s in ensemble.servers(state)}
-    mistaken = ensemble.observing(state) & (ensemble.configured(state) or frozenset())
-    return found | dict.fromkeys(mistaken, Standing.OBSERVING)
+def sync_statuses(state: ZkState) -> Mapping[str, SyncStatus]:
+    """Return the status of every server in the state or the inventory."""
+    leader = ensemble.most_advanced_server(state)
+    result = {s.name: sync_status(s, leader, max_behind=state.max_behind) for s in ensemble.all_servers(state)}
+    mistaken = ensemble.serving_observers(state) & (ensemble.configured_members(state) or frozenset())
+    return result | dict.fromkeys(mistaken, SyncStatus.OBSERVING)
 
 
-def in_step(state: ZkState) -> frozenset[str]:
-    """The names of the servers that are in step: status, checks, gates and plans all count these."""
-    return frozenset(name for name, where in standings(state).items() if where is Standing.IN_STEP)
+def synced_servers(state: ZkState) -> frozenset[str]:
+    """Return the servers that are in sync."""
+    return frozenset(name for name, status in sync_statuses(state).items() if status is SyncStatus.IN_SYNC)
 
 
-def gone_for_others(state: ZkState) -> tuple[frozenset[str], frozenset[str]]:
-    """The voters without a process that serves, and those that run and only wait for them: too few are left.
+def down_and_waiting(state: ZkState) -> tuple[frozenset[str], frozenset[str]]:
+    """Return the voters that are down, and the servers that run and only wait for them.
 
-    Both are empty while enough run for a quorum: then each that finds none has a trouble of its own.
+    Both sets are empty while enough voters run for a quorum. A server without one then has its own problem.
     """
     votes = ensemble.votes(state)
-    away = {s.name: s.error_code for s in ensemble.servers(state) if s.serving is False}
+    away = {s.name: s.error_code for s in ensemble.all_servers(state) if s.serving is False}
     waiting = frozenset(name for name, code in away.items() if code == "ZK_NOT_SERVING")
     gone = frozenset(away) - waiting
     if votes is None or votes.quorum(votes.voters - gone):
@@ -98,187 +94,196 @@ def gone_for_others(state: ZkState) -> tuple[frozenset[str], frozenset[str]]:
 
 
 def znodes_missing(state: ZkState) -> Mapping[str, float]:
-    """How much smaller the tree of each server in step is than the largest, in percent; only of those that tell.
+    """Return by how many percent each synced server's tree is smaller than the largest.
 
-    Without ephemeral znodes where all tell these: they come and go with their sessions, and are no data to lose.
+    Ephemeral znodes are left out if all servers report them, because they are no data that can be lost.
     """
-    up = in_step(state)
-    having = [s for s in state.servers or () if s.name in up and s.znodes is not None]
-    known = all(s.ephemerals is not None for s in having)
-    told = {s.name: (s.znodes or 0) - ((s.ephemerals or 0) if known else 0) for s in having}
-    most = max(told.values(), default=0)
-    zxids = [Zxid.of(s.zxid) for s in state.servers or () if s.name in told and s.zxid]
-    # So many may have been made between the readings, and one more while a server was read.
-    meanwhile = 1 + (min(zxids).behind(max(zxids)) if zxids else 0)
-    return {name: 100 * (most - znodes) / most if most - znodes > meanwhile else 0.0 for name, znodes in told.items()}
+    up = synced_servers(state)
+    servers = [s for s in state.servers or () if s.name in up and s.znodes is not None]
+    known = all(s.ephemerals is not None for s in servers)
+    counts = {s.name: (s.znodes or 0) - ((s.ephemerals or 0) if known else 0) for s in servers}
+    most = max(counts.values(), default=0)
+    zxids = [Zxid.of(s.zxid) for s in state.servers or () if s.name in counts and s.zxid]
+    # This many znodes may have been created between the queries, plus one during a query.
+    tolerance = 1 + (min(zxids).behind(max(zxids)) if zxids else 0)
+    return {name: 100 * (most - znodes) / most if most - znodes > tolerance else 0.0 for name, znodes in counts.items()}
 
 
-def other_trees(state: ZkState) -> Mapping[str, str]:
-    """Servers with another number of znodes than most have after the very same write, with what they have.
+def diverged_trees(state: ZkState) -> Mapping[str, str]:
+    """Return the servers whose znode count differs from the majority's at the same zxid, with the evidence.
 
-    The number depends on the writes alone, and on the release: 3.5 has a znode more than 3.4. It was read twice.
+    The count depends only on the writes and on the release. The collector has confirmed it with a second query.
     """
-    up = in_step(state)
-    told = [s for s in state.servers or () if s.name in up and s.zxid and s.znodes is not None]
-    found = {}
-    for zxid, version in dict.fromkeys((s.zxid, s.version) for s in told):
-        znodes = {s.name: s.znodes for s in told if (s.zxid, s.version) == (zxid, version)}
+    up = synced_servers(state)
+    servers = [s for s in state.servers or () if s.name in up and s.zxid and s.znodes is not None]
+    result = {}
+    for zxid, version in dict.fromkeys((s.zxid, s.version) for s in servers):
+        znodes = {s.name: s.znodes for s in servers if (s.zxid, s.version) == (zxid, version)}
         (usual, count), *others = Counter(znodes.values()).most_common()
-        if not others or _without_config_znode(state, [s for s in told if s.name in znodes]):
+        if not others or _leader_lacks_config_znode(state, [s for s in servers if s.name in znodes]):
             continue
         sure = count > others[0][1]
         for name, number in znodes.items():
             if number != usual or not sure:
-                found[name] = f"{number} znodes after write {zxid}" + (f", most have {usual}" if sure else "")
-    return found
+                result[name] = f"{number} znodes after write {zxid}" + (f", most have {usual}" if sure else "")
+    return result
 
 
-def _without_config_znode(state: ZkState, alike: Sequence[Server]) -> bool:
-    """Whether the leader has one lasting znode less than each of the others, which all have the same number.
+def _leader_lacks_config_znode(state: ZkState, servers: Sequence[Server]) -> bool:
+    """Return whether the leader has exactly one persistent znode less than all others, which is harmless.
 
-    It is whole. Where all servers are stopped for an upgrade from 3.4, the snapshot that they load has no
-    `/zookeeper/config`: the followers make it again, and the leader does at the next election.
+    After a full stop for an upgrade from 3.4, the snapshot has no `/zookeeper/config`. The followers recreate it at
+    once, and the leader at the next election.
     """
-    first = ensemble.leader(state)
-    known = all(s.ephemerals is not None for s in alike)
-    lasting = {s.name: (s.znodes or 0) - ((s.ephemerals or 0) if known else 0) for s in alike}
-    if first is None or first.name not in lasting:
+    leader = ensemble.leader(state)
+    known = all(s.ephemerals is not None for s in servers)
+    persistent = {s.name: (s.znodes or 0) - ((s.ephemerals or 0) if known else 0) for s in servers}
+    if leader is None or leader.name not in persistent:
         return False
-    own = lasting.pop(first.name)
-    return {number - own for number in lasting.values()} == {1}
+    own = persistent.pop(leader.name)
+    return {number - own for number in persistent.values()} == {1}
 
 
-def ephemerals_alone(state: ZkState) -> bool:
-    """Whether servers that differ after the same write do so in ephemeral znodes alone.
+def only_ephemerals_differ(state: ZkState) -> bool:
+    """Return whether the servers that differ at the same zxid differ only in ephemeral znodes.
 
-    The end of a session may be missed by most of them, and the leader be right (ZOOKEEPER-5010, ZOOKEEPER-4837).
+    The majority can miss the end of a session while the leader is right (ZOOKEEPER-5010, ZOOKEEPER-4837).
     """
-    others, up = other_trees(state), in_step(state)
-    odd = {s.zxid for s in state.servers or () if s.name in others}
-    lasting = {
+    others, up = diverged_trees(state), synced_servers(state)
+    differing = {s.zxid for s in state.servers or () if s.name in others}
+    persistent = {
         (s.zxid, s.version, None if None in (s.znodes, s.ephemerals) else (s.znodes or 0) - (s.ephemerals or 0))
         for s in state.servers or ()
-        if s.name in up and s.zxid in odd
+        if s.name in up and s.zxid in differing
     }
-    return bool(odd) and all(rest is not None for *_, rest in lasting) and len(lasting) == len(odd)
+    return bool(differing) and all(rest is not None for *_, rest in persistent) and len(persistent) == len(differing)
 
 
-def other_digests(state: ZkState) -> Mapping[str, int]:
-    """Servers in step whose tree is not the leader's, with the number of transactions that showed it.
+def digest_mismatches(state: ZkState) -> Mapping[str, int]:
+    """Return the synced servers whose digest differs from the leader's, with the number of mismatches (ZOOKEEPER-3512).
 
-    Each compares its tree with the digest that the leader sends along (ZOOKEEPER-3512, from 3.6 on). Where all
-    of several followers differ, the leader does. None is named where the leader has counted some itself: the counts are
-    from the time of another leader then, and the server named would lose its data, which may be the right ones.
+    If all of several followers differ, the leader is returned. If the leader has mismatches itself, the counts date
+    from an earlier leader, and nobody is returned: a resync could destroy the correct data.
     """
-    first, up = ensemble.leader(state), in_step(state)
-    if first is None or first.digest_mismatches:
+    leader, up = ensemble.leader(state), synced_servers(state)
+    if leader is None or leader.digest_mismatches:
         return {}
-    others = [s for s in state.servers or () if s.name in up and s is not first]
-    odd = {s.name: s.digest_mismatches for s in others if s.digest_mismatches}
-    if len(odd) == len(others) > 1:
-        return {first.name: max(odd.values())}
-    return odd
+    others = [s for s in state.servers or () if s.name in up and s is not leader]
+    differing = {s.name: s.digest_mismatches for s in others if s.digest_mismatches}
+    if len(differing) == len(others) > 1:
+        return {leader.name: max(differing.values())}
+    return differing
 
 
-def not_called(state: ZkState) -> Mapping[str, str]:
-    """Servers that the others cannot call at their election port, with the reason; only of those whose host tells.
+class ElectionPortFault(Enum):
+    CLOSED = "it does not listen on its election port"
+    LOOPBACK = "its election port is bound to a loopback address"
 
-    All goes well until one is restarted, or the leader is lost: a server joins only when it hears from a quorum who
-    leads (FastLeaderElection).
+
+def election_port_faults(state: ZkState) -> Mapping[str, ElectionPortFault]:
+    """Return the servers whose election port the others cannot reach, as far as their hosts report it.
+
+    This stays unnoticed until a restart or election: a server joins only if a quorum responds (FastLeaderElection).
     """
     addresses = {e.name: e.address for e in state.expected or ()}
-    told = {f.name: f.election_port for f in state.files or ()}
-    # Those of a lab on one machine call each other there.
-    apart = len(set(addresses.values())) > 1
-    found = {}
+    bindings = {f.name: f.election_port for f in state.files or ()}
+    # Servers on a single machine can reach each other over loopback.
+    has_several_hosts = len(set(addresses.values())) > 1
+    faults = {}
     for server in state.servers or ():
-        where = server.election_port or told.get(server.name)
+        binding = server.election_port or bindings.get(server.name)
         if server.mode == "standalone" or server.error_code == "ZK_REFUSED":
             continue
-        if where == "not":
-            found[server.name] = DEAF
-        elif where == "to itself" and apart and not ensemble.is_loopback(addresses.get(server.name, "localhost")):
-            found[server.name] = HEARS_ITSELF
-    return found
+        is_remote = has_several_hosts and not ensemble.is_loopback(addresses.get(server.name, "localhost"))
+        if binding == "not":
+            faults[server.name] = ElectionPortFault.CLOSED
+        elif binding == "to itself" and is_remote:
+            faults[server.name] = ElectionPortFault.LOOPBACK
+    return faults
 
 
-def shut_out(state: ZkState, server: Server) -> str | None:
-    """Why a voter does not join again after a restart: it calls itself `0.0.0.0`, and the others call it back there.
+def wildcard_address_fault(state: ZkState, server: Server) -> str | None:
+    """Return why a voter that lists itself as `0.0.0.0` cannot rejoin after a restart, or None if it can.
 
-    A server with a higher id drops the connection of one with a lower id and makes its own (ZOOKEEPER-2164, mended in
-    3.5.8 and 3.6.1): the lower one never joins. So it is their version that counts, also in the midst of an upgrade.
+    A server with a higher ID drops the connection of one with a lower ID, and calls it back at that address
+    (ZOOKEEPER-2164, fixed in 3.5.8 and 3.6.1). So the versions of the higher IDs count, also during an upgrade.
     """
     voters = [m for m in server.members or () if m.role == "participant"]
-    own = [m.id for m in voters if ensemble.anywhere(m)]
+    own = [m.id for m in voters if ensemble.has_wildcard_address(m)]
     if not own or own == [max(m.id for m in voters)]:
         return None
-    names = ensemble.ids(state)
-    higher = {names.get(m.id) for m in voters if m.id > min(own)}
-    told = {s.name: s.version for s in state.servers or () if s.version}
-    versions = {v for name, v in told.items() if name in higher} or set(told.values())
-    old = versions & CALLED_BACK
-    if not old and (versions or server.serving):
+    versions = _versions_of(state, [m.id for m in voters if m.id > min(own)])
+    affected = versions & CALLBACK_BUG_VERSIONS
+    if not affected and (versions or server.serving):
         return None
-    return f"has itself as 0.0.0.0: with ZooKeeper {min(old, default='3.5.0 to 3.5.7 and 3.6.0')} "
+    version = min(affected, default="3.5.0 to 3.5.7 or 3.6.0")
+    return f"lists itself as 0.0.0.0, so it cannot rejoin servers that run ZooKeeper {version}"
 
 
-def slow(state: ZkState) -> Mapping[str, float]:
-    """Servers in step that take very long for an answer, with the average in ms.
+def _versions_of(state: ZkState, ids: Sequence[int]) -> set[str]:
+    """Return the versions of these members or, if none reports one, of all servers."""
+    names = {ensemble.names_by_id(state).get(id) for id in ids}
+    versions = {s.name: s.version for s in state.servers or () if s.version}
+    return {version for name, version in versions.items() if name in names} or set(versions.values())
 
-    It is that since their start: where nearly all answers are known to be quick, a few alone were slow.
+
+def slow_servers(state: ZkState) -> Mapping[str, float]:
+    """Return the synced servers with a very high average latency, in ms.
+
+    The average covers the whole uptime, so a low 99th percentile overrides it.
     """
-    up = in_step(state)
-    found = {}
+    up = synced_servers(state)
+    result = {}
     for s in state.servers or ():
         if s.name not in up or s.latency_avg_ms is None or (s.requests_received or 0) < ENOUGH_REQUESTS:
             continue
         nearly_all = [ms for ms in (s.read_latency_p99_ms, s.update_latency_p99_ms) if ms is not None]
         if s.latency_avg_ms >= SLOW_MS and (not nearly_all or max(nearly_all) >= SLOW_MS):
-            found[s.name] = s.latency_avg_ms
-    return found
+            result[s.name] = s.latency_avg_ms
+    return result
 
 
 def commits_nothing(state: ZkState) -> bool:
-    """Whether somebody leads and its epoch has no write, not even that of a session that was asked for.
+    """Return whether the leader's epoch has no write, although sessions were requested.
 
-    A leader that finds another one named in its configuration keeps its followers, and commits nothing (Leader.java,
-    `allowedToCommit`). After an election without clients the epoch is empty too: then the session is had.
+    A leader that finds another leader designated in its configuration keeps its followers but commits nothing
+    (`allowedToCommit` in Leader.java). An idle ensemble also has an empty epoch, but grants sessions.
     """
-    first, up = ensemble.leader(state), in_step(state)
-    if first is None or first.mode != "leader" or first.zxid is None or Zxid.of(first.zxid).counter:
+    leader, up = ensemble.leader(state), synced_servers(state)
+    if leader is None or leader.mode != "leader" or leader.zxid is None or Zxid.of(leader.zxid).counter:
         return False
-    asked = [s.session for s in state.servers or () if s.name in up and s.session is not None]
-    return bool(asked) and not any(asked)
+    sessions = [s.session for s in state.servers or () if s.name in up and s.session is not None]
+    return bool(sessions) and not any(sessions)
 
 
-def server_of(state: ZkState, name: str) -> Server | None:
-    """The server of this instance name, as it was read."""
-    return next((s for s in ensemble.servers(state) if s.name == name), None)
+def find_server(state: ZkState, name: str) -> Server | None:
+
+    return next((s for s in ensemble.all_servers(state) if s.name == name), None)
 
 
-def why_not_in_step(state: ZkState, name: str) -> str:
-    """In words with numbers, what keeps a server from counting: for reasons and for what is waited for."""
-    server = server_of(state, name)
+def why_not_in_sync(state: ZkState, name: str) -> str:
+    """Describe why a server does not count as in sync."""
+    server = find_server(state, name)
     if server is None:
-        return "a member that the inventory does not have: it was not read"
+        return "not in the inventory, so it was not queried"
     if server.error:
         return server.error
     if server.serving is not True:
         return "not read"
     if server.mode == "standalone":
-        return "it stands alone, outside the ensemble"
+        return "it runs in standalone mode, outside the ensemble"
     if server.read_only or server.mode == "read-only":
-        return "serves read-only: it has no quorum"
+        return "read-only: it has no quorum"
     if server.peer_state is not None and "broadcast" not in server.peer_state:
         return f"its state is `{server.peer_state}`"
-    if standings(state)[name] is Standing.OBSERVING:
-        if ensemble.reference(state) is None:
-            return "it is an observer, and a voter by the inventory"
-        return "it is an observer by its own zoo.cfg, and a voter by that of the others, who wait for its vote"
-    first = ensemble.newest(state)
-    missing = ensemble.lag(server, first) if first else None
+    if sync_statuses(state)[name] is SyncStatus.OBSERVING:
+        if ensemble.config_source(state) is None:
+            return "it is an observer, but a voter in the inventory"
+        return "it is an observer in its own zoo.cfg, but the others count it as a voter"
+    leader = ensemble.most_advanced_server(state)
+    missing = ensemble.lag(server, leader) if leader else None
     if server.zxid is None and server.words_error:
-        return f"how far it is, is not known: {server.words_error}"
-    if first is None or missing is None:
+        return f"its zxid is unknown: {server.words_error}"
+    if leader is None or missing is None:
         return f"mode {server.mode or 'unknown'}, zxid {server.zxid or 'unknown'}: nothing to compare with"
-    return f"{plural(missing, 'transaction')} behind {ensemble.short(first.name)}"
+    return f"{plural(missing, 'transaction')} behind {ensemble.short_name(leader.name)}"

@@ -1,4 +1,4 @@
-"""What can be broken in the lab's ZooKeeper, and healed again."""
+"""The faults that the lab can inject into ZooKeeper, and their repairs."""
 
 from __future__ import annotations
 
@@ -94,7 +94,7 @@ def heal_config(lab: Lab, target: str | None) -> None:
 def break_config(lab: Lab, target: str | None) -> None:
     """A follower whose membership has another server's old port (default: the last follower).
 
-    It is as after an edit on some hosts only. The election ports stay:
+    This imitates an edit on only some hosts. The election ports stay, because
     without them the follower could not find the leader.
     """
     victim = lab.host_of(target, followers(lab)[-1])

@@ -1,4 +1,4 @@
-"""What the lab is told about ZooKeeper."""
+"""The lab recipe for ZooKeeper."""
 
 from __future__ import annotations
 

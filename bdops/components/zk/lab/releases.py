@@ -1,4 +1,4 @@
-"""The versions of ZooKeeper that a lab runs, and in what their configurations differ."""
+"""The ZooKeeper releases that the lab can run."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 class Config(Enum):
-    """How much of a server's configuration is written down."""
+    """The kind of zoo.cfg that a release gets."""
 
     FULL = "all that bdops can use: four-letter words, the AdminServer, a membership that can change"
     STOCK = "what the zoo.cfg of a distribution has, and its members"

@@ -1,4 +1,4 @@
-"""ZooKeeper in the lab: an ensemble of three on node1 to node3, each with two data folders."""
+"""The lab's ZooKeeper: three servers on node1 to node3, each with two data directories."""
 
 from __future__ import annotations
 
@@ -44,8 +44,8 @@ def config_file(lab: Lab, host: str) -> Path:
 
 def data_dirs(lab: Lab, host: str) -> tuple[Path, Path]:
     """dataDir (snapshots) and dataLogDir (transactions)."""
-    folder = lab.folder_of("zk", host)
-    return folder / "data", folder / "datalog"
+    directory = lab.folder_of("zk", host)
+    return directory / "data", directory / "datalog"
 
 
 def zoo_cfg(lab: Lab, host: str) -> str:
@@ -74,14 +74,14 @@ def zoo_cfg(lab: Lab, host: str) -> str:
         **(SNAPSHOT_COMMANDS if release.version >= (3, 9) else {}),
         **(secure_settings(lab, host) if lab.secure else {}),
         **({"authProvider.sasl": SASL_PROVIDER} if _has_logins(lab) else {}),
-        # Else a znode that one HiveServer2 has made is closed to the others.
+        # Otherwise a znode that one HiveServer2 has made is closed to the others.
         **({"kerberos.removeHostFromPrincipal": "true"} if lab.kerberos else {}),
     }
     return "".join(f"{key}={value}\n" for key, value in settings.items())
 
 
 def _stock_zoo_cfg(lab: Lab, host: str) -> str:
-    """Debian's zoo.cfg with the ensemble in it. The addresses are there as all hosts are one machine."""
+    """Return Debian's zoo.cfg with the members. It binds to addresses because all hosts share one machine."""
     settings = {
         "tickTime": 2000,
         "initLimit": 10,
@@ -97,7 +97,7 @@ def _stock_zoo_cfg(lab: Lab, host: str) -> str:
 
 
 def secure_settings(lab: Lab, host: str) -> dict[str, object]:
-    """TLS alone on every port, with a certificate on both sides, as is ZooKeeper's default where it has TLS."""
+    """Require mutual TLS on every port."""
     files = {"keyStore": security.pem(lab, host).both, "trustStore": security.ca_file(lab)}
     return {
         "secureClientPort": CLIENT_PORT,
@@ -119,7 +119,7 @@ def _has_logins(lab: Lab) -> bool:
 
 
 def jaas_file(lab: Lab, host: str) -> Path:
-    """The logins that a server takes: by Kerberos where the lab has a KDC, else by DIGEST-MD5."""
+    """The file configures Kerberos if the lab has a KDC, and otherwise DIGEST-MD5."""
     return lab.folder_of("zk", host) / "jaas.conf"
 
 
@@ -166,7 +166,7 @@ def hosts_file(lab: Lab, host: str) -> Path:
 
 
 def write_hosts_file(lab: Lab, host: str, *, linked: Sequence[str] = ()) -> None:
-    """What a server's Java resolves names by; it reaches the hosts in `linked` through their slow links."""
+    """Write the hosts file of a server's JVM. It reaches the hosts in `linked` through their slow links."""
     lines = ["127.0.0.1 localhost", f"{lab.host(host).address} {socket.gethostname()}"]
     for number, name in enumerate(HOSTS, start=1):
         via_link = address(lab.network, LINK_HOST + number)
@@ -183,8 +183,8 @@ def super_digest(password: str) -> str:
 def prepare(lab: Lab, say: ProgressCallback) -> None:
     """Write the configurations and, once, the server ids. A dynamic configuration that reconfig changed is kept."""
     for number, host in enumerate(HOSTS, start=1):
-        for folder in data_dirs(lab, host):
-            folder.mkdir(mode=0o700, exist_ok=True)
+        for directory in data_dirs(lab, host):
+            directory.mkdir(mode=0o700, exist_ok=True)
         (data_dirs(lab, host)[0] / "myid").write_text(f"{number}\n")
         write_hosts_file(lab, host)
         if _has_logins(lab):
@@ -224,14 +224,14 @@ def programs(lab: Lab) -> Sequence[Program]:
 
 
 def ask(lab: Lab, host: str, word: str, timeout_s: float = 2.0) -> str:
-    """A server's answer to a four-letter word. Raises Unreachable, and NotAuthorised for one not whitelisted."""
+    """Send a four-letter command. Raises Unreachable, or NotAuthorised if it is not whitelisted."""
     files = tls_files(lab)
     tls = tls_context(Tls(ca=files["ca"], cert=files["cert"], key=files["key"])) if lab.secure else None
-    return four_letter.ask(word, (lab.host(host).address, CLIENT_PORT), timeout_s=timeout_s, tls=tls)
+    return four_letter.send_command(word, (lab.host(host).address, CLIENT_PORT), timeout_s=timeout_s, tls=tls)
 
 
 def tls_files(lab: Lab) -> dict[str, str]:
-    """What a client of a secured lab needs for TLS, as the inventory says it."""
+    """Return the inventory's `tls` settings for a secured lab."""
     own = security.pem(lab, security.CLIENT)
     return {"ca": str(security.ca_file(lab)), "cert": str(own.certificate), "key": str(own.key)}
 
@@ -268,7 +268,7 @@ def start(lab: Lab, say: ProgressCallback) -> None:
 
 
 def close_root(lab: Lab) -> None:
-    """Everybody may see what is below the root, and the super user alone may write there or take a snapshot."""
+    """Let everybody read the root, and only the super user write there or take a snapshot."""
     from kazoo.security import ACL, ANYONE_ID_UNSAFE, Permissions, make_digest_acl
 
     from bdops.components.zk.client.session import session
@@ -280,13 +280,13 @@ def close_root(lab: Lab) -> None:
 
 
 def healthy(lab: Lab) -> str | None:
-    """One leader, and all others in step with it."""
+    """Return what is wrong, or None if there is one leader and all others follow."""
     modes = {}
     for host in HOSTS:
         try:
             modes[host] = field(lab, host, "Mode")
         except BdopsError as e:
-            return f"ZooKeeper on {host} does not answer: {e}"
+            return f"ZooKeeper on {host} does not respond: {e}"
     if sorted(str(mode) for mode in modes.values()) != ["follower", "follower", "leader"]:
         return f"ZooKeeper's servers are {modes}"
     return None
@@ -309,7 +309,7 @@ def inventory(lab: Lab) -> Mapping[str, Any]:
             host: {
                 "myid": number,
                 **({"sasl": {"server_name": kdc.host_name(host)}} if lab.kerberos else {}),
-                "data_dirs": [str(folder) for folder in data_dirs(lab, host)],
+                "data_dirs": [str(directory) for directory in data_dirs(lab, host)],
                 "log_dir": str(lab.host(host).logs),
             }
             for number, host in enumerate(HOSTS, start=1)
@@ -325,8 +325,8 @@ def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
         say(f"ZooKeeper: {_write_znodes(lab, factor)} znodes written")
     except NoAuthError:
         raise NotAuthorised(
-            "an ACL in the lab's ZooKeeper does not let us write the sample data",
-            hint="`bdops lab down --destroy` and `bdops lab up` give an empty lab",
+            "an ACL in the lab's ZooKeeper does not allow writing the sample data",
+            hint="Run `bdops lab down --destroy`, then `bdops lab up`, for an empty lab.",
             code="ZK_NO_AUTH",
         ) from None
 
@@ -355,8 +355,8 @@ def _write_znodes(lab: Lab, factor: float) -> int:
                 if f"instance-{i:03}" not in have
             ]
         pending += [client.create_async("/queues/job-", b"{}", sequence=True) for _ in range(int(200 * factor))]
-        for one in pending:
-            one.get(timeout=30)
+        for request in pending:
+            request.get(timeout=30)
     return len(pending)
 
 

@@ -1,4 +1,4 @@
-"""ZooKeeper's side of a job: followers, then the leader, each followed by a write on the restarted server itself."""
+"""Connects ZooKeeper to the job engine."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from bdops.components.zk.client.probe import delete_probe, read_probes, verify_write
 from bdops.components.zk.client.session import LOGIN_FAILED, ensemble_config
 from bdops.components.zk.collect.collector import read_state
-from bdops.components.zk.collect.host_files import read_folders
+from bdops.components.zk.collect.host_files import read_directories
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.gates.rules import gate_facts
 from bdops.components.zk.operations import members, purge, restart
@@ -50,23 +50,23 @@ if TYPE_CHECKING:
     from bdops.snapshots.planning import Proposal, RequestInfo
 
 WRITE_ATTEMPTS = 3
-"""A session may be cut by an election once or twice; one that is cut again and again is no hiccup."""
-LEFTOVERS_TIMEOUT_S = 30.0
-FOLDERS_EVERY_S = 60.0
-"""A disk does not fill in less, and a job reads its servers every moment."""
+"""An election may break a session once or twice. More often than that is a real failure."""
+PROBES_TIMEOUT_S = 30.0
+DIRECTORIES_INTERVAL_S = 60.0
+"""A job polls its servers constantly, but a disk does not fill that fast."""
 LOGIN_TIMEOUT_S = 10.0
 
-WAY_BACK: Mapping[str, str] = {
+UNDO_NOTES: Mapping[str, str] = {
     members.RECONFIGURE: "The ensemble gets its old members back.",
     purge.PURGE: "Deleted snapshots and logs cannot be brought back.",
 }
 
 
-class ZkActor(BaseDriver):
-    """One ensemble. Nothing is borrowed from ZooKeeper: its probes are ephemeral, and go with their session."""
+class ZkDriver(BaseDriver):
+    """Drives one ensemble during a job. It overrides no settings, and its probe znodes are ephemeral."""
 
     component = "zk"
-    way_back = WAY_BACK
+    way_back = UNDO_NOTES
 
     def __init__(self, deployment: Deployment, pool: SshPool) -> None:
         settings: Settings = deployment.settings
@@ -75,20 +75,22 @@ class ZkActor(BaseDriver):
         self._deployment = deployment
         self._pool = pool
         self._instances = {i.name: i for i in deployment.instances}
-        self._folders: tuple[ServerFiles, ...] = ()
-        self._folders_at: float | None = None
+        self._directories: tuple[ServerFiles, ...] = ()
+        self._directories_at: float | None = None
 
     def read(self, *, timeout_s: float) -> ZkState:
-        due = self._folders_at is None or time.monotonic() - self._folders_at > FOLDERS_EVERY_S
-        with ThreadPoolExecutor(1) as beside:
-            folders = beside.submit(read_folders, self._pool, self._deployment, timeout_s=timeout_s) if due else None
+        due = self._directories_at is None or time.monotonic() - self._directories_at > DIRECTORIES_INTERVAL_S
+        with ThreadPoolExecutor(1) as executor:
+            folders = (
+                executor.submit(read_directories, self._pool, self._deployment, timeout_s=timeout_s) if due else None
+            )
             state = read_state(self._deployment, timeout_s=timeout_s, pool=self._pool)
         if folders:
-            self._folders, self._folders_at = folders.result(), time.monotonic()
-        return replace(state, files=self._folders)
+            self._directories, self._directories_at = folders.result(), time.monotonic()
+        return replace(state, files=self._directories)
 
     def job_marker(self) -> JobMarker | None:
-        """Only where no host can keep the lease: a tree has nothing in it that its applications do not know."""
+        """Use a znode only if no host can hold the lease, so that applications meet no foreign znodes."""
         if any(not i.host.ssh.none for i in self._deployment.instances):
             return None
         from bdops.components.zk.operations.job_marker import znodes
@@ -96,11 +98,11 @@ class ZkActor(BaseDriver):
         return NoteJobMarker(lambda: znodes(self._deployment.instances, self._rules.probe_under))
 
     def identity(self, state: ZkState) -> str | None:
-        """The voters by id and address: ZooKeeper gives its ensembles no id of their own."""
-        if voters := ensemble.spelled(state):
+        """ZooKeeper has no cluster ID, so the voters' IDs and addresses identify the ensemble."""
+        if voters := ensemble.voter_fingerprint(state):
             return voters
-        first = ensemble.leader(state)
-        return f"standalone {first.name}" if first and first.mode == "standalone" else None
+        server = ensemble.leader(state)
+        return f"standalone {server.name}" if server and server.mode == "standalone" else None
 
     def gate(self, state: ZkState, baseline: Mapping[str, Any]) -> GateFacts:
         return gate_facts(state, baseline)
@@ -112,10 +114,10 @@ class ZkActor(BaseDriver):
         return restart.leads(state, instance)
 
     def targets(self, state: ZkState, instances: Collection[str], verb: str) -> tuple[Target, ...]:
-        found = restart.targets(state, instances, verb, verify_write=self._rules.verify_write)
-        if any(restart.VERIFY_WRITE in target.acts for target in found):
+        targets = restart.targets(state, instances, verb, verify_write=self._rules.verify_write)
+        if any(restart.VERIFY_WRITE in target.acts for target in targets):
             self._require_login(state)
-        return found
+        return targets
 
     def ticket(self) -> Ticket | None:
         sasl = self._deployment.settings.sasl
@@ -126,12 +128,12 @@ class ZkActor(BaseDriver):
         return KerberosLogin(sasl.kerberos or Kerberos(), timeout_s=request_timeout(LOGIN_TIMEOUT_S)).ticket()
 
     def _require_login(self, state: ZkState) -> None:
-        """Raise before the first restart what the write after it would fail by: a login that is refused, or missing."""
-        first = next((s for s in state.servers or () if s.serving and not s.apart), None)
-        if first is None:
+        """Raise an authentication error before the first restart, instead of at the write after it."""
+        server = next((s for s in state.servers or () if s.serving and not s.apart), None)
+        if server is None:
             return
         try:
-            ensemble_config(self._instances[first.name], timeout_s=request_timeout(LOGIN_TIMEOUT_S))
+            ensemble_config(self._instances[server.name], timeout_s=request_timeout(LOGIN_TIMEOUT_S))
         except BdopsError as e:
             if e.code in LOGIN_FAILED:
                 raise
@@ -141,29 +143,29 @@ class ZkActor(BaseDriver):
 
     def verify_started(self, state: ZkState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
-        return restart.whole(state, step.instance)
+        return restart.recovery_progress(state, step.instance)
 
     def actions(self, step: Step) -> ActionTable:
         return {
             restart.VERIFY_WRITE: lambda: Action(self._verify_write),
             members.RECONFIGURE: lambda: self._reconfigurer().act(),
             purge.PURGE: lambda: Action(purge.Purger(self._pool, self._instances[step.name]).perform),
-            **{name: partial(self._rebuild_act, step, name) for name in restart.REBUILD_ACTS},
-            **{name: partial(self._snapshot_act, step, name) for name in SNAPSHOT_ACTIONS},
+            **{name: partial(self._rebuild_action, step, name) for name in restart.REBUILD_ACTS},
+            **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS},
         }
 
     def effects(self) -> Mapping[str, Effect]:
         return ZkLosses(self._deployment, self._pool).effects()
 
-    def _snapshot_act(self, step: Step, name: str) -> Action:
+    def _snapshot_action(self, step: Step, name: str) -> Action:
         return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
 
-    def _rebuild_act(self, step: Step, name: str) -> Action:
+    def _rebuild_action(self, step: Step, name: str) -> Action:
         from bdops.components.zk.snapshots.rebuild import Rebuild, Rebuilding
 
         args = step_arguments(step, Rebuilding)
-        vault = self.vault(args.destination)
-        return Rebuild(self._deployment, self._pool, self.rules, args).act(name, lambda: vault.file(args.id))
+        repository = self.vault(args.destination)
+        return Rebuild(self._deployment, self._pool, self.rules, args).act(name, lambda: repository.file(args.id))
 
     def _reconfigurer(self) -> Reconfigurer:
         from bdops.components.zk.operations.reconfigure import Reconfigurer
@@ -172,10 +174,10 @@ class ZkActor(BaseDriver):
         return Reconfigurer(self._deployment, read, self.rules)
 
     def reversal(self, state: ZkState, steps: Sequence[Step]) -> tuple[Target, ...]:
-        return members.way_back(state, steps)
+        return members.undo_targets(state, steps)
 
     def _verify_write(self, step: Step, context: ActionContext) -> None:
-        """Write on the restarted server itself. Raises what `client.probe.verify_write` does."""
+        """Write through the restarted server itself."""
         assert step.instance is not None
         instance = self._instances[step.instance]
         for attempt in range(1, WRITE_ATTEMPTS + 1):
@@ -184,60 +186,60 @@ class ZkActor(BaseDriver):
             except Unreachable as e:
                 if attempt == WRITE_ATTEMPTS or context.timeout_s <= 0:
                     raise
-                context.say(f"{e.message}; again")
+                context.say(f"{e.message}; retrying")
                 continue
-            context.say(f"{path} created, read and deleted on {ensemble.short(step.instance)}")
+            context.say(f"{path} created, read and deleted on {ensemble.short_name(step.instance)}")
             break
 
     def vault(self, destination: str | None) -> ZkVault:
-        """The snapshots in a folder: the one that is named, else the inventory's, else one of bdops' own."""
+        """Return the repository in `destination`, or else in the inventory's or the default directory."""
         from bdops.components.zk.snapshots.repository import ZkVault
 
         return ZkVault.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
 
-    def rebuilding(self, destination: str | None, snapshot: str, asked: RequestInfo) -> Proposal:
-        """What makes an ensemble again that has lost its data. Raises what keeps it from that."""
+    def rebuilding(self, destination: str | None, snapshot: str, request: RequestInfo) -> Proposal:
+        """Plan the restore of an ensemble that has lost its data."""
         from bdops.components.zk.snapshots.planning import rebuilding
 
-        return rebuilding(self.vault(destination), self._pool, snapshot, asked)
+        return rebuilding(self.vault(destination), self._pool, snapshot, request)
 
-    def replacing(self, destination: str | None, snapshot: str, state: ZkState, asked: RequestInfo) -> Proposal:
-        """What puts a snapshot in place of the tree of an ensemble that serves. Raises UsageError, OperationFailed."""
+    def replacing(self, destination: str | None, snapshot: str, state: ZkState, request: RequestInfo) -> Proposal:
+        """Plan the replacement of a serving ensemble's tree with a snapshot."""
         from bdops.components.zk.snapshots.planning import replacing
         from bdops.snapshots.targets import find_good
 
-        vault = self.vault(destination)
-        record = find_good(vault.records(), snapshot)
-        vault.verify(record)
+        repository = self.vault(destination)
+        record = find_good(repository.records(), snapshot)
+        repository.verify(record)
         restarts = self.targets(state, [i.name for i in self._deployment.instances], "restart")
-        return replacing(record, self._deployment.cluster, restarts, asked)
+        return replacing(record, self._deployment.cluster, restarts, request)
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
-        """Any other gated step is one of a restore."""
+        """Every other gated step belongs to a restore."""
         gates: GateTable = {
             members.RECONFIGURE: lambda: self._reconfigurer().obstacles(step),
-            **dict.fromkeys(restart.REBUILD_ACTS, lambda: self._against_rebuild(step)),
+            **dict.fromkeys(restart.REBUILD_ACTS, lambda: self._rebuild_obstacles(step)),
         }
         gate = find_gate(step, gates)
-        return gate() if gate else self._against_restore(step)
+        return gate() if gate else self._restore_obstacles(step)
 
-    def _against_rebuild(self, step: Step) -> tuple[Reason, ...]:
+    def _rebuild_obstacles(self, step: Step) -> tuple[Reason, ...]:
         from bdops.components.zk.snapshots import rebuild
 
         return rebuild.obstacles(self._deployment, self._pool, step_arguments(step, rebuild.Rebuilding))
 
-    def _against_restore(self, step: Step) -> tuple[Reason, ...]:
+    def _restore_obstacles(self, step: Step) -> tuple[Reason, ...]:
         from bdops.components.zk.snapshots.restore import Restored, obstacles
 
         return obstacles(self._deployment, step_arguments(step, Restored).restored_zxid)
 
     def stale_settings(self, state: ZkState) -> tuple[StaleSetting, ...]:
-        """Probes whose session has not ended yet. It asks the ensemble, once: no state has them."""
+        """Return the probe znodes whose session has not ended. This queries the ensemble, as no state has them."""
         try:
-            found = read_probes(
+            probes = read_probes(
                 self._deployment.instances,
                 under=self._rules.probe_under,
-                timeout_s=request_timeout(LEFTOVERS_TIMEOUT_S),
+                timeout_s=request_timeout(PROBES_TIMEOUT_S),
             )
         except BdopsError as e:
             return (
@@ -246,7 +248,7 @@ class ZkActor(BaseDriver):
                     object=self._rules.probe_under,
                     key="probes",
                     value="unknown",
-                    harm=f"whether there are any could not be read: {e.message}",
+                    harm=f"could not list the probe znodes: {e.message}",
                     fixable=False,
                 ),
             )
@@ -256,10 +258,10 @@ class ZkActor(BaseDriver):
                 object=path,
                 key="znode",
                 value=f"session {owner}",
-                harm="a probe of a restart that runs, or was killed moments ago: it goes with its session",
+                harm="a probe of a running or just killed restart; it disappears with its session",
             )
-            for path, owner in found.items()
+            for path, owner in probes.items()
         )
 
     def clear(self, leftover: StaleSetting) -> None:
-        delete_probe(self._deployment.instances, leftover.object, timeout_s=request_timeout(LEFTOVERS_TIMEOUT_S))
+        delete_probe(self._deployment.instances, leftover.object, timeout_s=request_timeout(PROBES_TIMEOUT_S))

@@ -46,7 +46,7 @@ class ZkLosses:
 
     def _purged_files(self, query: LossQuery) -> Iterator[Loss]:
         instance = next(i for i in self.deployment.instances if i.name == query.step.name)
-        if files := purge.Purger(self.pool, instance).obsolete_files(step_arguments(query.step, purge.Purging)):
+        if files := purge.Purger(self.pool, instance).obsolete_files(step_arguments(query.step, purge.PurgeArgs)):
             yield Loss(
                 object=f"old snapshots and transaction logs of {instance.name}",
                 kind="deleted",
@@ -110,7 +110,7 @@ def removed_members(query: LossQuery) -> Iterator[Loss]:
     """Yield the members that leave. Their processes and files are not touched."""
     for member in step_arguments(query.step, members.Change).leaving:
         yield Loss(
-            object=f"member {members.line(member)}",
+            object=f"member {members.config_line(member)}",
             kind="deleted",
             amount=1,
             unit="members",

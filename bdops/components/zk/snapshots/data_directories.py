@@ -210,7 +210,7 @@ def _told_by_server(instance: Instance) -> DataFolders | None:
     try:
         tls = tls_context(settings.tls) if settings.tls else None
         address = (instance.host.address, settings.client_port)
-        return folders_in(four_letter.ask("conf", address, timeout_s=request_timeout(READ_S) / 4, tls=tls))
+        return folders_in(four_letter.send_command("conf", address, timeout_s=request_timeout(READ_S) / 4, tls=tls))
     except BdopsError:
         return None
 

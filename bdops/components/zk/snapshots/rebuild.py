@@ -17,7 +17,7 @@ from pathlib import Path
 
 from bdops.collect.parallel import read_all
 from bdops.components.zk.client.session import session
-from bdops.components.zk.client.transfer import endpoint_of, patiently, snapshot_stream
+from bdops.components.zk.client.transfer import endpoint_of, retry_rate_limited, snapshot_stream
 from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.operations.restart import REBUILD_ACTS
@@ -126,7 +126,7 @@ def rebuild_targets(
         kept = sum(f.files for f in there)
         size = format_size(sum(f.size_bytes for f in there))
         what = f"{plural(kept, 'file')} ({size}) of version-2 kept in bdops-aside-{stamp}" if kept else "nothing there"
-        notes.append(f"{ensemble.short(instance.name)} {' and '.join(where.each)}: {what}")
+        notes.append(f"{ensemble.short_name(instance.name)} {' and '.join(where.each)}: {what}")
     args = Rebuilding(
         id=record.id,
         destination=record.destination,
@@ -171,8 +171,8 @@ def obstacles(deployment: Deployment, pool: SshPool, args: Rebuilding) -> tuple[
     found: dict[str, list[str]] = {}
     for name, one in looks.items():
         if rule := rule_against(one):
-            found.setdefault(rule, []).append(f"{ensemble.short(name)} ({_described(one)})")
-    if strangers := ensemble.strangers(state):
+            found.setdefault(rule, []).append(f"{ensemble.short_name(name)} ({_described(one)})")
+    if strangers := ensemble.unlisted_members(state):
         found.setdefault(UNKNOWN, []).extend(f"{s} (the inventory does not have it)" for s in strangers)
     instances = tuple(i.name for i in deployment.instances)
     return tuple(
@@ -310,7 +310,7 @@ class Rebuild:
 
     def _await(self, context: ActionContext, act: str, ready: Callable[[ServiceProcess], bool]) -> None:
         deadline = time.monotonic() + self.rules.act_timeout_s
-        while said := "; ".join(f"{ensemble.short(n)}: {why}" for n, why in self._not_yet(ready).items()):
+        while said := "; ".join(f"{ensemble.short_name(n)}: {why}" for n, why in self._not_yet(ready).items()):
             if time.monotonic() > deadline:
                 raise OperationFailed(f"the {act} has had no effect on {said}", code="NOT_BACK")
             context.waiting(f"the {act} of {said}")
@@ -326,7 +326,7 @@ class Rebuild:
         }
 
     def _not_back(self, state: ZkState, why: str) -> OperationFailed:
-        down = next((s.name for s in ensemble.servers(state) if not s.serving), self.deployment.instances[0].name)
+        down = next((s.name for s in ensemble.all_servers(state) if not s.serving), self.deployment.instances[0].name)
         tail: tuple[str, ...] = ()
         with suppress(BdopsError):
             tail = log_tail(self.pool, next(i for i in self.deployment.instances if i.name == down))
@@ -347,7 +347,7 @@ class Rebuild:
             folders = self.args.folders[instance.name]
             data_directories.place(self.pool, instance, folders, self.args.stamp, snapshot, int(args.zxid, 16))
             context.say(
-                f"{ensemble.short(instance.name)}: {folders.data}/version-2 has {args.id} and nothing else; "
+                f"{ensemble.short_name(instance.name)}: {folders.data}/version-2 has {args.id} and nothing else; "
                 f"what was there is kept in {' and '.join(f'{f}/bdops-aside-{self.args.stamp}' for f in folders.each)}"
             )
 
@@ -358,9 +358,9 @@ class Rebuild:
         wrong: dict[str, str] = {}
         newer = 0
         for instance in self.deployment.instances:
-            found = patiently(
+            found = retry_rate_limited(
                 lambda i=instance: self._tree(i, file),  # type: ignore[misc]
-                f"{ensemble.short(instance.name)} to write a snapshot",
+                f"{ensemble.short_name(instance.name)} to write a snapshot",
                 context,
             )
             newer = max(newer, found.newer)
@@ -368,7 +368,7 @@ class Rebuild:
                 wrong[instance.name] = why
         if wrong:
             raise OperationFailed(
-                f"not the snapshot's tree: {'; '.join(f'{ensemble.short(n)}: {w}' for n, w in wrong.items())}",
+                f"not the snapshot's tree: {'; '.join(f'{ensemble.short_name(n)}: {w}' for n, w in wrong.items())}",
                 where=self.deployment.name,
                 hint=f"`{command('bdops zk snapshot diff', self.args.id)}` shows what differs.",
                 code="RESTORE_DIFFERS",
@@ -416,8 +416,8 @@ class Rebuild:
         live = [n for n, one in looks.items() if one.placed and (one.has_run or _runs(one))]
         if live and len(placed) < len(looks):
             raise OperationFailed(
-                f"{', '.join(map(ensemble.short, live))} ran with the snapshot, and "
-                f"{', '.join(ensemble.short(n) for n in looks if n not in placed)} do not have it: finish that",
+                f"{', '.join(map(ensemble.short_name, live))} ran with the snapshot, and "
+                f"{', '.join(ensemble.short_name(n) for n in looks if n not in placed)} do not have it: finish that",
                 where=self.deployment.name,
                 hint="bdops jobs resume",
                 code="RESTORE_HALF_DONE",
@@ -430,7 +430,7 @@ class Rebuild:
                 "`bdops zk status` shows how they are"
             )
         self._on_all(lambda i: data_directories.put_back(self.pool, i, self.args.folders[i.name], self.args.stamp))
-        down = [ensemble.short(n) for n, one in looks.items() if not _runs(one)]
+        down = [ensemble.short_name(n) for n, one in looks.items() if not _runs(one)]
         return f"every data folder is as it was; stopped: {', '.join(down) or 'none'} (bdops zk start)"
 
 
@@ -444,7 +444,7 @@ def _runs(one: Look) -> bool:
 
 def not_whole(state: ZkState) -> str | None:
     """What is missing until all servers serve behind one leader; None for nothing. Pure."""
-    down = [ensemble.short(s.name) for s in ensemble.servers(state) if not s.serving or s.read_only]
+    down = [ensemble.short_name(s.name) for s in ensemble.all_servers(state) if not s.serving or s.read_only]
     if down:
         return f"{', '.join(down)} to serve"
     return None if len(ensemble.leaders(state)) == 1 else "one leader"

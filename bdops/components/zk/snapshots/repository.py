@@ -14,8 +14,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, Protocol
 
-from bdops.components.zk.checks.diagnosis import KEEP_TREES
-from bdops.components.zk.client.transfer import endpoint_of, patiently, snapshot_stream
+from bdops.checks.advice import Advice
+from bdops.components.zk.client.transfer import endpoint_of, retry_rate_limited, snapshot_stream
 from bdops.components.zk.collect.collector import read_server, read_state
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.facts.servers import LOST_PERCENT, znodes_missing
@@ -293,11 +293,11 @@ class ZkVault(FileRepository):
         servers = in_order(read_state(self.deployment, timeout_s=READ_S))
         if not servers:
             raise Unreachable("no server serves", where=self.deployment.name, hint="bdops zk status")
-        if alone := [ensemble.short(s.name) for s in servers if s.mode == "standalone" and len(servers) > 1]:
+        if alone := [ensemble.short_name(s.name) for s in servers if s.mode == "standalone" and len(servers) > 1]:
             raise OperationFailed(
                 f"not one ensemble: {', '.join(alone)} alone, with data that the others do not have",
                 where=self.deployment.name,
-                hint=KEEP_TREES,
+                hint=str(Advice("zk.config.standalone").render()),
                 code="ZK_NO_ENSEMBLE",
             )
         return servers
@@ -315,7 +315,7 @@ class ZkVault(FileRepository):
                 if e.code in OUR_OWN:
                     raise
                 first = first or e
-                context.say(f"{ensemble.short(server.name)}: {e.message}")
+                context.say(f"{ensemble.short_name(server.name)}: {e.message}")
         assert first is not None
         raise first
 
@@ -330,12 +330,14 @@ class ZkVault(FileRepository):
                     return self._written(server, asked, stream, context)
 
             try:
-                return patiently(copied, f"{ensemble.short(server.name)} to take another snapshot", context)
+                return retry_rate_limited(
+                    copied, f"{ensemble.short_name(server.name)} to take another snapshot", context
+                )
             except NotAuthorised as e:
                 # The AdminServer takes digest identities alone: with Kerberos there may be none that may do all.
                 if instance.settings.sasl is None:
                     raise
-                context.say(f"{ensemble.short(server.name)}: {e.message}; its files are copied by SSH instead")
+                context.say(f"{ensemble.short_name(server.name)}: {e.message}; its files are copied by SSH instead")
         with self.files.copies(asked.id) as copies, self._copied(instance, copies, context.waiting) as tree:
             return self._written(server, asked, tree, context)
 

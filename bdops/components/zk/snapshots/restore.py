@@ -21,7 +21,7 @@ from typing import Any
 from bdops.collect.parallel import read_all
 from bdops.components.zk.client.admin import AdminServer
 from bdops.components.zk.client.session import session
-from bdops.components.zk.client.transfer import endpoint_of, patiently, post_restore, snapshot_stream
+from bdops.components.zk.client.transfer import endpoint_of, post_restore, retry_rate_limited, snapshot_stream
 from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.snapshots.format import Damaged, Summary, summarise
@@ -74,8 +74,8 @@ class Before(CreateArgs):
 def obstacles(deployment: Deployment, zxid: str) -> tuple[Reason, ...]:
     """Why a restore of a snapshot up to this zxid must not begin now, by fresh readings."""
     state = read_state(deployment, timeout_s=request_timeout(READ_S))
-    down = [s.name for s in ensemble.servers(state) if not s.serving]
-    strangers = ensemble.strangers(state)
+    down = [s.name for s in ensemble.all_servers(state) if not s.serving]
+    strangers = ensemble.unlisted_members(state)
     found = []
     if down or strangers or not state.servers:
         found.append(_reason(SERVERS, Permission.REFUSE, [*down, *strangers], deployment))
@@ -98,7 +98,7 @@ def _reason(rule: str, verdict: Permission, objects: Sequence[str], deployment: 
 def connected(deployment: Deployment) -> tuple[list[str], dict[str, str]]:
     """The clients' addresses, each with its server; and the servers that do not tell, with why."""
     read = read_all({i.name: partial(_clients_of, i) for i in deployment.instances}, timeout_s=request_timeout(READ_S))
-    clients = [f"{c} at {ensemble.short(name)}" for name, found in read.values.items() for c in found]
+    clients = [f"{c} at {ensemble.short_name(name)}" for name, found in read.values.items() for c in found]
     return sorted(clients), dict(read.unread)
 
 
@@ -132,7 +132,7 @@ def restore(deployment: Deployment, file: Path, context: ActionContext) -> None:
             if servers[instance.name] == wanted.last_zxid and not attempt:
                 continue
             _post(instance, file, context)
-            context.say(f"{ensemble.short(instance.name)} has taken {file.stem}")
+            context.say(f"{ensemble.short_name(instance.name)} has taken {file.stem}")
         _new_transaction(deployment, wanted.last_zxid, context)
         trees = {i.name: _tree(i, context) for i in deployment.instances}
         wrong = differing(wanted, trees)
@@ -142,7 +142,7 @@ def restore(deployment: Deployment, file: Path, context: ActionContext) -> None:
                 f"digest {wanted.lasting_digest:#x}, and each has written it to its own disk"
             )
             return
-        context.say(f"not the same: {'; '.join(f'{ensemble.short(n)}: {w}' for n, w in wrong.items())}")
+        context.say(f"not the same: {'; '.join(f'{ensemble.short_name(n)}: {w}' for n, w in wrong.items())}")
         require_no_clients(deployment)
     raise OperationFailed(
         f"the servers do not have the snapshot's tree: {'; '.join(wrong.values())}",
@@ -165,7 +165,7 @@ def require_no_clients(deployment: Deployment) -> None:
 def compare(deployment: Deployment, file: Path, context: ActionContext) -> None:
     """After all servers have started anew: each has the snapshot's tree from its own disk. Raises OperationFailed."""
     wrong = differing(_summary(file), {i.name: _tree(i, context) for i in deployment.instances})
-    said = "; ".join(f"{ensemble.short(n)}: {w}" for n, w in wrong.items())
+    said = "; ".join(f"{ensemble.short_name(n)}: {w}" for n, w in wrong.items())
     if not wrong:
         context.say(f"{plural(len(deployment.instances), 'server')} started anew with its tree: it lasts")
         if len(deployment.instances) == 1:  # An ensemble begins a later epoch than any before.
@@ -227,7 +227,7 @@ def differing(wanted: Summary, trees: Mapping[str, Summary]) -> dict[str, str]:
 
 def _whole(state: ZkState) -> dict[str, int]:
     """Every server's last zxid. Raises Unreachable when one does not serve."""
-    for server in ensemble.servers(state):
+    for server in ensemble.all_servers(state):
         if not server.serving or server.zxid is None:
             raise Unreachable(f"it does not serve: {server.error}", where=server.name, code=SERVERS)
     return {s.name: int(s.zxid or "0", 16) for s in state.servers or ()}
@@ -244,7 +244,7 @@ def _post(instance: Instance, file: Path, context: ActionContext) -> None:
         with file.open("rb") as source:
             post_restore(endpoint_of(instance), source, file.stat().st_size, timeout_s=ANSWER_S)
 
-    patiently(post, f"{ensemble.short(instance.name)} to take another restore", context)
+    retry_rate_limited(post, f"{ensemble.short_name(instance.name)} to take another restore", context)
 
 
 def _new_transaction(deployment: Deployment, zxid: int, context: ActionContext) -> None:
@@ -268,6 +268,6 @@ def _tree(instance: Instance, context: ActionContext) -> Summary:
             return summarise(stream)
 
     try:
-        return patiently(read, f"{ensemble.short(instance.name)} to write a snapshot", context)
+        return retry_rate_limited(read, f"{ensemble.short_name(instance.name)} to write a snapshot", context)
     except Damaged as e:
         raise OperationFailed(f"what it sent is no snapshot: {e}", where=instance.name) from None

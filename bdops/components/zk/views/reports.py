@@ -1,4 +1,4 @@
-"""The lists of ZooKeeper: states and znodes in, reports out. Pure."""
+"""The tables of `bdops zk status`, `config` and `tree`."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Any
 
 from bdops.components.zk.client.tree import Znode
 from bdops.components.zk.facts import ensemble
-from bdops.components.zk.facts.servers import in_step
+from bdops.components.zk.facts.servers import synced_servers
 from bdops.components.zk.gates.rules import gate_facts
 from bdops.components.zk.state import Member, Server, ZkState
 from bdops.core.gate import Permission, describe, evaluate
@@ -44,43 +44,40 @@ _STATUS_COLUMNS = (
 
 
 def status(state: ZkState) -> Report:
-    """One row a server, and who leads, who votes and how many may stop."""
-    # Several that stand alone have nothing to do with each other.
-    apart = len([s for s in ensemble.leaders(state) if s.mode == "standalone"]) > 1
-    first = None if apart else ensemble.leader(state)
-    votes = None if apart else ensemble.votes(state)
+    """List the servers, with the leader, the voters and how many may stop."""
+    # Several standalone servers have nothing to do with each other.
+    are_unrelated = len([s for s in ensemble.leaders(state) if s.mode == "standalone"]) > 1
+    leader = None if are_unrelated else ensemble.leader(state)
+    votes = None if are_unrelated else ensemble.votes(state)
     spare, why_no_more = may_stop(state)
     facts: dict[str, Any] = {
-        "leader": ensemble.short(first.name) if first else None,
-        "voters": sorted(ensemble.short(n) for n in votes.voters) if votes else None,
-        "caught_up": sorted(ensemble.short(n) for n in votes.voters & in_step(state)) if votes else None,
+        "leader": ensemble.short_name(leader.name) if leader else None,
+        "voters": sorted(ensemble.short_name(n) for n in votes.voters) if votes else None,
+        "caught_up": sorted(ensemble.short_name(n) for n in votes.voters & synced_servers(state)) if votes else None,
         "may_stop": spare,
         "why_no_more": why_no_more,
-        "synced_followers": first.synced_followers if first else None,
-        "pending_syncs": first.pending_syncs if first else None,
+        "synced_followers": leader.synced_followers if leader else None,
+        "pending_syncs": leader.pending_syncs if leader else None,
     }
-    servers = ensemble.servers(state)
+    servers = ensemble.all_servers(state)
     serving = sum(1 for s in servers if s.serving)
-    untold = "; whether all votes count alike is not told" if ensemble.weights_untold(state) else ""
+    caveat = "; the vote weights are unknown" if ensemble.has_unknown_weights(state) else ""
     return Report(
-        status="unknown" if untold else _status(serving, len(servers)),
-        summary=f"{serving} of {plural(len(servers), 'server')} serving{untold}",
+        status="unknown" if caveat else _status(serving, len(servers)),
+        summary=f"{serving} of {plural(len(servers), 'server')} serving{caveat}",
         facts=facts,
-        tables=(Table(name="servers", columns=_STATUS_COLUMNS, rows=[_row(s, first) for s in servers]),),
+        tables=(Table(name="servers", columns=_STATUS_COLUMNS, rows=[_row(s, leader) for s in servers]),),
     )
 
 
 def may_stop(state: ZkState) -> tuple[int | None, str | None]:
-    """How many voters may stop now, whichever they are, and what speaks against more; None where that is not known.
-
-    By the gate, so that who reads it and stops one does what a restart would do.
-    """
+    """Return how many voters may stop (None if unknown) and what blocks more. It uses the gate, as a restart does."""
     votes = ensemble.votes(state)
     if votes is None:
-        return None, "the voters are not known"
-    facts, up = gate_facts(state), votes.voters & in_step(state)
-    answers = [evaluate(facts, [name]) for name in sorted(up)]
-    worst = max(answers, key=lambda a: a.verdict.rank, default=None)
+        return None, "the voters are unknown"
+    facts, up = gate_facts(state), votes.voters & synced_servers(state)
+    results = [evaluate(facts, [name]) for name in sorted(up)]
+    worst = max(results, key=lambda a: a.verdict.rank, default=None)
     if worst and worst.reasons:
         return None if worst.verdict is Permission.UNKNOWN else 0, describe(worst.reasons[0])
     spare = min((b.spare for b in facts.budgets if b.members <= up), default=0)
@@ -93,13 +90,13 @@ def _status(serving: int, of: int) -> Status:
     return "ok" if serving == of else "warning"
 
 
-def _row(server: Server, first: Server | None) -> dict[str, Any]:
+def _row(server: Server, leader: Server | None) -> dict[str, Any]:
     row: dict[str, Any] = {c.key: getattr(server, c.key, None) for c in _STATUS_COLUMNS}
     row |= {
-        "server": ensemble.short(server.name),
+        "server": ensemble.short_name(server.name),
         "id": server.myid,
         "mode": server.mode or _without_mode(server),
-        "behind": ensemble.lag(server, first) if first else None,
+        "behind": ensemble.lag(server, leader) if leader else None,
     }
     return row
 
@@ -129,49 +126,53 @@ _COPY_COLUMNS = (
 
 
 def config(state: ZkState) -> Report:
-    """The ensemble's configuration as the leader has it, and how each server's copy and the inventory differ."""
-    copy = ensemble.reference(state)
-    if copy is None or copy.members is None:
-        why = "; ".join(f"{name}: {reason}" for name, reason in state.unread.items()) or "no copy in the state"
-        return Report(status="unknown", summary=f"no server told its configuration: {why}")
-    members = [_member_row(state, copy, m) for m in copy.members]
-    known = {row["server"] for row in members}
-    members += [
-        {"server": ensemble.short(e.name), "role": e.role, "note": "in the inventory, not in the configuration"}
-        for e in state.expected or ()
-        if ensemble.short(e.name) not in known
-        and not (e.role == "observer" and (not copy.observers_known or e.name in ensemble.observing(state)))
-    ]
-    copies = [_copy_row(s, copy) for s in ensemble.servers(state)]
+    """Show the leader's configuration, and how each server and the inventory differ from it."""
+    source = ensemble.config_source(state)
+    if source is None or source.members is None:
+        why = "; ".join(f"{name}: {reason}" for name, reason in state.unread.items()) or "the state has none"
+        return Report(status="unknown", summary=f"no server reported its configuration: {why}")
+    members = [_member_row(state, source, m) for m in source.members]
+    members += _non_member_rows(state, source, {row["server"] for row in members})
+    copies = [_copy_row(s, source) for s in ensemble.all_servers(state)]
     differences = sum(1 for row in (*members, *copies) if row.get("note") and row.get("same", False) is False)
     unread = [row["server"] for row in copies if row["same"] is None]
-    voters = [m for m in copy.members if m.role == "participant"]
+    voters = len(ensemble.voter_ids(source))
     facts = {
-        "told_by": ensemble.short(copy.name),
-        "version": copy.config_version,
-        "voters": len(voters),
-        "observers": len(copy.members) - len(voters) if copy.observers_known else None,
-        "needed": majority(len(voters)) if voters else None,
-        "groups_or_weights": copy.weighted,
+        "told_by": ensemble.short_name(source.name),
+        "version": source.config_version,
+        "voters": voters,
+        "observers": len(source.members) - voters if source.observers_known else None,
+        "needed": majority(voters) if voters else None,
+        "groups_or_weights": source.weighted,
         "differences": differences,
         "unread": unread,
     }
-    asked = f"the same on {'all servers' if not unread else 'those that were read'} and in the inventory"
+    summary = (
+        f"{plural(len(source.members), 'member')}, version {source.config_version or 'unknown'}, "
+        f"{plural(differences, 'difference')}"
+    )
     return Report(
         status="warning" if differences or unread else "ok",
-        summary=f"{plural(len(copy.members), 'member')}, version {copy.config_version or 'not told'}, "
-        + (plural(differences, "difference") if differences else asked)
-        + (f"; not read: {', '.join(unread)}" if unread else ""),
+        summary=f"{summary}; not read: {', '.join(unread)}" if unread else summary,
         facts=facts,
         tables=(
             Table(name="members", columns=_MEMBER_COLUMNS, rows=members),
-            Table(name="copies", columns=_COPY_COLUMNS, rows=copies, title="each server's copy"),
+            Table(name="copies", columns=_COPY_COLUMNS, rows=copies, title="each server's configuration"),
         ),
     )
 
 
-def _member_row(state: ZkState, copy: Server, member: Member) -> dict[str, Any]:
-    name = ensemble.ids(state).get(member.id, f"server.{member.id}")
+def _non_member_rows(state: ZkState, source: Server, members: set[str]) -> list[dict[str, Any]]:
+    return [
+        {"server": ensemble.short_name(e.name), "role": e.role, "note": "in the inventory, not in the configuration"}
+        for e in state.expected or ()
+        if ensemble.short_name(e.name) not in members
+        and not (e.role == "observer" and (not source.observers_known or e.name in ensemble.serving_observers(state)))
+    ]
+
+
+def _member_row(state: ZkState, source: Server, member: Member) -> dict[str, Any]:
+    name = ensemble.names_by_id(state).get(member.id, f"server.{member.id}")
     known = next((e for e in state.expected or () if e.name == name), None)
     note = None
     if state.expected is not None and known is None:
@@ -183,34 +184,35 @@ def _member_row(state: ZkState, copy: Server, member: Member) -> dict[str, Any]:
     return {
         "id": member.id,
         "role": member.role,
-        "server": ensemble.short(name),
+        "server": ensemble.short_name(name),
         "address": member.address,
         "client": member.client,
         "note": note,
     }
 
 
-def _copy_row(server: Server, copy: Server) -> dict[str, Any]:
+def _copy_row(server: Server, source: Server) -> dict[str, Any]:
     members = server.members
-    row: dict[str, Any] = {"server": ensemble.short(server.name), "version": server.config_version}
-    if members is None or copy.members is None:
-        told = server.mode == "standalone"
+    row: dict[str, Any] = {"server": ensemble.short_name(server.name), "version": server.config_version}
+    if members is None or source.members is None:
+        is_standalone = server.mode == "standalone"
         note = (
-            "stands alone: it has no membership"
-            if told
+            "standalone, without members"
+            if is_standalone
             else server.error or server.session_error or server.words_error or "not read"
         )
         return row | {"voters": None, "observers": None, "same": None, "note": note}
     observers = _ids(members, "observer") if server.observers_known else None
     row |= {"voters": _ids(members, "participant"), "observers": observers}
     notes = [
-        f"{role}s {_listed(members, role)}, {ensemble.short(copy.name)} has {_listed(copy.members, role)}"
+        f"{role}s {ensemble.describe_members(members, role)}, {ensemble.short_name(source.name)} has "
+        f"{ensemble.describe_members(source.members, role)}"
         for role in ("participant", "observer")
-        if _listed(members, role) != _listed(copy.members, role)
-        and (role == "participant" or (server.observers_known and copy.observers_known and server.mode != "observer"))
+        if ensemble.describe_members(members, role) != ensemble.describe_members(source.members, role)
+        and (role == "participant" or (server.observers_known and source.observers_known and server.mode != "observer"))
     ]
-    if None not in (server.config_version, copy.config_version) and server.config_version != copy.config_version:
-        notes.append(f"version {server.config_version}, {ensemble.short(copy.name)} has {copy.config_version}")
+    if None not in (server.config_version, source.config_version) and server.config_version != source.config_version:
+        notes.append(f"version {server.config_version}, {ensemble.short_name(source.name)} has {source.config_version}")
     return row | {"same": not notes, "note": "; ".join(notes) or None}
 
 
@@ -218,12 +220,8 @@ def _ids(members: Iterable[Member], role: str) -> list[int]:
     return [m.id for m in members if m.role == role]
 
 
-def _listed(members: Iterable[Member], role: str) -> str:
-    return " ".join(f"{m.id}={m.address}" for m in members if m.role == role)
-
-
 def tree(znodes: Iterable[Znode], *, ephemerals: bool = False) -> Report:
-    """The znodes as they come; `ephemerals`: only those that belong to a session."""
+    """List the znodes as they arrive. With `ephemerals`, list only those that a session owns."""
     columns = (
         Column("path"),
         Column("children"),

@@ -1,4 +1,4 @@
-"""What `bdops watch` lists of ZooKeeper, and what `bdops changes` compares. Pure."""
+"""The tables of `bdops watch`, and the attributes that `bdops changes` compares."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from bdops.plugin.listing import Listing, Values
 
 
 def _server(state: ZkState, row: Values) -> list[str]:
-    return [server.name for server in state.expected or () if ensemble.short(server.name) == row["server"]]
+    return [server.name for server in state.expected or () if ensemble.short_name(server.name) == row["server"]]
 
 
 LISTS: tuple[Listing[ZkState], ...] = (
@@ -21,14 +21,16 @@ LISTS: tuple[Listing[ZkState], ...] = (
 )
 
 
-def _traits(state: ZkState) -> Iterator[Attributes]:
-    copy = ensemble.reference(state)
-    if copy and copy.members is not None:
-        # Not every server tells its observers.
-        voters = (member for member in copy.members if member.role == "participant")
+def _attributes(state: ZkState) -> Iterator[Attributes]:
+    source = ensemble.config_source(state)
+    if source and source.members is not None:
+        # Not every server reports its observers.
+        voters = (member for member in source.members if member.role == "participant")
         yield Attributes("voter", "", {f"server.{member.id}": "" for member in voters})
     if len(leaders := ensemble.leaders(state)) == 1:
-        yield Attributes("failover", "", {"leader": ensemble.short(leaders[0].name)})
+        yield Attributes("failover", "", {"leader": ensemble.short_name(leaders[0].name)})
 
 
-TRACES: ChangeTracking[ZkState] = ChangeTracking(traits=_traits, blind="bdops does not compare znodes or zoo.cfg")
+CHANGE_TRACKING: ChangeTracking[ZkState] = ChangeTracking(
+    traits=_attributes, blind="Znodes and zoo.cfg are not compared"
+)

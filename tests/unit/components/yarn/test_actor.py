@@ -17,8 +17,8 @@ from bdops.components.yarn import facts
 from bdops.components.yarn.component import COMPONENT
 from bdops.components.yarn.operations import restart
 from bdops.components.yarn.operations.drain import KEY, Drainer
-from bdops.components.yarn.operations.driver import YarnActor
-from bdops.components.yarn.operations.exclude_files import of_others
+from bdops.components.yarn.operations.driver import YarnDriver
+from bdops.components.yarn.operations.exclude_files import find_sharing
 from bdops.components.yarn.state import IncludeFile, YarnState
 from bdops.core.gate import SERVER_RUNS
 from bdops.core.model import Host, Instance
@@ -34,7 +34,7 @@ from tests.support.yarn.builders import DATA, GONE, HEALTHY, changed, nm, rm
 
 NO_POOL: Any = None
 DEPLOYMENT = deployment_of("yarn", {"roles": {"resourcemanager": {"hosts": ["node1"]}}})
-ACTOR = YarnActor(DEPLOYMENT, NO_POOL)
+ACTOR = YarnDriver(DEPLOYMENT, NO_POOL)
 DRAINING = changed(HEALTHY, "nodes", 4, state="DECOMMISSIONING")
 (TARGET,) = restart.targets(HEALTHY, [nm(4)], "restart", {nm(4): "KillMode"})
 RESTART = Step(id="1", component="yarn", name=nm(4), instance=nm(4), acts=TARGET.acts, args=TARGET.args)
@@ -88,7 +88,7 @@ def test_an_exclude_file_that_is_a_namenode_s_too_is_found_also_by_a_link(host: 
     def found(server: Instance, path: Path | None) -> dict[str, str]:
         with SshPool([host]) as pool:
             kept = AccessFile(server=server, path=str(path) if path else None, error=None if path else "no answer")
-            return of_others(pool, manager, str(ours), [kept])
+            return find_sharing(pool, manager, str(ours), [kept])
 
     assert [list(found(namenode, path)) for path in (ours, link, other, None)] == [
         ["shared"],
@@ -100,9 +100,9 @@ def test_an_exclude_file_that_is_a_namenode_s_too_is_found_also_by_a_link(host: 
 
 
 def test_no_node_is_drained_by_a_shared_file_and_a_doubt_is_in_the_plan() -> None:
-    assert "namenode" in str(facts.why_no_drain(changed(HEALTHY, "excluded", 1, shared="namenode")))
+    assert "namenode" in str(facts.drain_obstacle(changed(HEALTHY, "excluded", 1, shared="namenode")))
     state = changed(HEALTHY, "excluded", 1, doubt="it may be shared")
-    assert facts.why_no_drain(state) is None
+    assert facts.drain_obstacle(state) is None
     assert "it may be shared" in restart.drain_targets(state, [nm(4)])[0].note
 
 

@@ -13,7 +13,7 @@ from bdops.checks.model import Severity
 from bdops.components.yarn.checks import app_pending
 from bdops.components.yarn.facts import NODE_ADDRESS, workers
 from bdops.components.yarn.log_lines import LOG_RULES
-from bdops.components.yarn.state import App, Ended, Expected, Node, Queue, YarnState
+from bdops.components.yarn.state import App, EndedApps, ExpectedServer, Node, Queue, YarnState
 from bdops.components.yarn.views import reports
 from bdops.diagnosis.causes import CauseGraph, Explanation, Problem, find_problems
 from bdops.errors import StateUnknown, UsageError
@@ -31,7 +31,7 @@ def waits(age_s: float = 700, diagnostics: str = AM_LIMIT, count: int = 1, **mor
 
 def failing(failed: int, of: int, node: str | None = None) -> YarnState:
     apps = tuple(App(id=f"a{n}", state="FAILED", user="etl", node=node) for n in range(failed))
-    return replace(HEALTHY, ended=Ended(window_s=600, count=of, failed=apps))
+    return replace(HEALTHY, ended=EndedApps(window_s=600, count=of, failed=apps))
 
 
 def with_node(**fields: Any) -> YarnState:
@@ -142,7 +142,9 @@ def test_applications_are_chosen_by_a_queue_that_there_is() -> None:
 
 
 def test_a_short_name_that_two_hosts_share_matches_neither() -> None:
-    expected = tuple(Expected(instance=f"p/yarn/{h}/n", role="nodemanager", names=(h,)) for h in ("w1.east", "w1.west"))
+    expected = tuple(
+        ExpectedServer(instance=f"p/yarn/{h}/n", role="nodemanager", names=(h,)) for h in ("w1.east", "w1.west")
+    )
     nodes = (Node(id="W1.East:1", state="RUNNING"), Node(id="w1.north:1", state="RUNNING"))
     found = workers(replace(HEALTHY, expected=expected, nodes=nodes, nodemanagers=None))
     assert [(w.name, w.state) for w in found] == [("w1.east", "RUNNING"), ("w1.west", None), ("w1.north", "RUNNING")]

@@ -24,7 +24,7 @@ def against(state: YarnState, instance: str) -> list[str]:
 
 def test_no_plain_line_goes_into_the_standbys_xml_file() -> None:
     state = with_setting(HEALTHY, "managers", 1, facts.EXCLUDE_PATH, "/etc/hadoop/exclude.xml")
-    assert "is XML" in str(facts.why_no_drain(state))
+    assert "is XML" in str(facts.drain_obstacle(state))
 
 
 def test_a_namesake_in_another_domain_is_not_taken_for_the_node() -> None:
@@ -52,11 +52,11 @@ def test_a_wrong_web_port_does_not_make_working_nodes_dead_ones() -> None:
 
 
 def test_a_deadline_kills_the_containers_of_no_other_node() -> None:
-    assert drain.why_not_forced(DRAINING, [nm(4)]) is None
-    assert "node4" in str(drain.why_not_forced(DRAINING, [nm(1)]))
-    assert "node3" in str(drain.why_not_forced(LISTED, [nm(4)]))
-    assert drain.why_not_forced(replace(DRAINING, nodes=None), [nm(4)])
-    assert drain.why_not_forced(changed(DRAINING, "excluded", 2, error="no login"), [nm(4)])
+    assert drain.force_obstacle(DRAINING, [nm(4)]) is None
+    assert "node4" in str(drain.force_obstacle(DRAINING, [nm(1)]))
+    assert "node3" in str(drain.force_obstacle(LISTED, [nm(4)]))
+    assert drain.force_obstacle(replace(DRAINING, nodes=None), [nm(4)])
+    assert drain.force_obstacle(changed(DRAINING, "excluded", 2, error="no login"), [nm(4)])
 
 
 def test_a_drain_is_ended_early_only_where_no_container_would_be_hit() -> None:
@@ -72,7 +72,7 @@ def test_no_timeout_of_0_while_the_file_of_the_active_one_was_not_read() -> None
     """So it is when that one has not told its settings: any node may be in the file."""
     empty = changed(LISTED, "nodes", 4, containers=0)
     assert drain.empty_drains(replace(empty, excluded=(empty.excluded or ())[:1])) == []
-    assert drain.why_not_forced(replace(empty, excluded=None), [nm(4)])
+    assert drain.force_obstacle(replace(empty, excluded=None), [nm(4)])
 
 
 @pytest.mark.parametrize(
@@ -94,4 +94,4 @@ def test_entries_of_others_that_a_refresh_would_put_in_force() -> None:
 )
 def test_a_node_that_is_away_may_be_shut_out_too(now: str, was_listed: bool, wanted: bool) -> None:
     worker = facts.Worker(node=Node(id="node4:8041", state=now))
-    assert drain.may_be_shut_out(worker, was_listed=was_listed) is wanted
+    assert drain.needs_refresh(worker, was_listed=was_listed) is wanted

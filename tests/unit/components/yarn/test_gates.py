@@ -10,7 +10,7 @@ import pytest
 from bdops.components.yarn import facts, gates
 from bdops.components.yarn.operations import kill, restart
 from bdops.components.yarn.operations.containers import is_loss
-from bdops.components.yarn.operations.drain import left
+from bdops.components.yarn.operations.drain import remaining_work
 from bdops.components.yarn.settings import YarnRules
 from bdops.components.yarn.state import Totals, YarnState
 from bdops.core.gate import evaluate
@@ -92,7 +92,7 @@ def test_a_drain_does_not_put_in_force_what_somebody_else_has_written() -> None:
 def test_a_node_that_has_not_registered_is_not_taken_for_empty() -> None:
     state = replace(HEALTHY, nodes=(HEALTHY.nodes or ())[:3])
     assert [r.rule for r in gates.drain_reasons(state, [nm(4)])] == [gates.UNREAD]
-    assert left(state, [nm(4)]).count is None
+    assert remaining_work(state, [nm(4)]).count is None
 
 
 def waves(state: YarnState, names: list[str], verb: str, share: float = 0.1) -> list[list[str]]:
@@ -120,24 +120,24 @@ def test_a_node_whose_containers_would_end_is_drained_for_its_restart() -> None:
 
 def test_a_node_is_not_back_before_its_new_process_is_heard() -> None:
     later = HEALTHY.taken_at + timedelta(minutes=1)
-    assert restart.node_back(HEALTHY, nm(4), {}).done
-    assert not restart.node_back(changed(HEALTHY, "nodemanagers", 4, started_at=later), nm(4), {}).done
+    assert restart.node_recovered(HEALTHY, nm(4), {}).done
+    assert not restart.node_recovered(changed(HEALTHY, "nodemanagers", 4, started_at=later), nm(4), {}).done
 
 
 def test_a_manager_is_back_when_nodes_and_running_applications_are() -> None:
     before = restart.baseline(HEALTHY)
     recovered = changed(HEALTHY, "apps", 1, state="ACCEPTED", diagnostics="Attempt recovered after RM restart")
-    assert restart.manager_back(HEALTHY, rm(1), before).done
-    assert not restart.manager_back(replace(HEALTHY, nodes=()), rm(1), before).done
-    assert not restart.manager_back(recovered, rm(1), before).done
-    assert restart.manager_back(recovered, rm(1), restart.baseline(recovered)).done
+    assert restart.manager_recovered(HEALTHY, rm(1), before).done
+    assert not restart.manager_recovered(replace(HEALTHY, nodes=()), rm(1), before).done
+    assert not restart.manager_recovered(recovered, rm(1), before).done
+    assert restart.manager_recovered(recovered, rm(1), restart.baseline(recovered)).done
     assert restart.down(replace(HEALTHY, nodes=())) == {}
 
 
 def test_a_drain_is_not_over_with_its_last_container() -> None:
-    assert left(changed(DRAINING, "nodes", 4, containers=0), [nm(4)]).count == 1
-    assert left(changed(DRAINING, "nodes", 4, state="DECOMMISSIONED"), [nm(4)]).count == 0
-    assert left(HEALTHY, [nm(4)]).count is None
+    assert remaining_work(changed(DRAINING, "nodes", 4, containers=0), [nm(4)]).count == 1
+    assert remaining_work(changed(DRAINING, "nodes", 4, state="DECOMMISSIONED"), [nm(4)]).count == 0
+    assert remaining_work(HEALTHY, [nm(4)]).count is None
 
 
 def test_containers_that_complete_meanwhile_are_no_loss() -> None:

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bdops.components.yarn.operations import kill, losses, restart
-from bdops.components.yarn.operations.containers import killed_along, why_killed
+from bdops.components.yarn.operations.containers import nodes_killing_containers, systemd_kill_reason
 from bdops.components.yarn.state import YarnState
 from bdops.core.loss import Destroys, LossQuery
 from bdops.core.model import Instance, Service
@@ -64,7 +64,7 @@ def test_an_application_that_has_ended_is_no_loss() -> None:
 
 @pytest.mark.parametrize(("shown", "killed"), [("KillMode=process\n", False), ("KillMode=mixed\n", True), ("", True)])
 def test_an_unknown_kill_mode_is_not_taken_for_safe(shown: str, killed: bool) -> None:
-    assert (why_killed(shown) is not None) == killed
+    assert (systemd_kill_reason(shown) is not None) == killed
 
 
 def test_supervisord_must_be_known_to_stop_only_the_nodemanager(
@@ -85,5 +85,5 @@ def test_supervisord_must_be_known_to_stop_only_the_nodemanager(
             )
             for unit in (*settings, "absent")
         ]
-        killed = killed_along(pool, nodes)
+        killed = nodes_killing_containers(pool, nodes)
     assert {name.partition("/")[0] for name in killed} == {"stop", "kill", "absent"}

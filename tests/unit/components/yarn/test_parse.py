@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from bdops.components.yarn.checks.app_failures import failure_of
+from bdops.components.yarn.checks.app_failures import failure_cause
 from bdops.components.yarn.collect import parse
-from bdops.components.yarn.operations.exclude_files import names_in
+from bdops.components.yarn.operations.exclude_files import parse_exclude_file
 from bdops.components.yarn.state import App
 from tests.support.yarn.builders import DATA
 
@@ -70,7 +70,7 @@ def test_garbage_does_not_count_as_heap() -> None:
 
 def test_a_master_that_ends_with_an_error_is_told_by_its_exit_code() -> None:
     (failed,) = (parse.app(a) for a in parse.items(said("apps"), "apps", "app") if a["state"] == "FAILED")
-    assert failure_of(failed) == "exited with exitCode: 3"
+    assert failure_cause(failed) == "exited with exitCode: 3"
 
 
 @pytest.mark.parametrize(
@@ -86,9 +86,9 @@ def test_a_master_that_ends_with_an_error_is_told_by_its_exit_code() -> None:
     ],
 )
 def test_failures_are_told_by_what_they_share(diagnostics: str, cause: str) -> None:
-    assert cause in failure_of(App(id="a", state="FAILED", diagnostics=diagnostics))
+    assert cause in failure_cause(App(id="a", state="FAILED", diagnostics=diagnostics))
 
 
 def test_an_exclude_file_is_plain_or_xml() -> None:
-    assert names_in("A.example b # c\n") == ("a.example", "b")
-    assert names_in("<hosts><!-- <name>x</name> --><host><name>a, b</name></host></hosts>") == ("a", "b")
+    assert parse_exclude_file("A.example b # c\n") == ("a.example", "b")
+    assert parse_exclude_file("<hosts><!-- <name>x</name> --><host><name>a, b</name></host></hosts>") == ("a", "b")

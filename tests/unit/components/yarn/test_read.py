@@ -10,7 +10,7 @@ import pytest
 
 from bdops.checks.engine import run_checks
 from bdops.checks.model import Severity
-from bdops.components.yarn.collect.collector import MOST_ASKED, read_state
+from bdops.components.yarn.collect.collector import MAX_REQUEST_LOOKUPS, read_state
 from bdops.components.yarn.component import COMPONENT
 from tests.support.answers import deployment_of
 from tests.support.servers import serving
@@ -20,7 +20,7 @@ RECORDED = Path(__file__).parent / "data" / "server"
 
 @pytest.mark.parametrize(
     ("status", "requests", "severity"),
-    [("404 Not Found", MOST_ASKED, Severity.OK), ("503 Service Unavailable", 1, Severity.UNKNOWN)],
+    [("404 Not Found", MAX_REQUEST_LOOKUPS, Severity.OK), ("503 Service Unavailable", 1, Severity.UNKNOWN)],
 )
 def test_an_overloaded_resourcemanager_gets_no_more_requests_about_single_applications(
     status: str, requests: int, severity: Severity

@@ -72,7 +72,7 @@ def error_of(call: Any) -> BdopsError:
 
 
 def ask(port: int, tls: ssl.SSLContext | None = None, timeout_s: float = 0.5) -> str:
-    return four_letter.ask("srvr", ("127.0.0.1", port), timeout_s=timeout_s, tls=tls)
+    return four_letter.send_command("srvr", ("127.0.0.1", port), timeout_s=timeout_s, tls=tls)
 
 
 def ask_admin(port: int, tls: ssl.SSLContext | None = None) -> dict[str, Any]:
@@ -138,7 +138,7 @@ class TestFourLetterWords:
             silent(connection)
 
         with serving(stalls) as port:
-            error = error_of(lambda: four_letter.ask("mntr", ("127.0.0.1", port), timeout_s=1))
+            error = error_of(lambda: four_letter.send_command("mntr", ("127.0.0.1", port), timeout_s=1))
         assert (error.code, "cut off" in error.message) == ("ZK_SILENT", True)
 
     def test_a_server_that_speaks_first_and_waits_is_not_taken_for_tls(self) -> None:

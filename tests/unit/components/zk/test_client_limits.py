@@ -56,7 +56,7 @@ def peak_mib(call: Callable[[], object], error: type[Exception]) -> float:
 
 def test_an_endless_answer_to_a_four_letter_command_is_an_error() -> None:
     with serving(endless(b"", b"zk_x\t1\n" * 100_000)) as port, pytest.raises(Unreachable, match="larger than"):
-        four_letter.ask("mntr", ("127.0.0.1", port), timeout_s=40)
+        four_letter.send_command("mntr", ("127.0.0.1", port), timeout_s=40)
 
 
 def test_deeply_nested_json_from_the_admin_server_is_an_error() -> None:

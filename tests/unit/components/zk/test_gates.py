@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from bdops.collect.state_file import load_state
 from bdops.components.zk.component import COMPONENT
 from bdops.components.zk.gates.rules import RULES, gate_facts
-from bdops.components.zk.state import DataFolder, ServerFiles, ZkState
+from bdops.components.zk.state import DataDirectory, ServerFiles, ZkState
 from bdops.core.gate import GateResult, Permission, evaluate
 from bdops.core.waves import largest_safe_set
 from tests.support.zk.builders import ERRORS, Condition, change, name_of, state_of
@@ -243,7 +243,7 @@ TABLE: dict[str, tuple[Callable[[], ZkState], tuple[int, ...], set[tuple[str, st
     "one whose disk is full": (
         lambda: replace(
             state_of("leader", "follower", "follower"),
-            files=(ServerFiles(name=name_of(2), folders=(DataFolder(path="/data", available_bytes=1 << 20),)),),
+            files=(ServerFiles(name=name_of(2), folders=(DataDirectory(path="/data", available_bytes=1 << 20),)),),
         ),
         (2,),
         {("ZK_DATA_DISK", "refuse", True)},
@@ -255,8 +255,8 @@ TABLE: dict[str, tuple[Callable[[], ZkState], tuple[int, ...], set[tuple[str, st
                 ServerFiles(
                     name=name_of(2),
                     folders=(
-                        DataFolder(path="/data", available_bytes=2 << 30),
-                        DataFolder(path="/log", available_bytes=1 << 29),
+                        DataDirectory(path="/data", available_bytes=2 << 30),
+                        DataDirectory(path="/log", available_bytes=1 << 29),
                     ),
                 ),
             ),

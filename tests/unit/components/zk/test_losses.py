@@ -41,7 +41,7 @@ def test_an_import_is_saved_only_if_its_job_takes_a_snapshot(tmp_path: Path) -> 
 
 def test_only_a_member_that_leaves_is_a_loss() -> None:
     state = state_of("leader", "follower", "follower", "follower")
-    removal = members.change_of(state, None, members.member_named(state, "4"))
+    removal = members.plan_change(state, None, members.member_named(state, "4"))
     (loss,) = removed_members(query(members.targets(state, removal), members.RECONFIGURE))
     assert loss.object == "member server.4=10.0.0.4:2888:3888:participant"
     assert loss.recovery is not None

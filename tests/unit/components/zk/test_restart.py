@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from bdops.collect.state_file import load_state
 from bdops.components.zk.gates.rules import gate_facts
 from bdops.components.zk.operations import restart
-from bdops.components.zk.operations.driver import ZkActor
+from bdops.components.zk.operations.driver import ZkDriver
 from bdops.components.zk.settings import Settings, ZkRestartRules
 from bdops.components.zk.state import ExpectedServer, ZkState
 from bdops.components.zk.views import reports
@@ -41,18 +41,18 @@ def ordered(state: ZkState, verb: str = "restart") -> list[str]:
 
 def whole(state: ZkState, number: int) -> str:
     """What is waited for; nothing when the server is whole."""
-    progress = restart.whole(state, name_of(number))
+    progress = restart.recovery_progress(state, name_of(number))
     assert progress.done == (not progress.waiting_for)
     return progress.waiting_for
 
 
-def actor_of(rules: ZkRestartRules | None = None) -> ZkActor:
+def actor_of(rules: ZkRestartRules | None = None) -> ZkDriver:
     settings = Settings(restart=rules or ZkRestartRules())
     host = Host(name="node1", address="127.0.0.1")
     instance = Instance(
         cluster="prod", component="zk", host=host, roles=frozenset({"participant"}), settings=settings
     )  # fmt: skip
-    return ZkActor(Deployment(cluster="prod", component="zk", instances=(instance,), settings=settings), SshPool())
+    return ZkDriver(Deployment(cluster="prod", component="zk", instances=(instance,), settings=settings), SshPool())
 
 
 class TestOrder:

@@ -16,7 +16,7 @@ from types import SimpleNamespace
 import pytest
 from hypothesis import given
 
-from bdops.components.zk.client.transfer import Endpoint, RateLimited, patiently, refusal, snapshot_stream
+from bdops.components.zk.client.transfer import Endpoint, RateLimited, refusal, retry_rate_limited, snapshot_stream
 from bdops.components.zk.settings import Settings
 from bdops.components.zk.snapshots.format import Damaged, SnapshotReader, summarise
 from bdops.components.zk.snapshots.logical import Exported, check_export, export_lines, read_export, write_new
@@ -238,7 +238,7 @@ def test_a_server_that_says_too_early_is_asked_again() -> None:
             return answer
         raise answer
 
-    assert patiently(call, "node1 to take another", context) == "taken"  # type: ignore[arg-type]
+    assert retry_rate_limited(call, "node1 to take another", context) == "taken"  # type: ignore[arg-type]
     assert told == ["node1 to take another: its rate is limited"] * 2
 
 

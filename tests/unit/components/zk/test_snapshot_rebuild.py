@@ -204,7 +204,7 @@ def test_all_serve_behind_one_leader_or_it_is_said_who_does_not(conditions: Any,
 def test_a_member_that_the_inventory_does_not_have_is_found_as_long_as_anybody_tells(
     conditions: Any, found: list[str]
 ) -> None:
-    assert ensemble.strangers(state_of(*conditions)) == found
+    assert ensemble.unlisted_members(state_of(*conditions)) == found
 
 
 def test_a_folder_without_transactions_is_not_all_that_a_server_has(

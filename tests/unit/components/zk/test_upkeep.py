@@ -14,7 +14,7 @@ from bdops.checks.model import Severity
 from bdops.components.zk.collect.removed_members import read_removed, record_removed
 from bdops.components.zk.commands import maintenance
 from bdops.components.zk.operations import members
-from bdops.components.zk.operations.purge import _WHOLE, files_in, not_needed
+from bdops.components.zk.operations.purge import _FIND_COMPLETE, parse_listing, unneeded_files
 from bdops.components.zk.state import Member, ZkState
 from bdops.errors import Refused, UsageError
 from tests.support.answers import check_of, checks_of
@@ -30,8 +30,8 @@ def with_outsider(*conditions: Condition) -> tuple[ZkState, Member]:
 
 
 def rules(state: ZkState, joins: Member | None = None, leaves: str | None = None) -> list[str]:
-    wanted = members.change_of(state, joins, members.member_named(state, leaves) if leaves else None)
-    return [reason.rule.removeprefix("ZK_MEMBERS_") for reason in members.against(state, wanted)]
+    wanted = members.plan_change(state, joins, members.member_named(state, leaves) if leaves else None)
+    return [reason.rule.removeprefix("ZK_MEMBERS_") for reason in members.change_obstacles(state, wanted)]
 
 
 def test_a_removal_needs_a_quorum_after_it() -> None:
@@ -56,11 +56,11 @@ def test_the_id_of_a_member_is_not_taken_over() -> None:
 
 def test_a_plan_for_other_members_is_refused_and_one_that_was_carried_out_is_not() -> None:
     five = state_of("leader", *["follower"] * 4)  # type: ignore[arg-type]
-    planned = members.change_of(five, None, members.member_named(five, "5"))
-    assert [r.rule for r in members.against(state_of("leader", "follower", "follower"), planned)] == [
+    planned = members.plan_change(five, None, members.member_named(five, "5"))
+    assert [r.rule for r in members.change_obstacles(state_of("leader", "follower", "follower"), planned)] == [
         "ZK_MEMBERS_CHANGED"
     ]
-    assert not list(members.against(state_of("leader", "follower", "follower", "follower"), planned))
+    assert not list(members.change_obstacles(state_of("leader", "follower", "follower", "follower"), planned))
 
 
 @pytest.mark.parametrize("fields", [{"version": "3.4.14"}, {"weighted": True}, {"mode": "standalone"}])
@@ -76,7 +76,7 @@ def test_some_ensembles_cannot_be_changed_like_this(fields: dict[str, object]) -
 def test_the_log_that_was_open_at_the_oldest_snapshot_stays(oldest: int, gone: list[str]) -> None:
     names = ["log.1", "log.11", "log.21", "log.21.bak", "snapshot.10", "snapshot.20.gz", "acceptedEpoch"]
     listing = "@folder /a b\n" + "".join(f"-rw-r--r--. 1 0 0  12 Dec 25 22:00 {name}\n" for name in names)
-    assert [file.path for file in not_needed(files_in(listing), oldest)] == [f"/a b/{name}" for name in gone]
+    assert [file.path for file in unneeded_files(parse_listing(listing), oldest)] == [f"/a b/{name}" for name in gone]
 
 
 def test_a_sound_gzip_file_with_half_a_snapshot_is_not_whole(tmp_path: Path) -> None:
@@ -85,7 +85,9 @@ def test_a_sound_gzip_file_with_half_a_snapshot_is_not_whole(tmp_path: Path) -> 
     files = {"half.gz": gzip.compress(b"ZKSN"), "cut.gz": whole[:-4], "whole.gz": whole}
     for name, content in files.items():
         (tmp_path / name).write_bytes(content)
-    done = subprocess.run(["sh", "-c", _WHOLE, "sh", "3", *files], cwd=tmp_path, capture_output=True, check=True)
+    done = subprocess.run(
+        ["sh", "-c", _FIND_COMPLETE, "sh", "3", *files], cwd=tmp_path, capture_output=True, check=True
+    )
     assert done.stdout == b"@whole whole.gz\n"
 
 
