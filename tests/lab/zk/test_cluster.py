@@ -103,7 +103,7 @@ class TestReading:
         for server in servers_of(state):
             assert server.serving is not True
             assert server.error is not None
-            assert "ZooKeeper" in server.error or "did not answer" in server.error
+            assert "ZooKeeper" in server.error or "did not respond" in server.error
 
     def test_a_state_saved_to_a_file_is_judged_like_the_ensemble(self, bdops, tmp_path: Path) -> None:
         file = tmp_path / "state.json"
@@ -166,7 +166,7 @@ class TestTree:
 
     def test_no_server_that_takes_a_session_is_unreachable(self, deployment: Deployment) -> None:
         elsewhere = with_settings(deployment, client_port=1)
-        with pytest.raises(Unreachable, match="no server gave us a session"), session(elsewhere.instances, timeout_s=1):
+        with pytest.raises(Unreachable, match="no server granted a session"), session(elsewhere.instances, timeout_s=1):
             pass
 
     def test_a_missing_znode_is_an_error(self, deployment: Deployment) -> None:

@@ -109,7 +109,7 @@ REFUSED: dict[str, tuple[Callable[[dict[str, Any]], object], str]] = {
     "no ticket": (lambda zk: zk["sasl"]["kerberos"].pop("keytab"), "there is no Kerberos ticket of operator@LAB.TEST"),
     "another mechanism": (
         lambda zk: zk["sasl"].update(mechanism="DIGEST-MD5", user="operator", password=zk["password"]),
-        "the server takes no logins by DIGEST-MD5",
+        "the server does not support DIGEST-MD5",
     ),
     "another name": (
         lambda zk: [i["sasl"].update(server_name="node9") for i in zk["instances"].values()],

@@ -158,7 +158,7 @@ def test_a_dead_member_leaves_a_living_one_may_not_and_a_dead_one_does_not_join(
     lab.stop(zk.PROGRAM, dead)
     try:
         refused = bdops("zk", "members", "remove", living, "--yes", *RISK)
-        assert (refused.returncode, "1 of 2 voters in step" in refused.stderr) == (5, True), refused.stderr
+        assert (refused.returncode, "1 of 2 voters in sync" in refused.stderr) == (5, True), refused.stderr
         removed = bdops("zk", "members", "remove", dead, "--yes", "-o", "json")
         assert removed.returncode == 0, removed.stderr
         refused = bdops("zk", "members", "add", dead, "--yes")

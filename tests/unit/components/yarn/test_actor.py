@@ -150,7 +150,7 @@ def test_an_abort_has_no_files_read_that_would_throw_another_node_out(file: str)
             state = replace(state, included=(IncludeFile(instance=rm(2), names=names),))
         Drainer(NO_POOL, DEPLOYMENT, lambda: state).restore(ADDED)
 
-    with pytest.raises(OperationFailed, match="node3 would leave"):
+    with pytest.raises(OperationFailed, match="would shut down node3"):
         aborted(DRAINING)
     # The drain has not begun: nothing needs to be read.
     aborted(HEALTHY)

@@ -161,7 +161,7 @@ class TestFourLetterWords:
             assert error_of(lambda: ask(port)).code == "ZK_GARBAGE"
 
     def test_text_that_is_not_zookeepers_is_garbage(self) -> None:
-        with pytest.raises(BdopsError, match="not ZooKeeper's"):
+        with pytest.raises(BdopsError, match="not from ZooKeeper"):
             four_letter.expect("HTTP/1.1 400", "Zookeeper version", word="srvr", where="here")
 
     def test_tls_works_with_the_authority_that_signed(self, tls: tuple[Tls, ssl.SSLContext]) -> None:
@@ -190,7 +190,7 @@ class TestFourLetterWords:
         with serving(answers(SRVR), tls=tls[1]) as port:
             error = error_of(lambda: ask(port))
         assert error.code == "ZK_TLS"
-        assert "speaks TLS" in error.message
+        assert "uses TLS" in error.message
 
     def test_tls_files_that_are_missing_are_a_configuration_error(self) -> None:
         with pytest.raises(ConfigError, match=r"/nowhere/ca\.pem"):
@@ -302,7 +302,7 @@ class TestReading:
         assert server.serving
         assert server.admin_error is None
         assert server.words_error is not None
-        assert "conf is not executed because it is not in the whitelist" in server.words_error
+        assert "conf is not in the whitelist" in server.words_error
 
     def test_words_that_the_inventory_gives_up_on_are_not_missed(self) -> None:
         with serving(http(ADMIN)) as admin, serving(words({})) as client:
@@ -322,14 +322,14 @@ class TestReading:
         assert time.monotonic() - started < 3
         assert server.serving is False
         assert server.error is not None
-        assert "did not answer" in server.error
+        assert "did not respond" in server.error
 
     def test_a_server_that_speaks_something_else_is_unknown_rather_than_down(self) -> None:
         with serving(answers("HTTP/1.1 400 Bad Request\r\n\r\n")) as client:
             server = read_one(client_port=client, admin_port=None)
         assert server.serving is None
         assert server.error is not None
-        assert "not ZooKeeper's" in server.error
+        assert "not from ZooKeeper" in server.error
 
     def test_a_server_without_a_quorum_does_not_serve(self) -> None:
         error = "This ZooKeeper instance is not currently serving requests"

@@ -63,7 +63,7 @@ def test_deeply_nested_json_from_the_admin_server_is_an_error() -> None:
     with (
         serving(http({"monitor": "[" * 200_000})) as port,
         AdminServer(("127.0.0.1", port), "/commands", timeout_s=20) as admin,
-        pytest.raises(Unreachable, match="not an AdminServer's"),
+        pytest.raises(Unreachable, match="not from an AdminServer"),
     ):
         admin.ask("monitor")
 

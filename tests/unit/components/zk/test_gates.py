@@ -297,7 +297,7 @@ def test_every_rule_has_a_state_that_shows_it() -> None:
 
 def test_a_refusal_names_the_numbers_who_is_missing_and_why() -> None:
     (reason,) = ask(saved("follower_down"), 1).reasons
-    assert "2 of 3 voters in step, 2 needed, none may stop" in reason.harm
+    assert "2 of 3 voters in sync, 2 needed, none may stop" in reason.harm
     assert "node2: connection refused" in reason.harm
 
 

@@ -124,7 +124,7 @@ def test_a_login_by_password(bob: Sasl) -> None:
 def test_an_address_of_ipv6(bob: Sasl) -> None:
     with servers(bob, well) as (one,):
         named = replace(one, host=replace(one.host, address="::1"))
-        with pytest.raises(Unreachable, match="no server gave us a session"), session([named], timeout_s=1):
+        with pytest.raises(Unreachable, match="no server granted a session"), session([named], timeout_s=1):
             pass
 
 
@@ -139,10 +139,10 @@ def test_a_name_with_capitals(bob: Sasl) -> None:
 @pytest.mark.parametrize(
     ("answers", "message", "hint"),
     [
-        (lambda said, _: (OK, None), "the server has no logins", "java.security.auth.login.config"),
-        (lambda said, _: (AUTH_FAILED, None), "takes no logins by DIGEST-MD5", "GSSAPI"),
-        (lambda said, _: (LOGIN_WANTED, None), "takes no logins by DIGEST-MD5", "GSSAPI"),
-        (lambda said, _: (OK, b"garbage"), "did not prove who it is", ""),
+        (lambda said, _: (OK, None), "the server has no SASL", "java.security.auth.login.config"),
+        (lambda said, _: (AUTH_FAILED, None), "does not support DIGEST-MD5", "GSSAPI"),
+        (lambda said, _: (LOGIN_WANTED, None), "does not support DIGEST-MD5", "GSSAPI"),
+        (lambda said, _: (OK, b"garbage"), "failed to authenticate itself", ""),
         (lambda said, _: (OK, CHALLENGE) if said == 0 else (OK, None), "with this password", "sasl.user"),
     ],
 )
@@ -161,7 +161,7 @@ def test_a_connection_that_is_cut_at_the_login_is_tried_again(bob: Sasl) -> None
         assert it.connected
     with (
         servers(bob, lambda *_: None) as one,
-        pytest.raises(Unreachable, match="closes the connection at the login"),
+        pytest.raises(Unreachable, match="closed the connection during authentication"),
         session(one, timeout_s=1),
     ):
         pass
@@ -192,4 +192,4 @@ def test_a_server_that_wants_a_login_says_so() -> None:
     with servers(None, well) as ensemble, pytest.raises(Unreachable) as raised:
         ensemble_config(ensemble[0], timeout_s=4)
     assert raised.value.code == "ZK_IDENTITY_WANTED"
-    assert "`sasl` of the zk settings" in (raised.value.hint or "")
+    assert "`sasl` in the zk settings" in (raised.value.hint or "")

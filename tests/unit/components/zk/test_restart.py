@@ -151,7 +151,7 @@ class TestWhole:
 
     def test_the_leader_must_count_it(self) -> None:
         state = change(state_of("leader", "follower", "follower"), 1, synced_followers=1)
-        assert whole(state, 3) == "the leader node1 to count 2 followers in step; it counts 1"
+        assert whole(state, 3) == "the leader node1 to count 2 followers in sync; it counts 1"
 
     def test_another_server_that_is_down_does_not_keep_one_from_being_whole(self) -> None:
         assert whole(state_of("leader", "follower", "refused"), 2) == ""
@@ -165,12 +165,12 @@ class TestConsequences:
         state = state_of("leader", "follower", "follower")
         said = self.said(state, "restart", 1, 2)
         assert "30 client connections will move to another server (node1 10, node2 20)" in said
-        assert "node1 leads, and stops last: one election" in said
+        assert "node1 is the leader and stops last: one election" in said
         assert "election" not in self.said(state, "restart", 2, 3)
 
     def test_what_stays_after_a_stop_is_told_and_a_start_costs_nothing(self) -> None:
         state = state_of("leader", "follower", "follower")
-        assert "2 of 3 voters in step, 2 needed: 0 more may fail" in self.said(state, "stop", 2)
+        assert "2 of 3 voters in sync, 2 needed: 0 more may fail" in self.said(state, "stop", 2)
         assert self.said(state, "start", 2) == ""
         assert "votes" not in self.said(state_of("leader", "follower", "follower", "observer"), "stop", 4)
 

@@ -94,7 +94,7 @@ def test_an_export_replaces_no_file_and_leaves_no_half_of_one(tmp_path: Path) ->
     [
         (401, "ZK_NO_AUTH", "Auth info is missing"),
         (403, "ZK_NO_AUTH", "HTTP 403"),
-        (429, "ZK_RATE_LIMITED", "every so often"),
+        (429, "ZK_RATE_LIMITED", "rate-limits"),
         (500, "ZK_COMMAND_FAILED", "HTTP 500"),
         (404, "ZK_COMMAND_FAILED", "HTTP 404"),
     ],

@@ -146,7 +146,7 @@ def test_no_check_breaks_on_any_state() -> None:
 
 
 def test_the_leaders_own_count_is_told_where_the_voters_could_not_be_read() -> None:
-    assert "the leader counts 3 with itself" in results_of("voters_unreadable")["ZK_QUORUM"].summary
+    assert "the leader counts 3 including itself" in results_of("voters_unreadable")["ZK_QUORUM"].summary
 
 
 def test_a_lagging_followers_finding_has_both_zxids_and_blames_the_instance() -> None:

@@ -28,13 +28,13 @@ def test_a_znode_path(tmp_path: Path) -> None:
 
 
 def test_a_snapshot_name(tmp_path: Path) -> None:
-    hint = check_of(ensemble("0x100000000", 5, record(NAME, "0x300000500", 2619)), "ZK_DATA_LOST").hint or ""
-    assert arguments(hint.split("`")[1], tmp_path) == ["zk", "snapshot", "restore", NAME, "--empty-ensemble"]
+    hint = check_of(ensemble("0x100000000", 5, record(NAME, "0x300000500", 2619)), "ZK_DATA_LOST").advice[0]
+    assert arguments(hint.command_line, tmp_path) == ["zk", "snapshot", "restore", NAME, "--empty-ensemble"]
 
 
 def test_a_server_name(tmp_path: Path) -> None:
     state = state_of("leader", "follower", "follower")
     outsider = replace((state.expected or ())[0], name=f"prod/zk/{NAME}", host=NAME, address="10.0.0.9", myid=9)
     state = replace(state, expected=(*(state.expected or ()), outsider))
-    hint = check_of(state, "ZK_CONFIG").hint or ""
-    assert arguments(hint.split("`")[1], tmp_path) == ["zk", "members", "add", NAME]
+    hint = check_of(state, "ZK_CONFIG").advice[0]
+    assert arguments(hint.command_line, tmp_path) == ["zk", "members", "add", NAME]

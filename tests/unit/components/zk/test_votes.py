@@ -70,7 +70,7 @@ def test_a_voter_of_weight_0_is_no_spare() -> None:
     state = weighted(1, 1, 0)
     assert reports.status(state).facts["may_stop"] == 0
     quorum = checks_of(state)["ZK_QUORUM"]
-    assert (quorum.severity, "2 of 2 voters in step, 2 needed" in quorum.summary) == (Severity.WARNING, True)
+    assert (quorum.severity, "2 of 2 voters in sync, 2 needed" in quorum.summary) == (Severity.WARNING, True)
     assert answers(state, 1) == (Permission.REFUSE, {"ZK_NO_SPARE"})
     assert answers(state, 3) == (Permission.OK, set())
     assert answers(state, 1, accepted=("ZK_NO_SPARE",)) == (Permission.OK, set())
