@@ -29,7 +29,7 @@ THROWN = rf"[^\n]*?(?:\n{_SAME_STATEMENT}(?={EXCEPTION})[^\n]*?){{0,50}}?"
 """The rest of a line and the exceptions below it, matched lazily."""
 
 DEEPEST = (
-    rf"[^\n]*(?:\n(?:[ \t][^\n]*\n)*(?:Caused by: )?(?P<cause>(?!Caused by: ){_SAME_STATEMENT}{EXCEPTION}\b[^\n]*))*"
+    rf"[^\n]*(?:\n(?:[ \t][^\n]*\n)*(?:Caused by: )?(?P<deepest>(?!Caused by: ){_SAME_STATEMENT}{EXCEPTION}\b[^\n]*))*"
 )
 """Like THROWN, but the deepest cause is the line to report. It suits messages that only say that work failed."""
 

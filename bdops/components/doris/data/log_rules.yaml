@@ -690,7 +690,7 @@ fatal:
 # The line with the reason is the one to show, where there is one.
 - id: doris.check_failed
   contains: ['Check failed: ', '*** Check failure stack trace']
-  pattern: 'Check failed: |\A(?![\s\S]*Check failed: )[\s\S]*(?P<said>\*\*\* Check failure stack trace)'
+  pattern: 'Check failed: |\A(?![\s\S]*Check failed: )[\s\S]*(?P<cause>\*\*\* Check failure stack trace)'
   meaning: The BE found its own state wrong, and ended.
   advice: >-
     That is a fault of Doris, or a damaged file. Start it. Does the line name a tablet, and come again? {BAD_REPLICA}.
@@ -2674,7 +2674,7 @@ loads:
     `bdbje_lock_timeout_second` in fe.conf. Delete nothing in `meta_dir`.
 - id: doris.one_round_routine_load_scheduler
   contains: [one round of RoutineLoadScheduler]
-  pattern: 'one round of RoutineLoadScheduler\s+\S*DdlException: [^\n]*(?P<said>Could not transform RUNNING to NEED_SCHEDULE)'
+  pattern: 'one round of RoutineLoadScheduler\s+\S*DdlException: [^\n]*(?P<cause>Could not transform RUNNING to NEED_SCHEDULE)'
   meaning: A routine load cannot take up new partitions of its topic.
   advice: >-
     This is a fault of Doris (apache/doris#52887): take a release with the fix. Until then, pause and resume the job,
@@ -4223,7 +4223,7 @@ generic:
     the BE that took it. Send it again only with the same label.
 - id: doris.status_fail
   contains: ['Message":', '"Status": "Fail"']
-  pattern: '"Status": ?"Fail",\s*(?P<said>"Message")|^\s*"?Message": ?"(?:\[[A-Z_]+(?:-\d+)?\]|errCode)'
+  pattern: '"Status": ?"Fail",\s*(?P<cause>"Message")|^\s*"?Message": ?"(?:\[[A-Z_]+(?:-\d+)?\]|errCode)'
   min_count: 20
   is_wrapper: true
   meaning: A stream load failed.

@@ -576,7 +576,7 @@ jobs:
     sync part a sink that flushes, a long async part large state or slow storage.
 - id: flink.requested_array_size_exceeds_vm
   contains: [Serialization failed because the record length would exceed, Requested array size exceeds VM]
-  pattern: (?:triggering the checkpoint|Trigger checkpoint failure){THROWN}(?P<said>length would exceed|array size exceeds)
+  pattern: (?:triggering the checkpoint|Trigger checkpoint failure){THROWN}(?P<cause>length would exceed|array size exceeds)
   meaning: What a source keeps on the JobManager is too large for a checkpoint.
   advice: >-
     Its list of splits to read is limited to 2 GB, and more memory does not help. Let it plan fewer at once: compact the

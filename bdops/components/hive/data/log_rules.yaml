@@ -365,7 +365,7 @@ fatal:
     Hive reads as a number. Look for that value in `env`. Set `enableServiceLinks: false` for the pod, or set the
     variable to the port.
 - include: os.address_not_local
-  pattern: Could not create ServerSocket on address{THROWN}(?P<said>Cannot assign requested address)
+  pattern: Could not create ServerSocket on address{THROWN}(?P<cause>Cannot assign requested address)
   advice: >-
     Hold `hive.server2.thrift.bind.host` or `metastore.thrift.bind.host`, and that name in /etc/hosts, against `ip
     address`. In a cloud, take the host's private address.
@@ -381,7 +381,7 @@ running:
 - include: jvm.full_gc
 - id: hive.error_shuffle
   contains: [error in shuffle in]
-  pattern: 'error in shuffle in{THROWN}(?P<said>OutOfMemoryError: Java heap)'
+  pattern: 'error in shuffle in{THROWN}(?P<cause>OutOfMemoryError: Java heap)'
   meaning: A task ran out of heap while it fetched what others wrote.
   advice: >-
     Lower `mapreduce.reduce.shuffle.input.buffer.percent` and `.memory.limit.percent` for this statement. Tez has
@@ -396,7 +396,7 @@ running:
     the stack? Then the job runs in the JVM of HiveServer2 or of the client: raise its `-Xmx`.
 - id: hive.initializer_failed
   contains: [initializer failed]
-  pattern: 'initializer failed{THROWN}(?P<said>OutOfMemoryError: (?:Java heap|GC overhead))'
+  pattern: 'initializer failed{THROWN}(?P<cause>OutOfMemoryError: (?:Java heap|GC overhead))'
   meaning: The master of Tez ran out of heap while it split a table's files.
   advice: >-
     Raise `tez.am.resource.memory.mb`, and any `-Xmx` in `tez.am.launch.cmd-opts`, for a new session. For ORC, `SET
@@ -424,7 +424,7 @@ running:
     heap is set in `HADOOP_CLIENT_OPTS`.
 - id: hive.error_calling_method_fetch_results
   contains: [Error in calling method FetchResults]
-  pattern: 'Error in calling method FetchResults{TRACE}(?P<said>OutOfMemoryError: (?:Java heap|GC overhead))'
+  pattern: 'Error in calling method FetchResults{TRACE}(?P<cause>OutOfMemoryError: (?:Java heap|GC overhead))'
   meaning: A JDBC client, such as `beeline`, ran out of heap while it fetched rows.
   advice: >-
     The server is not at fault. Fetch fewer rows, or write the result with INSERT OVERWRITE DIRECTORY into a new folder,
@@ -1066,7 +1066,7 @@ jobs:
     `hive.auto.convert.join.noconditionaltask.size` for this statement, or `SET hive.auto.convert.join=false`.
 - id: hive.task_statement_made_one_value
   contains: [Requested array size exceeds VM limit]
-  pattern: (?:Hive Runtime Error|Vertex failed|Error running child){THROWN}(?P<said>Requested array size exceeds VM limit)
+  pattern: (?:Hive Runtime Error|Vertex failed|Error running child){THROWN}(?P<cause>Requested array size exceeds VM limit)
   meaning: A task of a statement made one value too large for Java.
   advice: >-
     More heap does not help. Look for `collect_list` or `collect_set` over a frequent key, such as NULL, and filter or
@@ -2551,7 +2551,7 @@ jobs:
 - id: hive.not_whitelisted_id
   contains: [is not whitelisted and has id, Requested user, 'main : run as user is', 'with output: User ']
   pattern:
-  - 'is not whitelisted and has id|Requested user \S+ is banned|main : run as user is[\s\S]{0,200}?(?P<said>User \S+ not found)'
+  - 'is not whitelisted and has id|Requested user \S+ is banned|main : run as user is[\s\S]{0,200}?(?P<cause>User \S+ not found)'
   - 'with output: User \S+ not found'
   meaning: The user of the statement is not known on YARN's hosts, or may not run containers.
   advice: '`id USER` must work on each NodeManager. See `min.user.id` and `banned.users` in container-executor.cfg.'
@@ -3512,7 +3512,7 @@ generic:
     A program with Hive inside needs them for its locks, where `hive.support.concurrency` is on.
 - id: hive.llap_daemon
   contains: [.llap.daemon.]
-  pattern: '\.llap\.daemon\.[^\n]*(?:\n[ \t][^\n]*){0,40}\n(?P<said>Caused by: )[\w.]*{NO_CLASS}(?![: ]*Could not initialize)'
+  pattern: '\.llap\.daemon\.[^\n]*(?:\n[ \t][^\n]*){0,40}\n(?P<cause>Caused by: )[\w.]*{NO_CLASS}(?![: ]*Could not initialize)'
   meaning: A daemon of LLAP lacks a class.
   advice: >-
     The daemons have their own jars, and a restart of HiveServer2 does not change those. Build their package anew with
@@ -4069,7 +4069,7 @@ generic:
   contains: [Unexpected component, Unexpected partition key, Invalid partition name, Failed to run metacheck]
   pattern:
   - Unexpected component|Unexpected partition key|Invalid partition name
-  - Failed to run metacheck{THROWN}(?P<said>Expected \d+ components)
+  - Failed to run metacheck{THROWN}(?P<cause>Expected \d+ components)
   meaning: MSCK could not add the partitions.
   advice: >-
     Each folder below the table must be named `key=value`, in lower case and in the order of the keys. `SET
@@ -4250,7 +4250,7 @@ generic:
     `yarn logs -applicationId ID` has it. Give either to `bdops hive log`.
 - id: hive.ended_job_local
   contains: [Ended Job = job_local]
-  pattern: 'Ended Job = job_local\w+ with errors(?:\s+(?P<said>FAILED: Execution Error))?'
+  pattern: 'Ended Job = job_local\w+ with errors(?:\s+(?P<cause>FAILED: Execution Error))?'
   meaning: A job failed that ran in Hive's own process, and not in YARN.
   advice: >-
     YARN has no log of it. The cause is in Hive's, by default /tmp/USER/hive.log: often too little heap. To run it in
@@ -4478,7 +4478,7 @@ generic:
     a query: `hive.compactor.crud.query.based=false`.
 - id: hive.connecting_jdbc_hive2
   contains: ['Connecting to jdbc:hive2:']
-  pattern: Connecting to jdbc:hive2:[^\n]*\n(?P<said>java\.lang\.NullPointerException)
+  pattern: Connecting to jdbc:hive2:[^\n]*\n(?P<cause>java\.lang\.NullPointerException)
   meaning: Beeline fails as it connects, and tells no reason.
   advice: >-
     Use a client of the server's release: Beeline 1.2 cannot read what Hive 3 registers in ZooKeeper. `--verbose=true`

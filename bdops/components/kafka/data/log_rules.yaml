@@ -1,247 +1,245 @@
-# The messages of Kafka's logs that bdops knows, a server's or a client's. `readings/log_texts.py` says how they are written.
+# Log rules for Kafka servers and clients, versions 0.10 to 4.1. The format is described in bdops/logs/loader.py.
 #
-# The texts are those of 0.10 to 4.1 (`KafkaServer`, `KafkaRaftServer`, `LogManager`, `MetaPropertiesEnsemble`,
-# `BrokerLifecycleManager`, `SocketServer`, `KafkaRaftClient`, `ShutdownableThread`, `LogDirFailureChannel`, `NetworkClient`).
+# The texts come from `KafkaServer`, `KafkaRaftServer`, `LogManager`, `MetaPropertiesEnsemble`, `BrokerLifecycleManager`,
+# `SocketServer`, `KafkaRaftClient`, `ShutdownableThread`, `LogDirFailureChannel` and `NetworkClient`.
 
 fragments:
   ENDED: (Encountered fatal fault|Exiting Kafka due to fatal|Fatal error during \w+ startup|in thread \"main\")
 
-# Why a process ends or does not serve yet, the surest first.
+# Why a process exits or does not serve yet. The most specific rule is first.
 fatal:
-- id: kafka.being_used_another_process
+- id: kafka.windows_file_locked
   contains: [being used by another process, AccessDeniedException]
   pattern: '(being used by another process|AccessDeniedException: [A-Za-z]:\\)'
-  meaning: Windows does not let it rename or delete files that are open.
+  meaning: Windows does not let Kafka rename or delete open files.
   advice: >-
-    Kafka's servers are not made for Windows: run them on Linux, in WSL 2 or in a container. To start it once more, move
-    the folders that end on `-delete` out of `log.dirs`. It fails again when a topic is deleted, or old records.
-# Kafka itself may look for files of a topic that it deletes. The metadata are no partition to copy anew.
-- id: kafka.no_such_file
+    Run Kafka on Linux, in WSL 2 or in a container. To start it once more, move the directories that end in `-delete`
+    out of `log.dirs`. It will fail again at the next topic deletion or retention run.
+# Kafka itself may look for files of a topic that it is deleting. The metadata log is not an ordinary partition.
+- id: kafka.segment_files_missing
   contains: [NoSuchFileException, Failed to change the log file suffix]
   pattern:
   - 'NoSuchFileException: (?!/tmp/|\S*-delete/|\S*/__cluster_metadata-)\S+-\d+/\S+'
   - Failed to change the log file suffix
-  meaning: Files of its logs are gone, which Kafka did not delete.
+  meaning: Log segment files are missing, and Kafka did not delete them.
   advice: >-
-    Was that topic deleted just then? Only start the broker again. Else see that the disk is still mounted, and whether
-    a person or a job that cleans up deletes there: stop that, and set `retention.ms` to keep less. Is the partition in
-    sync elsewhere (`bdops kafka partitions`)? Then stop this broker, move its folder out of `log.dirs`, and start it:
-    it is copied anew. If not, keep what is left.
-- id: kafka.getting_chain
+    If the topic was being deleted, just restart the broker. Otherwise check that the disk is mounted, stop any person
+    or cleanup job that deletes files there, and lower `retention.ms` instead. If `bdops kafka partitions` shows the
+    partition in sync elsewhere, stop this broker, move the partition's directory out of `log.dirs`, and start the
+    broker to replicate it again. If not, keep the remaining files.
+- id: kafka.keystore_build_failed
   contains: [' getting chain', No certificate matches private key]
   pattern: (Error [^\n]* getting chain|No certificate matches private key)
-  meaning: Its start script cannot make a keystore of its certificate.
+  meaning: The start script cannot build a keystore from the certificate.
   advice: >-
-    The line says why. Expired: renew it (one of Strimzi's own: annotate the Secret `NAME-cluster-ca-cert` with
-    `strimzi.io/force-renew=true`), and look why nobody did. Issuer: the certificates of all authorities belong into the
-    file, too.
-- id: kafka.keeper_error_code_no_auth
+    The line has the reason. Renew an expired certificate (for Strimzi's own CA, annotate the Secret
+    `NAME-cluster-ca-cert` with `strimzi.io/force-renew=true`). For an issuer error, add all CA certificates to the
+    file.
+- id: kafka.zookeeper_no_auth
   contains: [KeeperErrorCode = NoAuth, KeeperErrorCode = InvalidACL, 'return code: NOAUTH']
-  meaning: 'ZooKeeper lets it log in, and not write: the znodes belong to another user.'
+  meaning: ZooKeeper denies writes because the znodes belong to another user.
   advice: >-
-    Start it with the login that it had before: the section `Client` of its JAAS file, on all brokers the same. Without
-    any login `zookeeper.set.acl` must be false. To change who owns the znodes: `zookeeper-security-migration.sh`.
+    Restore the previous credentials in the `Client` section of the JAAS file, identical on all brokers. Without
+    authentication, `zookeeper.set.acl` must be false. Use `zookeeper-security-migration.sh` to change the owner of the
+    znodes.
 - id: kafka.javaagent_failed
   contains: ['-javaagent failed', java.lang.instrument ASSERTION FAILED, agent library failed to init]
-  meaning: A Java agent did not start, as a rule that of the monitoring, and Kafka ended with it.
+  meaning: A Java agent, usually for monitoring, failed and took Kafka down.
   advice: >-
-    The lines above say why: its file is missing, its settings are wrong, or its port is taken (`ss -ltnp`). To have the
-    broker back at once take `-javaagent:...` out of `KAFKA_OPTS`, and start it. Its data are well.
-- id: kafka.dub_ensure
+    The preceding lines show a missing file, a wrong setting or a port in use (`ss -ltnp`). To start the broker now,
+    remove `-javaagent:...` from `KAFKA_OPTS`. The data is intact.
+- id: kafka.container_variable_missing
   contains: [/dub ensure]
   pattern: /dub ensure[^\n]* FAILED
-  meaning: Its container lacks a variable that it needs.
+  meaning: The container lacks a required environment variable.
   advice: >-
-    The line names it. With KRaft set `KAFKA_PROCESS_ROLES` and `CLUSTER_ID` too: without them the image asks for
-    ZooKeeper.
-- id: kafka.no_ca_found_thus_exiting
+    Set the variable that the line names. For KRaft, also set `KAFKA_PROCESS_ROLES` and `CLUSTER_ID`, or the image asks
+    for ZooKeeper.
+- id: kafka.strimzi_old_ca
   contains: [No CA found. Thus exiting, No CA matching the server certificate]
-  meaning: Its certificate was signed by an older CA than the one of its cluster now (Strimzi).
+  meaning: The server's certificate was signed by an older CA than the cluster's current one (Strimzi).
   advice: >-
-    Restart no other pod: it would not come back either. The operator makes the new certificates, and its own log says
-    why it did not: then restart the operator. Did you replace the CA yourself? Then raise the annotation
-    `strimzi.io/ca-cert-generation` of its Secret by one, and for a new key `strimzi.io/ca-key-generation` too.
-- id: kafka.error
+    Do not restart other pods, because they would not come back either. Read the operator's log to see why it issued no
+    new certificates, and restart the operator. If you replaced the CA yourself, increment the Secret's annotation
+    `strimzi.io/ca-cert-generation`, and for a new key also `strimzi.io/ca-key-generation`.
+- id: kafka.bitnami_setting_invalid
   contains: [ERROR ==>]
-  meaning: A setting of its image is missing or wrong, as the line says (Bitnami).
+  meaning: A setting of the Bitnami image is missing or invalid.
   advice: >-
-    Correct that variable in the container's environment. `ALLOW_PLAINTEXT_LISTENER=yes` lets everybody in who reaches
-    the port.
-- id: kafka.received_cluster_authorization_error
+    Correct the named variable in the container's environment. `ALLOW_PLAINTEXT_LISTENER=yes` admits everybody who can
+    reach the port.
+- id: kafka.not_a_super_user
   contains: [Received cluster authorization error in response]
-  meaning: 'The controllers do not let it in: the name of its login is none of their `super.users`.'
+  meaning: The controllers reject the server because its principal is not in their `super.users`.
   advice: >-
-    Put the names under which the servers log in to each other into `super.users` of all: with TLS `User:CN=...`, the
-    certificate's whole subject. Has the controllers' listener no login? Then give it one (SASL or TLS): else all who
-    reach it are `User:ANONYMOUS`.
-- id: kafka.current_metadata_version
+    Add the servers' principals to `super.users` on all servers. With TLS, use the certificate's whole subject
+    (`User:CN=...`). If the controller listener has no authentication, enable SASL or TLS, because everybody who reaches
+    it is `User:ANONYMOUS`.
+- id: kafka.setting_needs_newer_metadata
   contains: [in the current MetadataVersion, does not support the cluster MetadataVersion]
-  meaning: One of its settings needs a newer `metadata.version` than the cluster has.
+  meaning: A setting needs a newer `metadata.version` than the cluster has.
   advice: >-
-    The line names the setting. Do all servers run the new release? Then `kafka-features.sh upgrade --metadata VERSION`.
-    If not, take the setting back on this server until they do. Several folders in `log.dirs` need 3.7.
-- id: kafka.configured_broker_id
+    If all servers run the new release, run `kafka-features.sh upgrade --metadata VERSION`. Otherwise revert the named
+    setting until they do. Several directories in `log.dirs` need 3.7.
+- id: kafka.node_id_mismatch
   contains: [Configured broker.id, Configured node.id, Stored node id]
   pattern: (Configured (broker|node)\.id|Stored node id).*doesn't match
-  meaning: Its data were written by a server with another number.
+  meaning: The data was written by a server with another ID.
   advice: >-
-    Was the disk of another server mounted? Then mount its own. Else set `node.id` (with ZooKeeper `broker.id`) back to
-    the stored number. Do not empty `log.dirs`, though the message offers it: that may be the last copy.
+    If another server's disk is mounted, mount the right one. Otherwise set `node.id` (`broker.id` with ZooKeeper) back
+    to the stored ID. Do not empty `log.dirs`, although the message suggests it, because this may be the last replica.
 - id: kafka.inconsistent_cluster_id
   contains: [InconsistentClusterIdException, Invalid cluster.id in]
   pattern: (InconsistentClusterIdException.*stored clusterId|Invalid cluster\.id in)
-  meaning: Its data are of another cluster.
+  meaning: The data belongs to another cluster.
   advice: >-
-    Was another disk mounted? Then mount its own. Does `zookeeper.connect` name another ensemble, or another path in it?
-    Set it back. If neither, ZooKeeper lost its data: restore them before a broker starts. Do not remove
-    `meta.properties`: the broker would join a cluster without its topics.
-- id: kafka.broker_metadata_not_consistent_across_log
+    Check that the right disk is mounted, and that `zookeeper.connect` names the right ensemble and path. If both are
+    right, ZooKeeper has lost its data; restore it before any broker starts. Do not remove `meta.properties`, or the
+    broker joins a cluster without its topics.
+- id: kafka.meta_properties_inconsistent
   contains: [BrokerMetadata is not consistent across log.dirs, Duplicate directory ID]
-  meaning: The `meta.properties` of its folders do not belong together.
+  meaning: The `meta.properties` files of the log directories disagree.
   advice: >-
-    Compare them: `grep . DIR/meta.properties`. Another `node.id` or `cluster.id`: mount the disk that belongs there.
-    Does `directory.id` alone differ? Then a newer Kafka wrote them: start that release again. Is it the same in two?
-    Then one folder is a copy: take it out of `log.dirs`. Delete no data.
-- id: kafka.acl_authorizer_configure
+    Compare them with `grep . DIR/meta.properties`. If `node.id` or `cluster.id` differs, mount the right disk. If only
+    `directory.id` differs, a newer Kafka wrote them, so start that release again. If two have the same `directory.id`,
+    one is a copy; remove it from `log.dirs`. Do not delete data.
+- id: kafka.authorizer_class_invalid
   contains: [AclAuthorizer.configure, kafka.security.auth]
   pattern:
   - NullPointerException(\n[^\n]*){1,6}?AclAuthorizer\.configure
   - 'ClassNotFoundException: kafka\.security\.auth'
-  meaning: '`authorizer.class.name` names a class that needs ZooKeeper, or that this release does not have.'
+  meaning: '`authorizer.class.name` names a class that needs ZooKeeper or that this release lacks.'
   advice: >-
-    With KRaft set `authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer` on all brokers and
-    controllers, with ZooKeeper `kafka.security.authorizer.AclAuthorizer`. Do not leave it out: then everybody may do
-    all.
-- id: kafka.no_readable_meta_properties_files_found
+    With KRaft, set `authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer` on all brokers and
+    controllers. With ZooKeeper, use `kafka.security.authorizer.AclAuthorizer`. Do not omit the setting, because that
+    allows everything to everybody.
+- id: kafka.not_formatted
   contains: [No readable meta.properties files found, No `meta.properties` found in]
-  meaning: Its folders are not formatted, or their disk is not mounted.
+  meaning: The log directories are not formatted, or their disk is not mounted.
   advice: >-
-    Look first: is the disk of `log.dirs` and `metadata.log.dir` mounted? Does a partition wait for this broker (`bdops
-    kafka partitions --offline`)? Then see KAFKA_OFFLINE_PARTITIONS first: started empty it may lead, and the other
-    replicas drop their records. Only a server that is new, or has a new disk, is formatted: `kafka-storage.sh format -t
-    ID -c server.properties`, where ID is the `cluster.id` in `meta.properties` of another server, never a random one.
-    Controllers one at a time: when most are empty, all topics are forgotten. Are the folders of partitions there, and
-    only that file is gone? Delete none, and put the file back from a backup.
-- id: kafka.found_unexpected_version
+    First check that the disks of `log.dirs` and `metadata.log.dir` are mounted. If `bdops kafka partitions --offline`
+    shows a partition that waits for this broker, read KAFKA_OFFLINE_PARTITIONS first, because an empty broker may
+    become leader and make the other replicas drop their records. If only `meta.properties` is missing, restore it from
+    a backup and delete nothing. Format only a new server or disk, with `kafka-storage.sh format -t ID -c
+    server.properties` and the `cluster.id` of another server, never a random one. Format controllers one at a time,
+    because an empty majority forgets all topics.
+- id: kafka.kraft_data_in_zookeeper_mode
   contains: [Found unexpected version in]
-  meaning: Its folders were formatted for KRaft, and it starts with ZooKeeper.
+  meaning: The log directories were formatted for KRaft, but the server starts in ZooKeeper mode.
   advice: >-
-    Was the cluster moved to KRaft? Then start it with `process.roles`, as the others. In the middle of the move: set
-    `zookeeper.metadata.migration.enable=true`. Delete no data.
-- id: kafka.missing_required_configuration_process_roles
+    If the cluster was migrated to KRaft, set `process.roles` as on the other servers. During the migration, set
+    `zookeeper.metadata.migration.enable=true`. Do not delete data.
+- id: kafka.process_roles_missing
   contains: [Missing required configuration "process.roles"]
-  meaning: This release knows no ZooKeeper, and its settings have no `process.roles`.
+  meaning: This release does not support ZooKeeper, and `process.roles` is not set.
   advice: >-
-    Did it run with ZooKeeper? Go back to the release before: the cluster must be moved to KRaft with Kafka 3.9 first.
-    Do not format its folders.
-- id: kafka.no_metadata_version
+    If the server ran with ZooKeeper, go back to the previous release, and migrate the cluster to KRaft with Kafka 3.9
+    first. Do not format its directories.
+- id: kafka.release_older_than_metadata
   contains: [No MetadataVersion with, but this controller only supports versions, MetadataParseException]
-  meaning: Its Kafka is older than the cluster's metadata.
+  meaning: This Kafka release is older than the cluster's metadata.
   advice: >-
-    Start it with the newest release that the cluster has run. `metadata.version` does not go back (`kafka-features.sh
-    describe`). Do not format its folders.
-- id: kafka.failed_acquire_lock_file
+    Start the server with the newest release that the cluster has run. `metadata.version` (`kafka-features.sh describe`)
+    cannot be lowered. Do not format its directories.
+- id: kafka.log_dir_locked
   contains: [Failed to acquire lock on file .lock]
-  meaning: Another process has its folders.
+  meaning: Another process has locked the log directories.
   advice: >-
-    `fuser -v DIR/.lock` on its host shows which: often an old Kafka that has not ended. Stop that one. On a shared disk
-    it may be another host or pod. Do not delete `.lock`: two must not write there.
+    Find it with `fuser -v DIR/.lock`, and stop it. It is often an old Kafka process, or on a shared disk another host
+    or pod. Do not delete `.lock`, because two writers corrupt the data.
 - id: kafka.unwritable_metadata
   contains: [UnwritableMetadataException]
-  meaning: The cluster's `metadata.version` has no place for something in the metadata.
+  meaning: The cluster's `metadata.version` cannot represent part of the metadata.
   advice: >-
-    Known of upgrades to 3.7.0: install 3.7.1 or later, on the controllers first. Do not format any, and raise
-    `metadata.version` only when all run the new release.
+    This is a known problem of upgrades to 3.7.0. Install 3.7.1 or later, on the controllers first. Do not format any
+    server, and raise `metadata.version` only when all run the new release.
 - include: os.disk_full
   also_contains: [Disk quota exceeded, There is not enough space on the disk]
   advice: &disk_full >-
-    Enlarge its volume (or quota), or free what is not Kafka's data on it: its own text logs (kafkaServer-gc.log,
-    server.log) may be what is large. Empty one that is open with `truncate -s 0`, as to delete it frees nothing. Does
-    `df -h` show room? Then `df -i`. Else, while the broker is stopped, move the folder of a partition that is in sync
-    elsewhere (`bdops kafka partitions`) to another disk. Delete no segment files, and not `__cluster_metadata-0`. Once
-    it runs: `retention.bytes` counts for each partition, not for the disk.
-- id: kafka.unsafe_memory_access_operation
+    Enlarge the volume or quota, or remove files that are not Kafka data, such as server.log and GC logs. Empty an open
+    file with `truncate -s 0`. If `df -h` shows free space, check `df -i`. Otherwise stop the broker, and move the
+    directory of a partition that is in sync elsewhere (`bdops kafka partitions`) to another disk. Do not delete segment
+    files or `__cluster_metadata-0`. Note that `retention.bytes` applies per partition, not per disk.
+- id: kafka.mapped_write_failed
   contains: [unsafe memory access operation, SIGBUS]
-  meaning: 'It could not write to a file that it has mapped into memory: a disk is full, or fails.'
+  meaning: A write to a memory-mapped file failed because a disk is full or failing.
   advice: >-
-    On its host: `df -h` of its folders, and `dmesg -T`. Full? Enlarge the volume, or free what is not Kafka's data on
-    it. Does the disk fail? Replace it, after `bdops kafka partitions --under-replicated`. Then restart the broker:
-    until then such writes go on failing.
+    Check `df -h` and `dmesg -T`. Enlarge a full volume, or remove files that are not Kafka data. Before you replace a
+    failing disk, check `bdops kafka partitions --under-replicated`. Such writes keep failing until the broker is
+    restarted.
 - include: os.system_file_limit
 - include: os.too_many_open_files
   advice: &too_many_open_files >-
-    Nothing is lost: {MORE_FILES}. Each segment of a log takes three files, each connection one.
+    No data is lost. {INCLUDED} Each log segment takes three files, and each connection one.
 - id: kafka.map_failed
   contains: [Map failed]
-  meaning: 'The kernel gives it no more memory maps: it is not out of memory.'
+  meaning: The process has reached the kernel's limit of memory maps.
   advice: >-
-    On its host: `sysctl -w vm.max_map_count=1000000`, and the same in /etc/sysctl.d. Then start it. A larger heap does
-    not help. Each segment of a log takes two maps.
-- id: kafka.cannot_reserve
+    Run `sysctl -w vm.max_map_count=1000000`, add it to /etc/sysctl.d, and start the broker. A larger heap does not
+    help. Each log segment takes two maps.
+- id: kafka.foreign_protocol_as_length
   contains: [Cannot reserve, OutOfMemoryError]
   pattern: Cannot reserve (3692\d{5}|1195725\d{3}|1347375\d{3}) bytes
-  meaning: A client speaks TLS or HTTP to a listener without it, and the first letters were taken for a length.
+  meaning: A client sent TLS or HTTP to a plaintext listener, and the first bytes were read as a request size.
   advice: >-
-    Set `socket.request.max.bytes` back to 104857600, its default, so that such clients are refused, and restart the
+    Set `socket.request.max.bytes` back to its default of 104857600, so that such requests are rejected, and restart the
     server. More memory does not help.
 - include: jvm.thread_limit
 - id: kafka.log_truncation_not_allowed
   contains: [log truncation is not allowed]
-  meaning: It has records that the leader of a partition lacks, and ended rather than delete them.
+  meaning: The broker has records that the partition leader lacks, and exited instead of truncating them.
   advice: >-
-    The leader came back with less: after an unclean election, or with a lost disk. Delete nothing: copy the partition's
-    folder of this broker first, it may have the most. To give up what the leader lacks, set
-    `unclean.leader.election.enable=true` for that topic alone, start this broker, and remove the setting.
+    The leader lost records in an unclean election or with a disk. Delete nothing, and copy this broker's partition
+    directory first, because it may be the most complete. To give up the extra records, set
+    `unclean.leader.election.enable=true` for that topic only, start this broker, and remove the setting.
 - include: jvm.heap_unavailable
-  advice: 'Look who has it: `free -g`, `ps aux --sort=-rss | head`. Lower `KAFKA_HEAP_OPTS` or add memory.'
+  advice: >-
+    Find what uses the memory with `free -g` and `ps aux --sort=-rss | head`. Lower `KAFKA_HEAP_OPTS` or add memory.
 - include: jvm.out_of_memory
   contains: [OutOfMemoryError]
   pattern: 'OutOfMemoryError(?!: (unable to create|Map failed))'
   advice: &out_of_memory >-
-    Raise the heap (`KAFKA_HEAP_OPTS="-Xms6g -Xmx6g"`) and the limit of its container together, and restart it. Leave
-    half of the host's memory to the page cache. Full again soon? Look for a program that opens a new producer for each
-    record.
+    Raise the heap (`KAFKA_HEAP_OPTS="-Xms6g -Xmx6g"`) and the container's limit together, and restart the server. Leave
+    half of the host's memory to the page cache. If the heap fills again soon, look for a program that creates a
+    producer for each record.
 - include: os.killed
   advice: >-
-    `dmesg -T | grep -i oom` on its host tells. Its limit must leave room beside the heap: at least 2 GB more. Nothing
-    there? Then a health check killed it, or a stop that waited too little: raise that time (`TimeoutStopSec`,
-    `terminationGracePeriodSeconds`). At its next start it reads its logs, which takes time.
+    Confirm it with `dmesg -T | grep -i oom`, and allow at least 2 GB beside the heap. If the kernel logged nothing, a
+    health check or a stop timeout killed it; raise `TimeoutStopSec` or `terminationGracePeriodSeconds`. The next start
+    is slow because of log recovery.
 - include: os.address_not_local
   contains: [Cannot assign requested address, Unresolved address]
   pattern: failed to bind to .*(Cannot assign requested address|Unresolved address)
-  advice: Write `listeners=NAME://:9092`, without an address. What clients are to call goes to `advertised.listeners`.
+  advice: Write `listeners=NAME://:9092`, without an address. Put the address for clients into `advertised.listeners`.
 - include: os.port_in_use
   also_contains: [Port already in use]
-  advice: >-
-    `ss -ltnp` on its host shows who has it. Is it a Kafka that serves? Then it runs already: start no second one. Is it
-    an old one that has not ended? Stop that one first. Was it one of Kafka's tools that failed, in a shell with
-    `JMX_PORT`? `unset JMX_PORT` there.
-- id: kafka.not_form_topic_partition
+  advice: '{INCLUDED} If a Kafka tool failed in a shell that has `JMX_PORT`, run `unset JMX_PORT`.'
+- id: kafka.foreign_directory
   contains: [is not in the form of topic-partition]
-  meaning: A folder in `log.dirs` is not Kafka's.
+  meaning: A directory in `log.dirs` does not belong to Kafka.
   advice: >-
-    Look into that folder first. Has it this broker's own partitions and `meta.properties`? Then leave it: `log.dirs` or
-    the mount is one level too high, correct that. Is it ZooKeeper's (`version-2`)? Move it only with its dataDir, while
-    that server is stopped. Neither? Move the folder that the message names elsewhere. `lost+found` of a disk is empty
-    as a rule: `rmdir` it. Do not point `log.dirs` away from a broker's data.
+    Look inside it first. If it has this broker's partitions and `meta.properties`, leave it, and correct `log.dirs` or
+    the mount, which is one level too high. Move ZooKeeper's `version-2` only together with its dataDir, while that
+    server is stopped. Move any other directory away, and `rmdir` an empty `lost+found`. Do not point `log.dirs` away
+    from a broker's data.
 - id: kafka.duplicate_log_directories
   contains: [Duplicate log directories]
-  meaning: A partition is there twice, as a disk failed while it was moved between disks.
+  meaning: A partition exists twice, because a disk failed while it was being moved between disks.
   advice: >-
-    Move one of the two folders that the message names out of `log.dirs`, that of the disk that failed, and start it.
-    Keep it until the partition is in sync: `bdops kafka partitions`.
-- id: kafka.no_such_file_tmp
+    Of the two directories in the message, move the one on the failed disk out of `log.dirs`, and start the broker. Keep
+    it until `bdops kafka partitions` shows the partition in sync.
+- id: kafka.data_in_tmp
   contains: ['NoSuchFileException: /tmp/']
-  meaning: Its data are in /tmp, and the host cleans up there.
+  meaning: The data is in /tmp, which the host cleans up.
   advice: >-
-    Take `log.dirs` out of /tmp: stop it, copy what is left to a disk that lasts, set `log.dirs`, start it. What other
-    brokers have is copied from them.
+    Stop the broker, copy the remaining data to a permanent disk, set `log.dirs` to it, and start the broker. It fetches
+    what other brokers have.
 - include: os.disk_failed
   also_contains: [Read-only file system, Structure needs cleaning]
   advice: >-
-    `dmesg -T` on its host tells of the disk. Repair or replace it, then start the broker. See before that other brokers
-    have its partitions in sync (`bdops kafka partitions --under-replicated`): if not, copy what can still be read.
-# Connections fail in the same words.
+    Identify the disk with `dmesg -T`. Before you repair or replace it, check `bdops kafka partitions
+    --under-replicated`. If its partitions are not in sync on other brokers, copy what is still readable first.
+# Connection failures use the same words.
 - id: kafka.stale_file_handle
   contains:
   - Stale file handle
@@ -260,114 +258,116 @@ fatal:
   - Remote I/O error
   - /\.nfs0
   - '(?<!ConnectException: )(?<!SocketException: )(Transport endpoint is not connected|Host is down)'
-  meaning: Its data are on a network disk that does not do what Kafka needs.
+  meaning: The data is on a network file system that does not meet Kafka's needs.
   advice: >-
-    Mount it again, and start the broker. NFS fails so again and again: plan to move the data to a block device or a
-    local disk, one broker after the other.
+    Remount it, and start the broker. This recurs with NFS, so move the data to block devices or local disks, one broker
+    at a time.
 - id: kafka.permission_denied
   contains: [AccessDeniedException, Permission denied, ' writable] FAILED']
-  meaning: It may not write to its folders.
+  meaning: The broker may not write to its log directories.
   advice: >-
-    Somebody started it as root before, or its user changed: `chown -R` the folders of `log.dirs` to the user that runs
-    it. On Kubernetes set `fsGroup`.
-- id: kafka.io_could_not_read_file
+    It was probably started as root once, or its user changed. Run `chown -R` on `log.dirs` for the broker's user. On
+    Kubernetes, set `fsGroup`.
+- id: kafka.files_unreadable
   contains: ['IOException: Could not read file', is not a readable log directory]
-  meaning: It may not read its own files.
+  meaning: The broker may not read its own files.
   advice: >-
-    `ls -ld` on the path in the line. Did its user change, as with a new image? Then `chown -R` the folders of
-    `log.dirs` and `metadata.log.dir` to the user that runs it, on Kubernetes set `fsGroup`. Delete nothing.
-- id: kafka.timed_out_waiting_connection_state
+    Run `ls -ld` on the path. If the broker's user changed, for example with a new image, run `chown -R` on `log.dirs`
+    and `metadata.log.dir`, or set `fsGroup` on Kubernetes. Do not delete anything.
+- id: kafka.zookeeper_unreachable
   contains:
   - Timed out waiting for connection while in state
   - Unable to connect to zookeeper server within
   - Timed out waiting for connection to Zookeeper
-  meaning: It does not reach ZooKeeper.
+  meaning: The broker cannot reach ZooKeeper.
   advice: >-
-    `bdops zk check` says whether that serves. If so, compare `zookeeper.connect`, and try from this host: `nc -vz HOST
-    2181`. A slow one: raise `zookeeper.connection.timeout.ms`.
+    Run `bdops zk check`. If ZooKeeper is healthy, check `zookeeper.connect`, and run `nc -vz HOST 2181` from this host.
+    For a slow ensemble, raise `zookeeper.connection.timeout.ms`.
 - id: kafka.zookeeper_client_auth_failed
   contains: [ZooKeeperClientAuthFailedException]
-  meaning: ZooKeeper does not accept who it is.
-  advice: Compare the section `Client` of its JAAS file with ZooKeeper's. With Kerberos look at keytab and clock.
-- id: kafka.zookeeper_broker_number_belongs
+  meaning: ZooKeeper rejects the broker's credentials.
+  advice: Compare the `Client` section of its JAAS file with ZooKeeper's. With Kerberos, check the keytab and the clock.
+- id: kafka.broker_znode_persistent
   contains: [Error while creating ephemeral at /brokers/ids]
   pattern: creating ephemeral at /brokers/ids[^\n]*owner '(0|0x0)' does not match
-  meaning: ZooKeeper has a broker with its number that belongs to no session, as after a restore by a tool.
+  meaning: ZooKeeper has a znode for this broker ID that belongs to no session, as after a restore with a copy tool.
   advice: >-
-    Nobody else will remove it. See first that no broker with this number runs, and that `zkCli.sh stat /brokers/ids/N`
-    shows `ephemeralOwner = 0x0`. Then `zkCli.sh delete /brokers/ids/N`, and start this one. Does `/controller` show
-    `0x0` too? Then delete that as well: it came back in the same way.
-- id: kafka.broker_already_registered_path
+    The znode will not expire. First confirm that no broker with this ID is running, and that `zkCli.sh stat
+    /brokers/ids/N` shows `ephemeralOwner = 0x0`. Then run `zkCli.sh delete /brokers/ids/N`, and start the broker. If
+    `/controller` also shows `0x0`, delete it too.
+- id: kafka.broker_id_registered
   contains: [Error while creating ephemeral at /brokers/ids, A broker is already registered on the path]
   pattern: (creating ephemeral at /brokers/ids[^\n]*(already exists|NODEEXISTS)|A broker is already registered)
-  meaning: ZooKeeper still has a broker with its number.
+  meaning: ZooKeeper still has a registration for this broker ID.
   advice: >-
-    Wait for `zookeeper.session.timeout.ms` (6 to 18 seconds), and start it again. If it stays so, another broker runs
-    with the same `broker.id`: correct that. Do not delete the znode.
-- id: kafka.data_id_another_cluster
+    Wait for `zookeeper.session.timeout.ms` (6 to 18 seconds), and start the broker again. If the error persists,
+    another broker uses the same `broker.id`. Do not delete the znode.
+- id: kafka.controller_cluster_id_mismatch
   contains: [INCONSISTENT_CLUSTER_ID]
-  meaning: Its data have the id of another cluster than the controllers that it asks.
+  meaning: The server's data has another cluster ID than the controllers.
   advice: >-
-    Compare `cluster.id` in the `meta.properties` of its folders with the other servers'. Is it another cluster's disk,
-    or does `controller.quorum.voters` (`controller.quorum.bootstrap.servers`) name other controllers? Correct that.
-    Format only a server that never had data.
-- id: kafka.because_controller_returned_error
+    Compare `cluster.id` in `meta.properties` with the other servers. Check for another cluster's disk, and for wrong
+    controllers in `controller.quorum.voters` or `controller.quorum.bootstrap.servers`. Format only a server that never
+    had data.
+- id: kafka.unsupported_metadata_version
   contains: [because the controller returned error UNSUPPORTED_VERSION]
-  meaning: The controllers refuse it, as its Kafka does not fit the cluster's `metadata.version`.
+  meaning: The controllers reject the broker because its release does not support the cluster's `metadata.version`.
   advice: >-
-    Install the release that the other brokers run: `bdops kafka status`. The active controller's log has the versions.
-- id: kafka.because_controller_returned_error_duplicate
+    Install the release that `bdops kafka status` shows for the other brokers. The active controller's log has the
+    versions.
+- id: kafka.duplicate_broker_id
   contains: [because the controller returned error DUPLICATE_BROKER_REGISTRATION]
   min_count: 9
-  meaning: Another broker runs with its number.
+  meaning: Another broker is running with the same ID.
   advice: >-
-    Look for a second process with the same `node.id`, on this host and on others, and stop the one that is not meant to
-    be. After a crash alone it is over in `broker.session.timeout.ms`.
-- id: kafka.unable_register_controller_quorum
+    Find the second process with this `node.id`, on any host, and stop the wrong one. After a crash, the old
+    registration expires after `broker.session.timeout.ms`.
+- id: kafka.no_controller_at_start
   contains: [unable to register with the controller quorum]
-  meaning: It found no active controller that takes it, and gave up.
+  meaning: The broker could not register with an active controller, and gave up.
   advice: >-
-    `bdops kafka check` (KAFKA_QUORUM) says whether there is one. If so, try from this host: `nc -vz CONTROLLER 9093`,
-    and compare `controller.quorum.voters` (`controller.quorum.bootstrap.servers`) and the security of the controllers'
-    listener. Then start it.
-- id: kafka.cannot_connect_server_ssl_engine
+    Run `bdops kafka check` (KAFKA_QUORUM). If a controller is active, run `nc -vz CONTROLLER 9093` from this host, and
+    check `controller.quorum.voters` or `controller.quorum.bootstrap.servers` and the controller listener's security.
+    Then start the broker.
+- id: kafka.own_certificate_rejected
   contains: [can't connect to a server SSLEngine]
-  meaning: It does not accept its own certificate.
+  meaning: The server does not trust its own certificate.
   advice: >-
-    Its truststore must have the authority of its keystore, and the certificate must be good for servers and clients
-    (`extendedKeyUsage`), name the host, and not have expired: `keytool -list -v -keystore FILE`.
+    Inspect it with `keytool -list -v -keystore FILE`. The truststore must contain its CA. The certificate must be
+    valid, name the host, and allow server and client use (`extendedKeyUsage`).
 - id: kafka.failed_load_ssl_keystore
   contains: [Failed to load SSL keystore, Failed to load PEM SSL keystore, password was incorrect]
-  meaning: It cannot read its keystore or truststore.
+  meaning: The server cannot read its keystore or truststore.
   advice: >-
-    Try it as Kafka's user: `keytool -list -keystore FILE`. Compare `ssl.keystore.password`, `ssl.key.password` and
+    Run `keytool -list -keystore FILE` as Kafka's user. Check `ssl.keystore.password`, `ssl.key.password` and
     `ssl.keystore.type`.
-- id: kafka.entry_jaas_configuration
+- id: kafka.jaas_login_failed
   contains: [entry in the JAAS configuration, the client is being asked for a password, LoginException]
-  meaning: It has no login of its own, or that is refused.
+  meaning: The server has no JAAS configuration, or its login is rejected.
   advice: >-
-    Does `-Djava.security.auth.login.config` name a file with the section `KafkaServer`, or is
-    `listener.name.NAME.MECHANISM.sasl.jaas.config` set? With Kerberos: `kinit -kt KEYTAB PRINCIPAL` as its user.
+    Check that `-Djava.security.auth.login.config` names a file with a `KafkaServer` section, or that
+    `listener.name.NAME.MECHANISM.sasl.jaas.config` is set. With Kerberos, run `kinit -kt KEYTAB PRINCIPAL` as Kafka's
+    user.
 - include: jvm.wrong_java_version
   also_contains: [Unrecognized VM option, Could not create the Java Virtual Machine]
   advice: >-
-    Kafka 4 needs Java 17 for servers, 3.x Java 8 or later. An option that this Java does not know: take it out of
+    Kafka 4 servers need Java 17, and 3.x needs Java 8 or later. Remove an option that this Java rejects from
     `KAFKA_OPTS`, `KAFKA_JVM_PERFORMANCE_OPTS` or `KAFKA_GC_LOG_OPTS`.
-- id: kafka.requirement_failed
+- id: kafka.invalid_config
   contains: [ConfigException, requirement failed, No security protocol defined for listener]
-  pattern: '{ENDED}{THROWN}(?P<said>ConfigException: |requirement failed: |No security protocol)'
-  meaning: A setting is wrong, which the line names.
+  pattern: '{ENDED}{THROWN}(?P<cause>ConfigException: |requirement failed: |No security protocol)'
+  meaning: The setting that the line names is invalid.
   advice: >-
-    Correct it in server.properties, and compare with a broker that runs. In a container it comes from a variable
-    `KAFKA_...`. Change neither `log.dirs` nor `node.id` on a server with data.
-- id: kafka.there_error_one_threads_during_logs
+    Correct it in server.properties, or in the container's `KAFKA_...` variable, and compare with a running broker. Do
+    not change `log.dirs` or `node.id` on a server that has data.
+- id: kafka.log_loading_failed
   contains: [There was an error in one of the threads during logs loading, Error while loading log dir]
   pattern: (There was an error in one of the threads during logs loading|Error while loading log dir){DEEPEST}
-  meaning: It cannot read the data of a partition.
+  meaning: The broker cannot load a partition's data.
   advice: >-
-    The log names the partition. Is it in sync on another broker (`bdops kafka partitions`)? Then move its folder out of
-    `log.dirs`, start the broker, and it is copied anew. If not, copy the folder first, and delete nothing.
-- id: kafka.error_reading_quorum_status
+    The log names the partition. If `bdops kafka partitions` shows it in sync on another broker, move its directory out
+    of `log.dirs`, and start the broker to replicate it again. If not, copy the directory first, and delete nothing.
+- id: kafka.metadata_log_corrupt
   contains:
   - Error while reading the Quorum status
   - CorruptRecordException
@@ -378,322 +378,313 @@ fatal:
   - __cluster_metadata.*CorruptRecord
   - Found duplicate TopicRecord
   - Error loading metadata log record
-  meaning: Its copy of the cluster's metadata is broken, or of another history than the others'.
+  meaning: The server's copy of the cluster metadata is corrupt or has diverged.
   advice: >-
-    Delete nothing. Copy `__cluster_metadata-0` of all controllers first. `bdops kafka check` (KAFKA_QUORUM) says
-    whether the others have a leader with a majority. Only then stop this one, move its `__cluster_metadata-0` away, and
-    start it: it copies all from the leader.
-- id: kafka.shutdown_broker
+    Delete nothing, and first copy `__cluster_metadata-0` on all controllers. Only if `bdops kafka check` (KAFKA_QUORUM)
+    shows that the others have a leader and a majority, stop this server, move its `__cluster_metadata-0` away, and
+    start it. It then replicates from the leader.
+- id: kafka.all_log_dirs_failed
   contains: [Shutdown broker because, Halting broker because dir, I/O error in metadata log directory]
-  meaning: All its data folders have failed, or the one that has the metadata.
+  meaning: All log directories have failed, or the one with the metadata.
   advice: >-
-    The lines before say why: `bdops host look HOST`. Are the disks mounted, and do they belong to Kafka's user? `dmesg
-    -T` tells of a broken one. See that other brokers have its partitions in sync before you empty or replace it.
-- id: kafka.fatal_error_detected_runtime
+    Read the preceding lines (`bdops host look HOST`). Check `dmesg -T`, and that the disks are mounted and owned by
+    Kafka's user. Before you empty or replace a disk, confirm that its partitions are in sync on other brokers.
+- id: kafka.jvm_crashed
   contains: [fatal error has been detected by the Java Runtime]
   crash_frame: '{JAVA_FRAME}'
-  meaning: Java itself crashed.
+  meaning: The JVM crashed.
   advice: >-
-    `hs_err_pid*.log`, where it was started, names the library in the line `Problematic frame`. Often it is an agent in
-    `KAFKA_OPTS`, or the one for snappy or zstd on Alpine: take the agent out, or another build of Java. Its data are as
-    after a hard stop.
-- id: kafka.kafka_server_still_starting_up
+    `Problematic frame` in `hs_err_pid*.log` names the library. It is often an agent in `KAFKA_OPTS`, or snappy or zstd
+    on Alpine. Remove the agent, or use another Java build. The data is in the same state as after a kill.
+- id: kafka.stopped_during_startup
   contains: ['Kafka server is still starting up, cannot shut down']
-  meaning: Something ended it before it was up.
+  meaning: The server was stopped before it finished starting.
   advice: >-
-    After a hard stop it reads its logs for minutes, or hours. Let nothing end it meanwhile: raise `TimeoutStartSec` of
-    its unit, or give the pod a `startupProbe`.
-- id: kafka.different_voter_set_read_state_file
+    Log recovery after an unclean shutdown can take hours. Raise `TimeoutStartSec` of the unit, or give the pod a
+    `startupProbe`.
+- id: kafka.voter_set_changed
   contains: [is different from the voter set read from the state file]
-  meaning: Its `controller.quorum.voters` names other controllers than before.
+  meaning: '`controller.quorum.voters` differs from the stored voter set.'
   advice: >-
-    Give it, and all others, the former list, which is the second one in the line, and start it. That list adds no
-    controller to those that run: let new servers be brokers only (`process.roles=broker`), or from Kafka 3.9 on, with
-    `kraft.version` 1, use `kafka-metadata-quorum.sh add-controller`. Do not wipe the file that the line speaks of: it
-    has whom this controller voted for.
-- id: kafka.waiting_controller_acknowledge_we_caught_up
+    Restore the previous list, which is the second one in the line, on all servers. Editing the list cannot add a
+    controller. Make new servers brokers only (`process.roles=broker`), or use `kafka-metadata-quorum.sh add-controller`
+    (Kafka 3.9 with `kraft.version` 1). Do not delete the state file, because it records this controller's vote.
+- id: kafka.stopped_before_catching_up
   contains: [while waiting for the controller to acknowledge that we are caught up]
-  meaning: It was ended before it had caught up with the controllers.
+  meaning: The broker was stopped before it caught up with the controllers.
   advice: >-
-    Its data are whole. `bdops kafka check`: do the controllers have a leader? If not, bring that back first. If so,
-    something ends it too early: a liveness probe, or the time that its service manager gives it to start. Give it
-    longer.
-- id: kafka.ended_name_does_not_resolve
+    Its data is intact. If `bdops kafka check` shows no active controller, fix that first. Otherwise raise the timeout
+    of the liveness probe or of the service manager.
+- id: kafka.unresolved_host
   contains: [Encountered fatal fault, Exiting Kafka due to fatal exception, Fatal error during, ' in thread "main"']
-  pattern: '{ENDED}{THROWN}(?P<said>UnknownHostException)'
-  meaning: It ended as a name does not resolve on its host.
+  pattern: '{ENDED}{THROWN}(?P<cause>UnknownHostException)'
+  meaning: The server exited because a host name does not resolve.
   advice: >-
-    On its host `getent hosts NAME` must find the name in the line, and what `hostname` prints. Mend DNS, /etc/hosts or
-    the name in its settings, and start it.
+    `getent hosts NAME` must find the name in the line, and the output of `hostname`. Fix DNS, /etc/hosts or the
+    setting, and start the server.
 - include: jvm.heap_too_small
 - include: jvm.cgroups_unreadable
 - id: kafka.unexplained_exit
   contains: [Encountered fatal fault, Exiting Kafka due to fatal exception, Fatal error during, ' in thread "main"']
   pattern: '{ENDED}{DEEPEST}'
   is_catch_all: true
-  meaning: It ended with an error.
+  meaning: The server exited with an error.
   advice: >-
-    The line names the cause. Start it once more. If it ends again, keep its data as they are: does its Kafka have the
-    release of the others? Look for the line in Kafka's issues.
-- id: kafka.recovering_unflushed_segment
+    The line names the cause. Start the server once more. If it exits again, leave its data untouched, check that it
+    runs the same release as the others, and search Kafka's issue tracker for the line.
+- id: kafka.log_recovery
   contains:
   - Recovering unflushed segment
   - Attempting recovery for all logs
   - since no clean shutdown file was found
   - ound a corrupted index file
   resolved_by: Starting log cleanup with a period
-  meaning: It starts, and reads its logs after a hard stop.
+  meaning: The broker is recovering its logs after an unclean shutdown.
   advice: >-
-    Wait: it opens its port when that is done. A restart begins it anew. Is it restarted again and again? Give the pod's
-    liveness probe, or what else watches it, more time. `num.recovery.threads.per.data.dir` makes the next time faster.
-    Is it so after each restart? Then it is killed before it has stopped: raise `TimeoutStopSec` or
-    `terminationGracePeriodSeconds`, and see that SIGTERM reaches Java, and not only a script.
-- id: kafka.terminating_process_signal_sigterm
+    Wait, because the port opens only afterwards and a restart starts over. If it is restarted repeatedly, give the
+    liveness probe more time. `num.recovery.threads.per.data.dir` speeds up the next recovery. If this follows every
+    restart, raise `TimeoutStopSec` or `terminationGracePeriodSeconds`, and check that SIGTERM reaches Java and not only
+    a script.
+- id: kafka.sigterm
   contains: [Terminating process due to signal SIGTERM, Terminating process due to signal SIGINT]
   resolved_by: kafka:type=kafka.Log4jController
-  meaning: 'It was told to stop: by a person, its service manager or Kubernetes.'
+  meaning: A person, the service manager or Kubernetes stopped the server.
   advice: >-
-    Is nobody at work on it? Then start it: `bdops kafka start HOST`. Ended again? See the log of its service manager,
-    and the pod's probes.
+    If nobody is working on it, run `bdops kafka start HOST`. If it stops again, check the service manager's log and the
+    pod's probes.
 - include: os.stopped
-- id: kafka.repeated_too_quickly
+- id: kafka.exit_without_reason
   contains: [repeated too quickly]
-  meaning: It ended, and these lines do not say why.
-  advice: >-
-    Its own log does: the newest `server.log`, else `kafkaServer.out`, in `LOG_DIR`, often /var/log/kafka. `bdops kafka
-    log FILE` explains it.
+  meaning: The server exited, and these lines do not show why.
+  advice: Run `bdops kafka log FILE` on the newest `server.log` or `kafkaServer.out` in `LOG_DIR`, often /var/log/kafka.
 
-# Why one that runs does not join, or drops out.
+# Why a running server does not join the cluster, or drops out of it.
 not_joining:
-- include: kafka.data_id_another_cluster
+- include: kafka.controller_cluster_id_mismatch
 - id: kafka.inconsistent_voter_set
   contains: [INCONSISTENT_VOTER_SET, INVALID_VOTER_KEY]
-  meaning: The controllers have different lists of who votes.
+  meaning: The controllers have different voter lists.
   advice: >-
-    Give all servers the same `controller.quorum.voters`. No controller can be added by that list alone while others run
-    with the old one: let new servers be brokers only (`process.roles=broker`). From Kafka 3.9 on, with `kraft.version`
-    1, `kafka-metadata-quorum.sh add-controller` adds one. Do not format any that has data.
-- id: kafka.insufficient_remaining_votes_become_leader
+    Give all servers the same `controller.quorum.voters`. Editing the list cannot add a controller. Make new servers
+    brokers only (`process.roles=broker`), or use `kafka-metadata-quorum.sh add-controller` (Kafka 3.9 with
+    `kraft.version` 1). Do not format a server that has data.
+- id: kafka.election_lost
   contains: [Insufficient remaining votes to become leader]
   min_count: 15
   needs_peers_up: true
-  meaning: The other controllers do not elect it, as their metadata are newer, or they have a leader.
+  meaning: The other controllers do not elect this one, because their metadata is newer or they have a leader.
   advice: >-
-    One of those that the line names must lead. `bdops kafka check` (KAFKA_QUORUM) says whether one does. If not, they
-    do not hear each other: try `nc -vz CONTROLLER 9093` from each to each, and compare `controller.quorum.voters`. Do
-    not format any.
+    Run `bdops kafka check` (KAFKA_QUORUM). If no controller leads, run `nc -vz CONTROLLER 9093` between each pair, and
+    compare `controller.quorum.voters`. Do not format any controller.
 - id: kafka.request_timeout
   contains: [due to request timeout, '|REQTMOUT|']
-  meaning: Another server takes its calls, and does not answer in time.
+  meaning: Another server accepts connections but does not answer in time.
   advice: >-
-    The line has its number. Was it just stopped hard? Then no harm. Else it is overloaded, or hangs: on its host look
-    at the CPU (other virtual machines too), the disks (`iostat -x 5`) and the garbage collection. If all are idle, its
-    threads are busy: raise `num.network.threads` and `num.io.threads`.
+    The line has its ID. This is harmless right after it was killed. Otherwise check its CPU, disks (`iostat -x 5`) and
+    garbage collection. If all are idle, raise `num.network.threads` and `num.io.threads`.
 - id: kafka.socket_connection_setup_timeout
   contains: [due to socket connection setup timeout, 'SocketTimeoutException: Failed to connect within']
-  meaning: It calls another server, and nothing comes back.
+  meaning: Connection attempts to another server time out.
   advice: >-
-    The line has its number. Its host is down, or a firewall drops the packets: try `nc -vz HOST PORT` from this host,
-    with the address that the other one advertises.
-- id: kafka.still_do_not_know_high_water
+    The line has its ID. Its host is down, or a firewall drops packets. Run `nc -vz HOST PORT` from this host with the
+    advertised address.
+- id: kafka.no_active_controller
   contains: [still don't know the high water mark]
   min_count: 20
   needs_peers_up: true
-  meaning: It finds no active controller.
+  meaning: The server finds no active controller.
   advice: >-
-    `bdops kafka check` (KAFKA_QUORUM) says how many controllers are missing: start those. Do all run? Then open 9093
-    between them, and compare `controller.quorum.voters` on all.
-- id: kafka.completed_transition_unattached
+    Start the controllers that `bdops kafka check` (KAFKA_QUORUM) reports as missing. If all are running, open port 9093
+    between them, and compare `controller.quorum.voters`.
+- id: kafka.repeated_elections
   contains: [Completed transition to Unattached, Election has timed out, Election timed out before]
   min_count: 15
   needs_peers_up: true
-  meaning: The controllers elect a leader again and again, or find none.
+  meaning: The controllers hold repeated elections, or elect no leader.
   advice: >-
-    `bdops kafka check` (KAFKA_QUORUM) says how many controllers are missing: start those. Do all run? Then they do not
-    hear each other in time: try `nc -vz CONTROLLER 9093` from each to each, and look for slow disks, full CPUs and long
-    garbage collections. If that cannot be helped, raise `controller.quorum.fetch.timeout.ms` and
-    `controller.quorum.election.timeout.ms` on all. Do not format any.
-- id: kafka.active_controller_appears_node
+    Start the controllers that `bdops kafka check` (KAFKA_QUORUM) reports as missing. If all are running, run `nc -vz
+    CONTROLLER 9093` between each pair, and look for slow disks, busy CPUs and long GC pauses. As a last resort, raise
+    `controller.quorum.fetch.timeout.ms` and `controller.quorum.election.timeout.ms` on all. Do not format any
+    controller.
+- id: kafka.leader_without_majority
   contains: [The active controller appears to be node]
   pattern: QuorumController id=(\d+)\].*The active controller appears to be node \1\b
   min_count: 50
   needs_peers_up: true
-  meaning: 'It was elected as the controller, and cannot take over: too few of the other voters follow it.'
+  meaning: This controller was elected but cannot become active, because too few voters follow it.
   advice: >-
-    Compare `controller.quorum.voters` and `cluster.id` (in `meta.properties`) on all controllers: after some were
-    added, old and new ones may have different lists. Stop the new ones first: if they are a majority, they can elect an
-    empty one, and all topics are forgotten. Give all the same list, the one from before. `bdops kafka check`
-    (KAFKA_QUORUM) says who has a vote. Do not format any that has data.
+    Compare `controller.quorum.voters` and `cluster.id` on all controllers. If controllers were added, stop the new ones
+    first, because an empty majority can elect itself and forget all topics. Restore the previous list everywhere, and
+    run `bdops kafka check` (KAFKA_QUORUM). Do not format a controller that has data.
 - id: kafka.authorizer_not_ready
   contains: [AuthorizerNotReadyException, Unexpected error UNKNOWN_SERVER_ERROR in]
   pattern: (AuthorizerNotReadyException|RaftManager .*Unexpected error UNKNOWN_SERVER_ERROR in (VOTE|FETCH))
   min_count: 10
   needs_peers_up: true
-  meaning: 'The controllers refuse each other: they have no ACLs before one of them leads.'
+  meaning: The controllers reject each other, because ACLs are not available before a leader is elected.
   advice: >-
-    `super.users` of all servers must have the names under which they log in to each other: with TLS `User:CN=...`, the
-    certificate's whole subject. `User:*` is none. Without a login they are `User:ANONYMOUS`, as all such clients are:
-    so let the controllers log in. Then restart them.
-- id: kafka.logs_controllers_scram_they_know
+    Add the servers' principals to `super.users` on all servers, and restart them. With TLS, use the whole subject
+    (`User:CN=...`); `User:*` does not work. Enable authentication between the controllers, because every
+    unauthenticated client is `User:ANONYMOUS`.
+- id: kafka.controller_scram_before_election
   contains: [failed authentication due to]
   pattern: \[RaftManager .*failed authentication due to.*SCRAM
   min_count: 3
   needs_peers_up: true
-  meaning: It logs in to the controllers with SCRAM, and they know no users before one of them leads.
+  meaning: The server authenticates to the controllers with SCRAM, whose users are unknown before a leader is elected.
   advice: >-
-    `bdops kafka check` (KAFKA_QUORUM) says whether one leads. If so, compare its user and password. Else set
-    `sasl.mechanism.controller.protocol=PLAIN` with its user in the settings of the controllers' listener, or use TLS
-    there, on all servers. Brokers and clients may keep SCRAM.
-- id: kafka.server_not_found_kerberos_database
+    If `bdops kafka check` (KAFKA_QUORUM) shows a leader, check the user and password. Otherwise use TLS or
+    `sasl.mechanism.controller.protocol=PLAIN` for the controller listener on all servers. Brokers and clients can keep
+    SCRAM.
+- id: kafka.kerberos_server_unknown
   contains: [Server not found in Kerberos database, LOOKING_UP_SERVER]
-  meaning: Kerberos does not know the server that is called, under that name.
+  meaning: The KDC has no principal for the host name that was called.
   advice: >-
-    The name that is called must be the one in the server's principal, `kafka/HOST@REALM`: compare
-    `advertised.listeners`, `sasl.kerberos.service.name` and DNS, from name to address and back.
+    The name must be the one in `kafka/HOST@REALM`. Check `advertised.listeners`, `sasl.kerberos.service.name`, and
+    forward and reverse DNS.
 - include: kerberos.clock_skew
 - include: kerberos.stale_keytab
   contains: [Checksum failed, Specified version of key is not available]
   pattern: 'GSSException: .*(Checksum failed|Specified version of key is not available)'
 - include: kerberos.no_ticket
   advice: >-
-    Try as its user: `kinit -kt KEYTAB PRINCIPAL`. Its JAAS section needs `useKeyTab=true` and that keytab, so that it
-    gets new tickets by itself. Then restart it.
-# "PKIX path validation failed" is also of certificates that have expired.
+    Run `kinit -kt KEYTAB PRINCIPAL` as the process's user. Set `useKeyTab=true` and that keytab in its JAAS section, so
+    that it renews its tickets, and restart it.
+# "PKIX path validation failed" is also logged for expired certificates.
 - include: tls.untrusted_certificate
   also_contains: [unable to find valid certification path, any of the trust anchors]
   advice: >-
-    Is the other side one of yours? Then the truststore lacks the authority that signed its certificate: `keytool -list
-    -keystore FILE`. Add that on all servers with `keytool -importcert`, beside the old one, and restart them one by
-    one. Only then give any a certificate of a new authority.
+    If the peer is yours, the truststore lacks its CA (`keytool -list -keystore FILE`). Add the CA beside the old one on
+    all servers with `keytool -importcert`, and restart them one at a time. Only then install certificates from the new
+    CA.
 - include: tls.hostname_mismatch
   advice: >-
-    Make the certificate anew with all names of `advertised.listeners`, or advertise one that it has. Do not empty
-    `ssl.endpoint.identification.algorithm`: then anybody can pass for a broker.
+    Reissue the certificate with all names in `advertised.listeners`, or advertise a name that it has. Do not clear
+    `ssl.endpoint.identification.algorithm`, because anybody could then impersonate a broker.
 - id: kafka.no_cipher_suites_common
   contains: [no cipher suites in common, 'alert: handshake_failure', 'alert: protocol_version']
   min_count: 3
-  meaning: Two sides find no TLS version or cipher that both know.
+  meaning: The two sides have no TLS version or cipher in common.
   advice: >-
-    Compare `ssl.enabled.protocols` and `ssl.cipher.suites` of both, and their Java. Often it is a keystore without a
-    private key: `keytool -list` must show a PrivateKeyEntry.
+    Compare `ssl.enabled.protocols`, `ssl.cipher.suites` and the Java versions. A frequent cause is a keystore without a
+    private key, so check that `keytool -list` shows a PrivateKeyEntry.
 - include: tls.client_certificate_missing
   also_contains: [Empty server certificate chain]
   min_count: 3
-  advice: Give it a keystore, or let it call another listener. `ssl.client.auth=required` asks for it.
-- id: kafka.another_server_refuses_login
+  advice: This listener has `ssl.client.auth=required`. Give the client a keystore, or point it to another listener.
+- id: kafka.peer_rejects_credentials
   contains: [failed authentication due to]
   pattern: 'failed authentication due to: (?!SSL handshake failed)'
   min_count: 3
-  meaning: Another server refuses its login.
+  meaning: Another server rejects this process's credentials.
   advice: >-
-    The log has the reason, after `due to:`. SASL: compare mechanism, user and password with those of the other's
-    listener; was a password changed on some servers only? In the log of a client it is the client's login.
+    The reason follows `due to:`. For SASL, compare the mechanism, user and password with the other server's listener. A
+    password may have been changed on only some servers.
 - id: kafka.terminated_during_authentication
   contains: [terminated during authentication]
   min_count: 10
-  meaning: Connections end before the login is done.
+  meaning: Connections close before authentication completes.
   advice: >-
-    Compare `security.protocol` and the port with the listener that is called: one side may speak TLS or SASL, and the
-    other not. If they fit, look for a firewall that lets no TLS through.
+    Compare `security.protocol` and the port with the listener, because only one side may be using TLS or SASL. If they
+    match, look for a firewall that blocks TLS.
 - id: kafka.unable_register_broker
   contains: [Unable to register broker]
   pattern: Unable to register broker .*(controller returned error (?!DUPLICATE)|authentication|API version)
   min_count: 3
   needs_peers_up: true
-  meaning: The controllers refuse it.
+  meaning: The controllers reject the broker's registration.
   advice: >-
-    The line has the reason. BROKER_ID_NOT_REGISTERED: the move from ZooKeeper is not done. Authentication: compare the
-    security of the controllers' listener. The active controller's log says more.
-- id: kafka.error_connecting_node
+    The line and the active controller's log have the reason. BROKER_ID_NOT_REGISTERED means that the migration from
+    ZooKeeper is incomplete. For an authentication error, check the controller listener's security.
+- id: kafka.peer_unresolved
   contains: [Error connecting to node, Couldn't resolve server]
   pattern: (Error connecting to node{THROWN}UnknownHost|Couldn't resolve server)
   min_count: 3
   needs_peers_up: true
-  meaning: The name of another server does not resolve on its host.
+  meaning: Another server's name does not resolve.
   advice: >-
-    Mend the name in DNS or /etc/hosts. On Kubernetes the headless Service needs `publishNotReadyAddresses: true`.
+    Fix the name in DNS or /etc/hosts. On Kubernetes, the headless Service needs `publishNotReadyAddresses: true`.
 - id: kafka.fencing_broker
   contains: [Fencing broker]
   min_count: 3
-  meaning: The controller heard nothing from a broker in time, and fenced it.
+  meaning: The controller fenced a broker that missed its heartbeats.
   advice: >-
-    Was it stopped on purpose? Then all is well. Else it stood still: look at its garbage collection, its disks and the
-    network. Raise `broker.session.timeout.ms` only when it cannot be helped.
+    This is expected if the broker was stopped. Otherwise check its garbage collection, disks and network. Raise
+    `broker.session.timeout.ms` only as a last resort.
 - id: kafka.skip_updating_isr
   contains: [skip updating ISR]
   pattern: Cached zkVersion.*skip updating ISR
   min_count: 5
-  meaning: It lost its session with ZooKeeper, and does not see that others lead now.
+  meaning: The broker lost its ZooKeeper session, and has not noticed that leadership moved.
   advice: >-
-    Restart this broker once `bdops kafka can-stop` allows it: older releases do not get out of it by themselves. Then
-    see `bdops zk check`.
-- id: kafka.because_not_resolvable
+    Older releases do not recover from this. Restart the broker when `bdops kafka can-stop` allows it, then run `bdops
+    zk check`.
+- id: kafka.zookeeper_unresolved
   contains: [because it's not resolvable, 'Unable to resolve address:']
-  meaning: It cannot resolve the name of a ZooKeeper server.
+  meaning: A ZooKeeper server's name does not resolve.
   advice: >-
-    `getent hosts NAME` on its host must find each name in `zookeeper.connect`. On Kubernetes a pod has a name only once
-    it is ready, unless its headless Service has `publishNotReadyAddresses: true`.
-- id: kafka.not_heard_server
+    `getent hosts NAME` must find each name in `zookeeper.connect`. On Kubernetes, a pod has no DNS name until it is
+    ready, unless its headless Service has `publishNotReadyAddresses: true`.
+- id: kafka.zookeeper_timeout
   contains:
   - have not heard from server in
   - ession 0x0 for se
   - sessionid 0x0, likely
   - KeeperErrorCode = ConnectionLoss
   - 'return code: CONNECTIONLOSS'
-  meaning: It does not hear ZooKeeper in time.
+  meaning: ZooKeeper does not answer the broker in time.
   advice: >-
-    Session 0x0: it never got through: compare `zookeeper.connect`, and try `nc -vz HOST 2181` from this host. Another
-    number: ZooKeeper was slow (`bdops zk check`), or this broker stood still: look at its garbage collection and its
-    disks.
-- id: kafka.zookeeper_client_kafka_server_session
+    Session 0x0 means that it never connected; check `zookeeper.connect` and `nc -vz HOST 2181`. Otherwise run `bdops zk
+    check`, and check this broker's garbage collection and disks.
+- id: kafka.zookeeper_session_expired
   contains: ['[ZooKeeperClient Kafka server] Session expired', 'Unable to reconnect to ZooKeeper service, session']
   min_count: 2
-  meaning: It lost its session with ZooKeeper, and was out of the cluster for a while.
+  meaning: The broker's ZooKeeper session expired, so it left the cluster temporarily.
   advice: >-
-    Look at its garbage collection and `bdops zk check`. `zookeeper.session.timeout.ms=18000` is the default from 2.5
-    on; before it was 6000.
+    Check its garbage collection, and run `bdops zk check`. The default of `zookeeper.session.timeout.ms` is 18000 since
+    Kafka 2.5, and was 6000 before.
 
-# What a server that runs suffers or refuses, the worst first.
+# Problems of a running server, most severe first.
 running:
 - include: os.conntrack_full
 - include: jvm.full_gc
 - include: os.disk_full
   also_contains: [Disk quota exceeded, There is not enough space on the disk]
   advice: *disk_full
-- include: kafka.unsafe_memory_access_operation
+- include: kafka.mapped_write_failed
 - include: os.system_file_limit
 - include: os.too_many_open_files
   advice: *too_many_open_files
 - include: kafka.map_failed
-- include: kafka.cannot_reserve
+- include: kafka.foreign_protocol_as_length
 - include: jvm.thread_limit
 - include: jvm.out_of_memory
   contains: [OutOfMemoryError]
   pattern: 'OutOfMemoryError(?!: (unable to create|Map failed))'
   advice: *out_of_memory
-# When the last one fails, the broker ends.
-- id: kafka.stopping_serving_logs_dir
+# The broker exits when its last disk fails.
+- id: kafka.log_dir_failed
   contains: [Stopping serving logs in dir]
   unless_followed_by: [Shutdown broker because, Halting broker because dir]
-  meaning: A disk has failed, and it goes on with the others.
+  meaning: A disk has failed, and the broker continues with the others.
   advice: >-
-    `bdops kafka log-dirs --offline`, and `dmesg -T` on its host. Has it the only good copy of a partition (`bdops kafka
-    partitions --offline`)? Then keep its data: with an empty disk it may lead, and the other replicas drop their
-    records. Repair or replace the disk, then restart the broker: a folder comes back at a start alone.
-- id: kafka.invalid_version_api_key_fetch
+    Run `bdops kafka log-dirs --offline` and `dmesg -T`. If the disk has the only good replica of a partition (`bdops
+    kafka partitions --offline`), keep its data, because an empty replica may become leader and make the others drop
+    their records. Repair or replace the disk, then restart the broker to bring the directory online.
+- id: kafka.newer_broker_protocol
   contains:
   - Invalid version for API key FETCH
   - 'Invalid version for API key 1: '
   - The FETCH protocol does not support version
   - Received request api key FETCH with version
   min_count: 3
-  meaning: Another broker speaks a newer protocol than this one knows, and cannot copy from it.
+  meaning: Another broker uses a newer protocol, and cannot replicate from this one.
   advice: >-
-    Is an upgrade under way? Set `inter.broker.protocol.version` to the old release on the brokers that have the new
-    one, restart those, and see them in sync before any other is restarted. Raise it when all run the new release. Is it
-    no broker that calls? Then that client is too new: the line has its address.
-# That a partition is "marked as failed" alone is of every rolling restart.
-- id: kafka.processing_data_partition
+    During an upgrade, set `inter.broker.protocol.version` to the old release on the upgraded brokers, restart them, and
+    wait until they are in sync before you restart others. Raise it when all are upgraded. If the address in the line is
+    a client's, that client is too new.
+# Every rolling restart logs "marked as failed", so that text alone does not count.
+- id: kafka.replica_fetcher_failed
   contains:
   - while processing data for partition
   - occurred during truncation for
@@ -704,242 +695,237 @@ running:
   - occurred during truncation for
   - rror processing data for
   - \[ReplicaFetcher[^\]]*\][:,]? Error due to(?![^\n]*\n[^\n]*rror processing data)
-  meaning: It gave up copying a partition, which stays out of sync.
+  meaning: The broker stopped replicating a partition, which stays out of sync.
   advice: >-
-    The error is in the lines above. Mend it, then restart this broker: it does not try again by itself. Ask `bdops
-    kafka can-stop` first.
+    Fix the error in the preceding lines. The broker does not retry, so restart it when `bdops kafka can-stop` allows
+    it.
 - id: kafka.no_entry_found_connection
   contains: [No entry found for connection]
-  meaning: It could not connect to another broker, as happens in Kafka 2.1 when that one's name does not resolve.
+  meaning: The broker could not connect to another broker, as Kafka 2.1 reports for an unresolved name.
   advice: >-
-    The line has that broker's number. Try `getent hosts NAME` here with its advertised name. Do replicas stay out of
-    sync though it resolves? Restart this broker, after `bdops kafka can-stop`, and upgrade Kafka.
-# Once for each partition is of every broker that was down for long, or comes with an empty disk.
-- id: kafka.reset_fetch_offset_partition
+    Run `getent hosts NAME` with the advertised name of the broker in the line. If the name resolves and replicas stay
+    out of sync, restart this broker when `bdops kafka can-stop` allows it, and upgrade Kafka.
+# One line per partition is normal after a long downtime or with an empty disk.
+- id: kafka.fetch_offset_reset_loop
   contains: [Reset fetch offset for partition]
   pattern: Reset fetch offset for partition (\S+) (?=([^\n]*\n){1,100}?[^\n]*Reset fetch offset for partition \1 )
   min_count: 20
-  meaning: It begins to copy the same partitions again and again, and they stay out of sync.
+  meaning: The broker keeps restarting replication of the same partitions, which stay out of sync.
   advice: >-
-    Nothing is lost. It ends when a record is written to them, or another broker leads them: `bdops kafka partitions
-    --under-replicated` shows who does. Known of idle partitions whose logs were moved between the disks of their
-    leader.
-- id: kafka.offset_map_can_fit_only
+    No data is lost. It ends when a record is written or the leader changes (`bdops kafka partitions
+    --under-replicated`). It is known for idle partitions that were moved between the leader's disks.
+- id: kafka.cleaner_buffer_too_small
   contains: [offset map can fit only, append to a full offset map]
-  meaning: Its log cleaner has stopped for want of memory, and compacted topics (`__consumer_offsets`) grow.
+  meaning: The log cleaner stopped for lack of memory, so compacted topics such as `__consumer_offsets` grow.
   advice: >-
-    Raise `log.cleaner.dedupe.buffer.size` (default 134217728) in server.properties, to four times of what it is, and
-    the heap by as much. Then restart this broker, after `bdops kafka can-stop`. Delete no files.
-# Before Kafka 1.0 a comma comes after the thread's name.
-- id: kafka.no_longer_compacts_partition_whose
+    Quadruple `log.cleaner.dedupe.buffer.size` (default 134217728), and raise the heap by the same amount. Restart the
+    broker when `bdops kafka can-stop` allows it. Do not delete files.
+# Before Kafka 1.0, a comma follows the thread name.
+- id: kafka.partition_uncleanable
   contains: [as uncleanable, Error due to]
   pattern: (as uncleanable|\[kafka-log-cleaner-thread-\d+\][:,] Error due to(?![^\n]*\n[^\n]*offset map))
-  meaning: It no longer compacts a partition, whose disk space grows.
+  meaning: A partition is no longer compacted, and keeps growing.
   advice: >-
-    Ask `bdops kafka can-stop` first. Restart this broker: it tries again. Does it fail at the same partition? If that
-    is in sync elsewhere, move its folder away while the broker is stopped. Never delete single segments.
-- id: kafka.initializing_topic_based_rlmm_resources
+    Restart the broker when `bdops kafka can-stop` allows it. If the same partition fails again and is in sync
+    elsewhere, move its directory away while the broker is stopped. Never delete single segments.
+- id: kafka.tiered_storage_init_failed
   contains: [initializing topic-based RLMM resources, Timed out in initializing the resources]
-  meaning: 'Its part of the tiered storage did not start: it moves nothing there, and its disks fill up.'
+  meaning: Tiered storage did not start on this broker, so its disks fill up.
   advice: >-
-    Restart this broker, after `bdops kafka can-stop`, when the others run. Again? Does
-    `remote.log.metadata.manager.listener.name` name a listener of it, with the login in `rlmm.config...`?
-- id: kafka.error_occurred_copying_log_segments
+    When the other brokers are running and `bdops kafka can-stop` allows it, restart this broker. If it fails again,
+    check `remote.log.metadata.manager.listener.name` and the credentials in `rlmm.config...`.
+- id: kafka.tiered_storage_copy_failed
   contains: [Error occurred while copying log segments of partition]
   pattern: Error occurred while copying log segments of partition{DEEPEST}
-  meaning: It cannot copy old segments to the tiered storage, and they stay on its disks.
+  meaning: Old segments cannot be copied to tiered storage, and stay on the local disks.
   advice: >-
-    The line says why: the storage's address, keys, rights or quota, or a fault of its plugin. Meanwhile watch the
-    disks: `bdops kafka log-dirs`. Delete no files: Kafka removes them once they are copied. To stop it for a topic set
-    `remote.log.copy.disable=true`, `local.retention.ms=-2` and `local.retention.bytes=-2` (Kafka 3.9 with KRaft): its
-    disks then keep all that `retention.ms` says.
-- id: kafka.error_occurred_reading_remote_data
+    The line shows whether the address, keys, permissions, quota or plugin is at fault. Watch the disks with `bdops
+    kafka log-dirs`, and do not delete files. To stop copying a topic (Kafka 3.9 with KRaft), set
+    `remote.log.copy.disable=true`, `local.retention.ms=-2` and `local.retention.bytes=-2`. The local disks then keep
+    everything within `retention.ms`.
+- id: kafka.tiered_storage_read_failed
   contains: [Error occurred while reading the remote data for]
   pattern: Error occurred while reading the remote data for{DEEPEST}
-  meaning: It cannot read old records back from the tiered storage.
-  advice: 'The line says why: the storage is down, or somebody deleted objects there. New records are well.'
-- id: kafka.tiered_storage_functionality_disabled_broker
+  meaning: Old records cannot be read from tiered storage.
+  advice: The line shows whether the storage is down or objects were deleted. New records are not affected.
+- id: kafka.tiered_storage_disabled
   contains: [Tiered Storage functionality is disabled in the broker]
-  meaning: A topic is to use the tiered storage, and a server has it switched off.
+  meaning: A topic uses tiered storage, but a server has it disabled.
   advice: >-
-    Set `remote.log.storage.system.enable=true` on all brokers, with the same settings of the storage's plugin, and on
-    the controllers, which check a topic's settings. Restart them one by one.
+    Set `remote.log.storage.system.enable=true` and the same plugin settings on all brokers and controllers. Restart
+    them one at a time.
 - id: kafka.unable_alter_log_dirs
   contains: [Unable to alter log dirs for]
   pattern: Unable to alter log dirs for{DEEPEST}
   meaning: A partition could not be moved to another disk of its broker.
   advice: >-
-    `is offline`: the disk that has it failed: `bdops kafka log-dirs --offline`. `LogDirNotFound`: the new folder is not
-    one of its `log.dirs`, or failed.
-- id: kafka.part_ended_error
+    `is offline` means that its current disk failed (`bdops kafka log-dirs --offline`). `LogDirNotFound` means that the
+    target failed or is not in `log.dirs`.
+- id: kafka.thread_died
   contains: [Error due to]
   pattern: \[(?!ReplicaFetcher|kafka-log-cleaner|kafka-raft)[^\]]*\][:,]? Error due to
-  meaning: A part of it has ended with an error, and does not begin again by itself.
+  meaning: A server thread died, and is not restarted automatically.
   advice: >-
-    Restart this server, after `bdops kafka can-stop`. `RequestSendThread`: until then this controller tells a broker
-    nothing of new leaders.
-- id: kafka.found_invalid_messages_during_fetch
+    Restart this server when `bdops kafka can-stop` allows it. If it is a `RequestSendThread`, this controller sends one
+    broker no leader changes until then.
+- id: kafka.corrupt_record
   contains: [Found invalid messages during fetch, Received exception when fetching the next record, 'is invalid, cause']
-  meaning: A record is damaged where the partition is led, and cannot be copied or read.
+  meaning: A record on the partition leader is corrupt, and cannot be replicated or consumed.
   advice: >-
-    Seen once alone? Then the next try had it whole. Else delete nothing. The line has the partition and the offset:
-    look at disk and memory of the broker that leads it (`dmesg -T`). Is another replica in sync? Then restart that
-    broker after `bdops kafka can-stop`: another one leads, and may have the record whole. If not, consumers have to
-    skip that offset.
+    A single occurrence is transient. Otherwise delete nothing, and check the leader's disk and memory (`dmesg -T`). If
+    another replica is in sync, restart the leader when `bdops kafka can-stop` allows it, because the new leader may
+    have the record intact. If not, consumers must skip the offset in the line.
 - id: kafka.error_during_controlled_shutdown
   contains:
   - Error during controlled shutdown
   - Proceeding to do an unclean shutdown
   - waiting for the controller to approve controlled shutdown
   - waiting for controlled shutdown future
-  meaning: It was stopped, and could not first hand over the partitions that it led.
+  meaning: The broker stopped without handing over its partition leadership.
   advice: >-
-    No record is lost by that alone. Others lead as soon as the controller notices; a partition that nobody else had in
-    sync waits for this broker: start it. Before the next stop ask `bdops kafka can-stop`. If that says yes and it still
-    takes minutes, restart the controller first.
-- id: kafka.finished_loading
+    This alone loses no records. Start the broker, because partitions without another in-sync replica wait for it. Run
+    `bdops kafka can-stop` before the next stop. If it allows the stop and the stop still takes minutes, restart the
+    controller first.
+- id: kafka.slow_coordinator_load
   contains: [Finished loading]
   pattern: Finished loading .*(__consumer_offsets|__transaction_state).* in ([6-9]\d{4}|\d{6,}) ?m
-  meaning: It took minutes to read the state of groups or transactions, which stood still meanwhile.
+  meaning: Loading group or transaction state took minutes, during which those clients stalled.
   advice: >-
-    As a rule that partition is too large, as it is not compacted: `bdops kafka check` (KAFKA_COMPACTION). Until that is
-    mended each restart and each election stops them for as long. Delete no files of it.
-- id: kafka.message_format_version_part
+    The partition is usually too large because it is not compacted. Run `bdops kafka check` (KAFKA_COMPACTION). Until
+    that is fixed, each restart or election causes the same pause. Do not delete its files.
+- id: kafka.stale_group_coordinator
   contains: [Message format version for part]
-  meaning: It fails the commits of groups whose partition of `__consumer_offsets` has moved away from it.
+  meaning: The broker fails commits for groups whose `__consumer_offsets` partition has moved away.
   advice: >-
-    Their consumers keep asking it (KAFKA-4362, before Kafka 0.10.1.1): restart this broker, after `bdops kafka
-    can-stop`. They find their new coordinator then, and may read again what they could not commit.
-# Two may be of two requests for a new cluster's first group.
-- id: kafka.creating_topic_consumer_offsets
+    This is KAFKA-4362, before 0.10.1.1. Restart this broker when `bdops kafka can-stop` allows it. Consumers then find
+    the new coordinator, and may read uncommitted records again.
+# Two lines can come from two requests for a new cluster's first group.
+- id: kafka.offsets_topic_recreated
   contains: [Creating topic __consumer_offsets, CreateTopics result]
   pattern: ((Creating topic __consumer_offsets |CreateTopics result.*'__consumer_offsets'.*SUCCESS)[\s\S]*?){3}
-  meaning: '`__consumer_offsets` is made anew again and again: something deletes it, and groups lose their place.'
+  meaning: '`__consumer_offsets` is deleted and recreated repeatedly, so groups lose their offsets.'
   advice: >-
-    Find who deletes it: an operator or a script that removes topics it does not know (Strimzi's topic operator,
-    Terraform), or somebody by hand. Stop that first. An ACL that denies `Delete` on it helps.
-- id: kafka.scheduled_task_kafka_log_retention
+    Find and stop what deletes it, such as Strimzi's topic operator, Terraform or a person. An ACL that denies `Delete`
+    on the topic prevents it.
+- id: kafka.retention_failed
   contains: [scheduled task 'kafka-log-retention', scheduled task 'kafka-delete-logs']
-  meaning: It fails to delete old records, and its disk fills up.
+  meaning: The broker fails to delete old records, so its disk fills up.
   advice: >-
-    The error is in the lines below. Mend it, then restart this broker, after `bdops kafka can-stop`. Delete no files by
-    hand while it runs.
-- id: kafka.replication_failing_message
+    Fix the error in the following lines, and restart the broker when `bdops kafka can-stop` allows it. Do not delete
+    files while it is running.
+- id: kafka.record_too_large_to_replicate
   contains: [Replication is failing due to a message]
-  meaning: 'It cannot copy a partition: a record there is larger than it may fetch.'
+  meaning: A partition cannot be replicated because a record exceeds the fetch size.
   advice: >-
-    Raise `replica.fetch.max.bytes` on all brokers above the largest `max.message.bytes` of a topic, and restart them
-    one by one.
+    Raise `replica.fetch.max.bytes` on all brokers above the largest `max.message.bytes` of any topic, and restart them
+    one at a time.
 - id: kafka.below_high_watermark
   contains: [below high watermark, potential data loss, using an unclean election]
   pattern:
   - Truncating \S+ to offset \d+ below high watermark
   - Elect leader .*potential data loss
   - using an unclean election
-  meaning: 'Records that had been committed may be lost: a partition got a leader that did not have them all.'
+  meaning: Committed records may be lost, because a partition's new leader did not have them all.
   advice: >-
-    An unclean election, or a leader that lost its disk. The line has the partition: tell its owners. `bdops kafka
-    check` (KAFKA_UNCLEAN_ELECTION) says where it can happen again.
-- id: kafka.could_not_initialize_class
+    The cause is an unclean election or a lost disk. Inform the owners of the partition in the line. `bdops kafka check`
+    (KAFKA_UNCLEAN_ELECTION) shows where it can happen again.
+- id: kafka.compression_library_failed
   contains: [Could not initialize class, UnsatisfiedLinkError]
   pattern: (Could not initialize class|UnsatisfiedLinkError).*(snappy|zstd|lz4)
-  meaning: It cannot load the library for compressed records, and refuses them.
+  meaning: The broker cannot load a compression library, and rejects compressed records.
   advice: >-
-    Java unpacks that library to /tmp. Is it full, or mounted with `noexec`? Then set `KAFKA_OPTS=-Djava.io.tmpdir=DIR`,
-    a folder where Kafka's user may run files, and restart the broker. Alpine has another libc: use another image.
-- id: kafka.producer_sends_compressed_records_broker
+    Java unpacks the library into /tmp. If that is full or mounted `noexec`, set `KAFKA_OPTS=-Djava.io.tmpdir=DIR` to an
+    executable directory, and restart the broker. On Alpine, use another image.
+- id: kafka.decompression_failed
   contains: [Error processing append operation on partition]
-  pattern: Error processing append operation on partition{THROWN}(?P<said>Failed to decompress|failed to read chunk|FAILED_TO_UNCOMPRESS|NegativeArraySizeException)
-  meaning: A producer sends compressed records that the broker cannot unpack, and it refuses them.
+  pattern: Error processing append operation on partition{THROWN}(?P<cause>Failed to decompress|failed to read chunk|FAILED_TO_UNCOMPRESS|NegativeArraySizeException)
+  meaning: The broker rejects compressed records that it cannot decompress.
   advice: >-
-    Nothing that is stored is harmed. Find the producer of the partition in the line above, and give it another
-    `compression.type` or a newer client library. Kafka 0.10.0.0 fails so by itself: install 0.10.0.1.
-- id: kafka.refuses_records_producer
+    Stored data is not affected. Give the producer of the named partition another `compression.type` or a newer client
+    library. If the broker is Kafka 0.10.0.0, install 0.10.0.1.
+- id: kafka.append_rejected
   contains: [Error processing append operation on partition]
-  pattern: Error processing append operation on partition{THROWN}(?P<said>(InvalidRecord|CorruptRecord|InvalidTimestamp|OutOfOrderSequence|UnknownProducerId|ProducerFenced|InvalidProducerEpoch|InvalidTxnState)Exception)
-  meaning: It refuses records of a producer.
+  pattern: Error processing append operation on partition{THROWN}(?P<cause>(InvalidRecord|CorruptRecord|InvalidTimestamp|OutOfOrderSequence|UnknownProducerId|ProducerFenced|InvalidProducerEpoch|InvalidTxnState)Exception)
+  meaning: The broker rejects a producer's records.
   advice: >-
-    The line says why, the one above it has the partition. A compacted topic takes no record without a key. Sequence or
-    producer id: an old producer that others have replaced. Corrupt: its library or its host. The broker is well.
+    The line has the reason, and the broker is healthy. A compacted topic needs keys. A sequence or producer ID error
+    means that a newer producer replaced this one. A corrupt record points to the producer's library or host.
 - id: kafka.no_other_replicas_isr
   contains: [No other replicas in ISR, ControlledShutdownPartitionLeaderElectionStrategy]
-  meaning: A broker was stopped that had the only good copy of a partition, which nobody leads until it is back.
+  meaning: A stopped broker had the only in-sync replica of a partition, which has no leader until it returns.
   advice: >-
-    Start that broker. Give the topic more replicas: `bdops kafka set-replication 3 --topic T`. Before the next stop ask
-    `bdops kafka can-stop`.
-- id: kafka.under_strategy_offline_partition_leader
+    Start that broker. Add replicas with `bdops kafka set-replication 3 --topic T`, and run `bdops kafka can-stop`
+    before the next stop.
+- id: kafka.no_leader_electable
   contains: [under strategy OfflinePartitionLeaderElectionStrategy, No replica for partition, No broker in ISR for]
-  meaning: A partition finds no leader, as all replicas that were in sync are down.
+  meaning: A partition has no leader, because all its in-sync replicas are down.
   advice: >-
-    Is it still so? `bdops kafka check` (KAFKA_OFFLINE_PARTITIONS) names the brokers to start. Allow no unclean election
-    while one of them may come back: that loses records.
-- id: kafka.insufficient_satisfy_min_isr_requirement
+    Start the brokers that `bdops kafka check` (KAFKA_OFFLINE_PARTITIONS) names. Do not allow an unclean election while
+    one of them may return, because that loses records.
+- id: kafka.under_min_isr
   contains: [is insufficient to satisfy the min.isr requirement]
-  meaning: It refuses writes, as too few replicas are in sync.
+  meaning: The broker rejects writes because too few replicas are in sync.
   advice: >-
-    `bdops kafka check` names the brokers that are missing: bring those back. Lower `min.insync.replicas` only if you
-    accept that acknowledged writes can be lost.
-- id: kafka.does_not_meet_required_replication_factor
+    Bring back the brokers that `bdops kafka check` reports as missing. Lower `min.insync.replicas` only if you accept
+    that acknowledged writes can be lost.
+- id: kafka.too_few_brokers
   contains:
   - does not meet the required replication factor
   - cannot be reached because only
   - larger than available brokers
-  meaning: A topic is to have more replicas than there are brokers, often `__consumer_offsets`.
+  meaning: A topic, often `__consumer_offsets`, needs more replicas than there are brokers.
   advice: >-
-    Start the missing brokers. With fewer on purpose set `offsets.topic.replication.factor` and
-    `transaction.state.log.replication.factor` to their number, on all.
+    Start the missing brokers. In a deliberately small cluster, set `offsets.topic.replication.factor` and
+    `transaction.state.log.replication.factor` to the number of brokers.
 - include: tls.certificate_expired
   advice: >-
-    `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates` shows a server's. Renew what has
-    expired. A broker takes a new keystore at its restart, or by `kafka-configs.sh` on its listener's
-    `ssl.keystore.location`.
-- id: kafka.during_sasl_handshake
+    {INCLUDED} A broker also reloads its keystore if you set the listener's `ssl.keystore.location` with
+    `kafka-configs.sh`.
+- id: kafka.client_skips_sasl
   contains: [during SASL handshake]
   min_count: 3
-  meaning: A client does not log in where it has to.
+  meaning: A client does not authenticate on a listener that requires it.
   advice: >-
-    Set `security.protocol` and `sasl.mechanism` of that client as the listener has them, or let it call another
-    listener. The line has its address.
-- id: kafka.failed_authentication_ssl
+    The line has its address. Set its `security.protocol` and `sasl.mechanism` to match the listener, or point it to
+    another listener.
+- id: kafka.tls_handshake_failed
   contains: [Failed authentication with, Failed re-authentication with, 'failed authentication due to: SSL']
   pattern: '(Failed (re-)?authentication with.*(SSL handshake|SSLHandshake)|failed authentication due to: SSL)'
   min_count: 3
-  meaning: TLS fails with a client or another broker.
+  meaning: The TLS handshake with a client or another broker fails.
   advice: >-
-    The line has its address. It must trust the authority that signed this server's certificate, which must name the
-    host it calls. With `ssl.client.auth=required` it needs one of its own.
-- id: kafka.refuses_login
+    The line has the peer's address. The peer must trust this server's CA, and call a host name that the certificate
+    has. With `ssl.client.auth=required`, it needs its own certificate.
+- id: kafka.authentication_rejected
   contains: [Failed authentication with, Failed re-authentication with]
   min_count: 3
-  meaning: It refuses a login.
+  meaning: The broker rejects a client's credentials.
   advice: >-
-    The line has the address. Compare user and password with `kafka-configs.sh --describe --entity-type users` (SCRAM)
-    or the JAAS settings (PLAIN).
-- id: kafka.acl_missing_client
+    The line has the address. Compare the user and password with `kafka-configs.sh --describe --entity-type users`
+    (SCRAM) or the JAAS settings (PLAIN).
+- id: kafka.acl_denied
   contains: ['is Denied ']
   pattern: is Denied [Oo]peration
-  meaning: An ACL is missing for a client.
+  meaning: A client lacks an ACL.
   advice: >-
-    `kafka-acls.sh --add` with the principal, operation and resource of the line. Are they brokers? Then `super.users`
-    must have them.
-- id: kafka.already_configured_maximum
+    Run `kafka-acls.sh --add` with the principal, operation and resource in the line. Broker principals belong in
+    `super.users`.
+- id: kafka.connection_limit_per_ip
   contains: [already has the configured maximum of]
-  meaning: It refuses connections of a client that has too many.
-  advice: >-
-    Find the program at that address that opens connections and does not close them. Are all needed? Raise
-    `max.connections.per.ip`.
+  meaning: The broker rejects connections from an address that has too many.
+  advice: Find the program at that address that leaks connections. If all are needed, raise `max.connections.per.ip`.
 
-# What clients write.
+# Messages in client logs.
 clients:
-- id: kafka.localhost_127
+- id: kafka.advertises_localhost
   contains: ['(localhost/127.0.0.1:']
   pattern: Connection to node \d+ \(localhost/127\.0\.0\.1:\d+\) could not be established
-  meaning: The brokers tell clients to call them at localhost.
+  meaning: The brokers advertise localhost to clients.
   advice: >-
-    Set `advertised.listeners` of each broker to a name that clients resolve and reach, and restart them one by one. On
-    the broker's own host it is no fault: does the broker run?
-# Servers look for their controllers in the same words.
-- id: kafka.connection_node
+    Set `advertised.listeners` of each broker to a name that clients can reach, and restart them one at a time. If the
+    client runs on the broker's own host, check that the broker is running.
+# Servers log the same text when they look for their controllers.
+- id: kafka.bootstrap_unreachable
   contains:
   - Connection to node -
   - 'Bootstrap broker '
@@ -947,48 +933,47 @@ clients:
   - NoBrokersAvailable
   - brokers but found only
   pattern: ^(?!.*(RaftManager|ToControllerChannel)).*?(Connection to node -\d+ [^\n]*could not be established|Bootstrap broker \S+ [^\n]*disconnected|No resolvable bootstrap urls|NoBrokersAvailable|Expected \d+ brokers but found only)
-  meaning: It finds no Kafka at the address that it is to start from.
+  meaning: The client finds no Kafka at its bootstrap address.
   advice: >-
-    Compare its `bootstrap.servers` with the brokers' listeners: name, port, and `security.protocol`. Try `nc -vz HOST
-    PORT` from its host. Do all brokers run? `bdops kafka status`.
-- id: kafka.failed_resolve
+    Compare `bootstrap.servers` and `security.protocol` with the brokers' listeners. Run `nc -vz HOST PORT` from the
+    client's host, and `bdops kafka status`.
+- id: kafka.advertised_address_unreachable
   contains: [Failed to resolve ', Connect to ipv4#, Connect to ipv6#, DNS lookup failed]
-  meaning: A client does not reach a broker at the address that this one advertises.
+  meaning: A client cannot reach a broker at its advertised address.
   advice: >-
-    Clients take that address from the brokers' `advertised.listeners`, not from their own settings. Are they in another
-    network, or outside Kubernetes? Give them a listener of their own, which advertises a name that they reach. Is it
-    the address that they start from? Then see whether that broker runs.
+    Clients take the address from `advertised.listeners`. Give clients in another network, or outside Kubernetes, a
+    listener that advertises a name they can reach. If it is the bootstrap address, check that the broker is running.
 - id: kafka.brokers_down
   kind: harmless
   contains: [' brokers are down', ALL_BROKERS_DOWN, ll broker connections are down]
-  meaning: A client has no connection at this moment.
+  meaning: A client has no connection at the moment.
   advice: >-
-    No harm when it goes on: brokers close what is idle for `connections.max.idle.ms`, and all when they are restarted.
-    Does it stay so? Compare its `bootstrap.servers` and `security.protocol` with the brokers' listeners.
+    This is harmless if the client continues, because brokers close connections after `connections.max.idle.ms` and at a
+    restart. If it persists, compare `bootstrap.servers` and `security.protocol` with the brokers' listeners.
 - id: kafka.without_matching_listener
   contains: [without a matching listener, LISTENER_NOT_FOUND]
-  meaning: The broker that leads a partition has no listener of the kind that the client calls.
+  meaning: The partition leader lacks the listener that the client uses.
   advice: >-
-    Was it just started or stopped? Then no harm. Else give all brokers the same names in `listeners` and
-    `advertised.listeners`, and restart the one that lacks one.
-- id: kafka.fewer_sync_replicas_than_required
+    This is harmless while the broker starts or stops. Otherwise give all brokers the same names in `listeners` and
+    `advertised.listeners`, and restart the one that lacks it.
+- id: kafka.not_enough_replicas
   contains: [fewer in-sync replicas than required]
-  meaning: A producer is refused, as too few replicas are in sync.
-  advice: '`bdops kafka check` (KAFKA_UNDER_MIN_ISR) names the partitions, and the brokers that are missing.'
-- id: kafka.passed_since_batch_creation
+  meaning: A producer's writes are rejected because too few replicas are in sync.
+  advice: '`bdops kafka check` (KAFKA_UNDER_MIN_ISR) names the partitions and the missing brokers.'
+- id: kafka.batch_expired
   contains: [has passed since batch creation, has passed since last append, 'Local: Message timed out', MSG_TIMED_OUT]
-  meaning: A producer could not write in time, and dropped records.
+  meaning: A producer timed out and dropped records.
   advice: >-
-    `bdops kafka check` says whether partitions have no leader. If all is well, the client does not reach the leader at
-    the address that the brokers advertise. Does it pass by itself? Then a broker's disk stalls: look at `iostat -x 5`
-    there while old segments are deleted.
+    Look for partitions without a leader with `bdops kafka check`. If the cluster is healthy, the client cannot reach
+    the leader's advertised address. If the problem is intermittent, run `iostat -x 5` on the brokers while old segments
+    are deleted.
 - id: kafka.coordinator_not_available
   contains: [coordinator is not available, COORDINATOR_NOT_AVAILABLE]
   min_count: 3
-  meaning: A consumer finds nobody who looks after its group.
+  meaning: A consumer cannot find its group coordinator.
   advice: >-
-    `bdops kafka check` (KAFKA_OFFSETS_TOPIC): `__consumer_offsets` needs a leader for each partition. Do not delete
-    that topic: all groups would lose their place.
+    Each partition of `__consumer_offsets` needs a leader, so run `bdops kafka check` (KAFKA_OFFSETS_TOPIC). Do not
+    delete that topic, because all groups would lose their offsets.
 - id: kafka.not_coordinator
   kind: harmless
   contains:
@@ -999,104 +984,98 @@ clients:
   - LOAD_IN_PROGRESS
   - oordinator load in progress
   - coordinator is loading
-  meaning: 'Groups wait: their coordinator has just changed, or still reads where they were.'
+  meaning: Groups wait because their coordinator has changed or is still loading offsets.
   advice: >-
-    No harm when it lasts for seconds. For minutes: `__consumer_offsets` is too large (`bdops kafka check`,
-    KAFKA_COMPACTION), or two brokers do not agree on who leads it: restart the one that the line names, after `bdops
-    kafka can-stop`. Do not delete that topic.
+    This is harmless for a few seconds. If it lasts minutes, check KAFKA_COMPACTION in `bdops kafka check`, or restart
+    the broker in the line when `bdops kafka can-stop` allows it. Do not delete `__consumer_offsets`.
 - id: kafka.awaiting_init_producer_id
   contains: [awaiting InitProducerId, initialize Producer ID, initializing transactional state]
-  meaning: A producer with transactions finds nobody who looks after them.
+  meaning: A transactional producer cannot find its coordinator.
   advice: >-
-    `__transaction_state` is made only when there are as many brokers as `transaction.state.log.replication.factor` says
-    (3). With fewer on purpose set that and `transaction.state.log.min.isr` to 1, and restart. Is the topic there? Then
-    `bdops kafka check` says what it lacks.
-- id: kafka.not_present_metadata_after
+    `__transaction_state` is created only when `transaction.state.log.replication.factor` (3) brokers are up. In a
+    smaller cluster, set that and `transaction.state.log.min.isr` to 1, and restart. If the topic exists, run `bdops
+    kafka check`.
+- id: kafka.metadata_timeout
   contains: [not present in metadata after, Timed out waiting for a node assignment]
-  meaning: A client gets no answer about the cluster or a topic.
+  meaning: A client receives no metadata for the cluster or a topic.
   advice: >-
-    Does the topic exist (`bdops kafka topics`)? Does the client speak TLS or SASL as the listener does? Compare
-    `security.protocol`, and the port.
-- id: kafka.larger_than_max_message_size_server
+    Check that the topic exists (`bdops kafka topics`), and that the port and `security.protocol` match the listener.
+- id: kafka.record_too_large
   contains: [larger than the max message size the server will accept, RecordTooLargeException]
   meaning: A record is larger than its topic allows.
   advice: >-
-    Raise `max.message.bytes` of that topic, and the producer's `max.request.size`. Nothing is lost but what the
-    producer dropped.
+    Raise the topic's `max.message.bytes` and the producer's `max.request.size`. Only the records that the producer
+    dropped are lost.
 - id: kafka.throttled
   contains: [' is throttled for ']
   min_count: 3
-  meaning: A client has used up its quota, and has to wait.
+  meaning: A client has exceeded its quota, and is throttled.
   advice: >-
-    `kafka-configs.sh --describe --entity-type users` (and `clients`) shows the quotas: raise its own. The brokers are
-    well.
-- id: kafka.error_getting_request_api_key
+    Show the quotas with `kafka-configs.sh --describe --entity-type users` (or `clients`), and raise this client's. The
+    brokers are healthy.
+- id: kafka.client_too_new
   contains: [Error getting request for apiKey, Processor got uncaught exception]
   pattern:
   - 'Error getting request for apiKey: (?!FETCH|1 )'
-  - Processor got uncaught exception{THROWN}(?P<said>ArrayIndexOutOfBounds)
-  meaning: A client speaks a newer protocol than this Kafka knows, and gets no answer.
+  - Processor got uncaught exception{THROWN}(?P<cause>ArrayIndexOutOfBounds)
+  meaning: A client uses a newer protocol than the broker supports.
   advice: >-
-    Use a client library as old as the brokers, or tell it their version: `broker.version.fallback` with
-    `api.version.request=false` (librdkafka), `api_version` (Python). The broker is well.
+    Use an older client library, or set the broker version with `broker.version.fallback` and
+    `api.version.request=false` (librdkafka) or `api_version` (Python). The broker is healthy.
 - id: kafka.unstable_offsets
   contains: [unstable offsets, UNSTABLE_OFFSET_COMMIT]
   min_count: 5
-  meaning: A group cannot read where it was, as an open transaction has offsets of it.
+  meaning: A group cannot fetch its offsets because an open transaction includes them.
   advice: >-
-    It ends within the producer's `transaction.timeout.ms`. If not, it hangs: `bdops kafka transactions` (Kafka 3.0)
-    names it, and its `abort` ends it. Do not delete the group.
-- id: kafka.ffset_out_range
+    This ends within the producer's `transaction.timeout.ms`. If it does not, find and abort the transaction with `bdops
+    kafka transactions` (Kafka 3.0). Do not delete the group.
+- id: kafka.offset_out_of_range
   contains:
   - ffset out of range
   - OFFSET_OUT_OF_RANGE
   - is out of range for partition
   - outside the range of offsets
   - ffsets out of range
-  meaning: >-
-    A consumer asks for records that the partition does not have, and begins elsewhere: it skips some, or reads all
-    again.
+  meaning: A consumer's offset is out of range, so it skips records or reads all of them again.
   advice: >-
-    Was it slower than the retention? Then the records are deleted: add consumers, or raise `retention.ms`. Did another
-    broker begin to lead just then? That one had fewer records: see KAFKA_UNCLEAN_ELECTION in `bdops kafka check`. With
-    `auto.offset.reset=none` a consumer stops instead.
+    If the consumer was slower than the retention, add consumers or raise `retention.ms`. If the leader had just
+    changed, see KAFKA_UNCLEAN_ELECTION in `bdops kafka check`. With `auto.offset.reset=none`, a consumer stops instead.
 - id: kafka.no_authorizer_configured
   contains: [No Authorizer is configured]
-  meaning: 'There are no ACLs: a server has no `authorizer.class.name`, and everybody may do all there.'
+  meaning: A server has no `authorizer.class.name`, so it enforces no ACLs.
   advice: >-
-    Set `org.apache.kafka.metadata.authorizer.StandardAuthorizer` on all brokers and controllers (with ZooKeeper
-    `kafka.security.authorizer.AclAuthorizer`), and restart them one by one. First have the servers' own logins in
-    `super.users`, and `allow.everyone.if.no.acl.found=true` until all ACLs are there. That opens only what has no ACL:
-    the first one on a topic or group shuts out all other clients, so add those of all its users at once.
-- id: kafka.luster_authorization_failed
+    First add the servers' principals to `super.users`, and set `allow.everyone.if.no.acl.found=true` until all ACLs
+    exist. Then set `org.apache.kafka.metadata.authorizer.StandardAuthorizer` (with ZooKeeper,
+    `kafka.security.authorizer.AclAuthorizer`) on all servers, and restart them one at a time. The first ACL on a topic
+    or group locks out all other clients, so add the ACLs of all its users together.
+- id: kafka.cluster_authorization_failed
   contains: [luster authorization failed, CLUSTER_AUTHORIZATION_FAILED]
-  meaning: A client lacks a right on the cluster itself.
+  meaning: A client lacks a permission on the cluster resource.
   advice: >-
-    Is it a producer, and its library new? From 3.0 on they write idempotently, which Kafka before 2.8 allows only with
-    `kafka-acls.sh --add --cluster --operation IdempotentWrite --allow-principal User:NAME`. Or set
-    `enable.idempotence=false`. Tools need Describe or Alter there. Is it a broker? Then `super.users` must have its
-    login. Prefer the ACL: without idempotence a retry can write records twice or out of order.
+    Producers are idempotent since 3.0, and brokers before 2.8 allow that only after `kafka-acls.sh --add --cluster
+    --operation IdempotentWrite --allow-principal User:NAME`. Prefer this to `enable.idempotence=false`, with which
+    retries can duplicate or reorder records. Tools need Describe or Alter, and brokers belong in `super.users`.
 - id: kafka.not_authorized_access
   contains: [Not authorized to access, opic authorization failed, roup authorization failed, l Id authorization failed]
-  meaning: An ACL is missing for a client.
-  advice: '`kafka-acls.sh --list` with that topic or group, and `--add` what is missing.'
-- id: kafka.max_poll_interval_ms
+  meaning: A client lacks an ACL.
+  advice: Run `kafka-acls.sh --list` for that topic or group, and `--add` the missing ACL.
+- id: kafka.max_poll_interval_exceeded
   contains: [max.poll.interval.ms, CommitFailedException]
   pattern: (CommitFailedException|leaving.*max\.poll\.interval\.ms|consumer poll timeout has expired)
-  meaning: A consumer works longer on its records than its group waits.
-  advice: Lower its `max.poll.records`, or raise its `max.poll.interval.ms`. The brokers are well.
+  meaning: A consumer takes longer to process its records than its group waits.
+  advice: Lower its `max.poll.records`, or raise its `max.poll.interval.ms`. The brokers are healthy.
 
-# What people ask about most, and what is no trouble: told after all else.
+# Frequent messages that need no action. They are reported last.
 harmless:
 - id: kafka.preparing_rebalance_group
   contains: [Preparing to rebalance group]
   min_count: 20
-  meaning: Groups get or lose members, and consume nothing until all have answered.
+  meaning: Consumer groups are rebalancing, and consume nothing meanwhile.
   advice: >-
-    No harm while applications are started. Again and again? The log has the reason, after `reason:`. `heartbeat
-    expiration`: its consumers were killed, or hang: let them close when they are stopped. A group waits for a busy
-    member as long as its `max.poll.interval.ms`: lower that and `max.poll.records`.
-# A broker that cannot copy from another one tells of `Connection reset by peer`, too.
+    This is harmless while applications start. If it repeats, read the text after `reason:`. `heartbeat expiration`
+    means that consumers hang or are killed without closing. A group waits up to `max.poll.interval.ms` for a busy
+    member, so lower that and `max.poll.records`.
+# A broker that cannot replicate from another one also logs `Connection reset by peer`.
 - id: kafka.closing_socket_connection
   contains: [Closing socket connection to, channel for which there is no, Unexpected error from]
   pattern:
@@ -1105,44 +1084,43 @@ harmless:
   - Unexpected error from .*closing connection{THROWN}(Connection reset by peer|Broken pipe)
   min_count: 20
   meaning: A client closed its connection.
-  advice: 'No harm: it ended, or a probe looked whether the port is open.'
+  advice: This is harmless. The client exited, or a probe tested the port.
 - id: kafka.assignments_manager
   contains: ['[AssignmentsManager ']
   pattern: AssignmentsManager .*NOT_LEADER_OR_FOLLOWER
-  meaning: It tells the controller of a replica that was moved away.
-  advice: No harm. Kafka 3.7 may repeat it until the broker is restarted.
+  meaning: The broker reports a replica that was moved away.
+  advice: This is harmless. Kafka 3.7 may repeat it until the broker is restarted.
 - id: kafka.shrinking_isr
   contains: [Shrinking ISR]
   min_count: 20
-  meaning: A replica fell behind and out of sync.
+  meaning: A replica fell behind and left the ISR.
   advice: >-
-    No harm while a broker was restarted. Again and again? The broker that is missing after `to` is too slow: on its
-    host look at the disks (`iostat -x 5`, a degraded RAID), the network and the garbage collection. All idle, and many
-    connections? Raise `num.network.threads`. To restart it does not help.
-- id: kafka.failed_complete_initial_acl_load_process
+    This is harmless during a restart. If it repeats, the broker that is missing after `to` is too slow. Check its disks
+    (`iostat -x 5`, a degraded RAID), network and garbage collection. If all are idle and it has many connections, raise
+    `num.network.threads`. A restart does not help.
+- id: kafka.acl_load_interrupted
   contains: [Failed to complete initial ACL load process]
-  meaning: It ended before it had read the ACLs.
+  meaning: The server stopped before it had loaded the ACLs.
   advice: >-
-    No harm where it had served: some releases write this at each stop. Did it never serve? Then no controller leads, or
-    they refuse each other: `super.users` of all needs the names under which they log in.
+    Some releases log this at every stop. If the server never served, no controller leads, or the servers' principals
+    are missing from `super.users`.
 - id: kafka.invalid_receive_size
   contains: [Invalid receive (size]
-  meaning: Somebody spoke TLS or HTTP to a listener without it, or not Kafka's protocol.
+  meaning: A client sent TLS, HTTP or another protocol to a plaintext listener.
   advice: >-
-    No harm to the server, which closed the connection. Often a probe or a browser. A real client needs
-    `security.protocol=SSL` and the listener for it.
-- id: kafka.could_not_established
+    This is harmless to the server, and often comes from a probe or browser. A real client needs `security.protocol=SSL`
+    and the matching listener.
+- id: kafka.peer_unavailable
   contains: ['could not be established. ', disconnected before the response was read, 'IOException: Connection to ']
   pattern:
   - Connection to node -?\d+ .*could not be established\.
   - disconnected before the response was read
   - 'Connection to \S+ \(id: \d+ .*\) failed'
-  meaning: Another server was away.
+  meaning: Another server was unavailable.
   advice: >-
-    No harm while it was restarted. Is it still so? `bdops kafka check` names the servers that are down, and those that
-    speak a newer Kafka than others know. If there are none, look at the address in the line. Is it an old one of that
-    server? Then restart the one that wrote this log: it keeps the old address. Is it one for clients alone? Set
-    `inter.broker.listener.name` to a listener that brokers reach.
+    This is harmless during its restart. If it persists, run `bdops kafka check`. If all servers are up, look at the
+    address in the line. For an outdated address, restart the server that wrote this log. For a client-only address, set
+    `inter.broker.listener.name` to a listener that brokers can reach.
 - id: kafka.unknown_topic_partition
   contains:
   - UNKNOWN_TOPIC_OR_PARTITION
@@ -1150,44 +1128,43 @@ harmless:
   - does not host this topic
   - is not the leader for that topic
   - is not the leader or follower for that topic
-  meaning: A topic was just made or deleted, or its leader changes.
+  meaning: A topic was just created or deleted, or its leader is changing.
   advice: >-
-    No harm when it lasts for seconds. Else: does the topic exist (`bdops kafka topics`)? Do all brokers run, and does
-    `bdops kafka check` say that it is under-replicated? Then restart the broker that leads it, after `bdops kafka
-    can-stop`.
+    This is harmless for a few seconds. Otherwise check that the topic exists (`bdops kafka topics`). If all brokers are
+    up and `bdops kafka check` reports it as under-replicated, restart its leader when `bdops kafka can-stop` allows it.
 - id: kafka.controller_moved
   contains: [ControllerMovedException, Controller moved to another broker]
   meaning: Another broker became the controller.
   advice: >-
-    No harm. Again and again? Then sessions with ZooKeeper expire: `bdops zk check`, and the brokers' garbage
-    collection.
+    This is harmless. If it repeats, ZooKeeper sessions are expiring, so run `bdops zk check` and check the brokers'
+    garbage collection.
 - id: kafka.already_formatted
   contains: [is already formatted]
-  meaning: Its folder was formatted at an earlier start, and is left as it is.
-  advice: No harm. If it does not start, the reason is in the lines below.
+  meaning: The directory was formatted at an earlier start, and is left unchanged.
+  advice: This is harmless. If the server does not start, the reason is in the following lines.
 - id: kafka.all_brokers_currently_fenced
   contains: [All brokers are currently fenced]
-  meaning: A topic was to be made before any broker was ready.
+  meaning: A topic was requested before any broker was ready.
   advice: >-
-    No harm while the cluster starts: who wants it asks again. Is it still so? `bdops kafka check` (KAFKA_BROKER_FENCED)
-    says which brokers are not let in.
-- id: kafka.no_meta_properties_file_under_dir
+    This is harmless while the cluster starts. If it persists, `bdops kafka check` (KAFKA_BROKER_FENCED) names the
+    fenced brokers.
+- id: kafka.empty_log_dir
   contains: [No meta.properties file under dir, Failed to read meta.properties file under dir]
-  meaning: It found a folder in `log.dirs` in which no broker has written yet.
+  meaning: A directory in `log.dirs` has never been used by a broker.
   advice: >-
-    No harm for a new broker or a new disk. Did it have data there? Then that disk is not mounted: stop the broker,
-    mount it, and start it again.
-- id: kafka.ebuilding_index
+    This is harmless for a new broker or disk. If the directory had data, its disk is not mounted. Stop the broker,
+    mount the disk, and start it again.
+- id: kafka.rebuilding_index
   contains: [ound a corrupted index file, ebuilding index]
-  meaning: It was stopped hard, and makes the index of a log anew.
+  meaning: The broker is rebuilding an index after an unclean shutdown.
   advice: >-
-    No harm: no record is lost by it, but the start takes longer. After each restart? Give it more time to stop:
-    `TimeoutStopSec`, `terminationGracePeriodSeconds`.
-- id: kafka.supplied_not_known_config
+    No records are lost, but the start takes longer. If it follows every restart, raise `TimeoutStopSec` or
+    `terminationGracePeriodSeconds`.
+- id: kafka.unknown_config
   contains: [supplied but isn't a known config, were supplied but are not used yet]
-  meaning: A setting is not known to this part of Kafka.
-  advice: No harm, unless its name is misspelt.
+  meaning: A setting is unknown to this part of Kafka.
+  advice: This is harmless unless the name is misspelled.
 - id: kafka.invalid_fetch_session_epoch
   contains: [INVALID_FETCH_SESSION_EPOCH, FETCH_SESSION_ID_NOT_FOUND]
-  meaning: A fetch begins anew, as the broker forgot the one before.
-  advice: 'No harm. By the thousand: raise `max.incremental.fetch.session.cache.slots`.'
+  meaning: A fetch session was evicted, and starts again.
+  advice: This is harmless. If it occurs thousands of times, raise `max.incremental.fetch.session.cache.slots`.

@@ -133,21 +133,21 @@ fatal:
 - include: os.too_many_open_files
 - id: trino.invalid_json_file
   contains: [Invalid JSON file, Failed to convert JSON tree node, Selector refers to nonexistent group]
-  pattern: ERROR\s+main\s[\s\S]{0,4000}?(?P<said>Invalid JSON file|Failed to convert JSON tree node|Selector refers to nonexistent group)
+  pattern: ERROR\s+main\s[\s\S]{0,4000}?(?P<cause>Invalid JSON file|Failed to convert JSON tree node|Selector refers to nonexistent group)
   meaning: It cannot read a file of rules.
   advice: >-
     The causes below the line name the field or the place. Mend that file of access rules or resource groups: `python3
     -m json.tool FILE` finds errors of syntax. Then start it.
 - id: trino.error_loading_pem
   contains: [Error loading PEM, Error loading Java key store, Error loading Java trust store]
-  pattern: ERROR\s+main\s[\s\S]{0,4000}?(?P<said>Error loading (?:PEM|Java key store|Java trust store))
+  pattern: ERROR\s+main\s[\s\S]{0,4000}?(?P<cause>Error loading (?:PEM|Java key store|Java trust store))
   meaning: It cannot load its keys or certificates.
   advice: >-
     Can Trino's user read the file that is named, and is its password right? A PEM file for HTTPS needs the private key
     and the certificate. Then start it.
 - id: trino.unexplained_exit
   contains: [') [Guice/Error']
-  pattern: ERROR\s+main\s+io\.trino\.server\.Server\s[\s\S]*?^(?P<said>\d+\) \[Guice/Error)
+  pattern: ERROR\s+main\s+io\.trino\.server\.Server\s[\s\S]*?^(?P<cause>\d+\) \[Guice/Error)
   is_catch_all: true
   meaning: A part of it could not be set up.
   advice: >-
@@ -173,7 +173,7 @@ running:
 - include: jvm.full_gc
 - id: trino.expired_jwt
   contains: [ExpiredJwtException]
-  pattern: Internal authentication failed[^\n]*\n(?P<said>[^\n]*ExpiredJwtException)
+  pattern: Internal authentication failed[^\n]*\n(?P<cause>[^\n]*ExpiredJwtException)
   meaning: The token of another server had expired when it was read.
   advice: >-
     Compare the clocks of the hosts: `chronyc tracking`. If they agree, a server stood still for minutes: look for long
@@ -252,7 +252,7 @@ running:
 # The second is what `curl -v` prints.
 - id: trino.management_only_resource
   contains: [Management only resource, PUT /v1/info/state, '< HTTP/']
-  pattern: Management only resource|PUT /v1/info/state.*\n(?P<said>< HTTP/\S+ 403)
+  pattern: Management only resource|PUT /v1/info/state.*\n(?P<cause>< HTTP/\S+ 403)
   meaning: The user may not manage this server, or shut it down.
   advice: >-
     Give the user `read` and `write` below `system_information` in the access control rules of that server: each worker

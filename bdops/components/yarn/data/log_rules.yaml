@@ -185,20 +185,20 @@ fatal:
   advice: Put its jar on the NodeManager's class path, or take the service out of yarn.nodemanager.aux-services.
 - id: yarn.class_missing_another_version
   contains: [Error starting ResourceManager, Error starting NodeManager]
-  pattern: Error starting \w+Manager{THROWN}(?P<said>java\.lang\.(?:NoClassDefFound|NoSuchMethod|NoSuchField)Error)
+  pattern: Error starting \w+Manager{THROWN}(?P<cause>java\.lang\.(?:NoClassDefFound|NoSuchMethod|NoSuchField)Error)
   meaning: A class is missing, or is of another version.
   advice: >-
     Is the jar with that class in `yarn classpath`, in this Hadoop's version? Those of the timeline service are in
     share/hadoop/yarn/timelineservice.
 - id: yarn.configuration_names_class_not_there
   contains: [Error starting ResourceManager, Error starting NodeManager]
-  pattern: Error starting \w+Manager{THROWN}(?P<said>ClassNotFoundException)
+  pattern: Error starting \w+Manager{THROWN}(?P<cause>ClassNotFoundException)
   meaning: Its configuration names a class that is not there.
   advice: >-
     Look for that name in yarn-site.xml and core-site.xml. Is it spelt right? Then put its jar into `yarn classpath`.
 - id: yarn.too_new
   contains: [InaccessibleObjectException]
-  pattern: Error starting \w+Manager{THROWN}(?P<said>InaccessibleObjectException)
+  pattern: Error starting \w+Manager{THROWN}(?P<cause>InaccessibleObjectException)
   meaning: Its Java is too new for this Hadoop.
   advice: Set JAVA_HOME in hadoop-env.sh to a Java that this version of Hadoop supports, and start it.
 - id: yarn.fsrm_state_root
@@ -264,7 +264,7 @@ fatal:
     application that is too large for a znode. Then start it. Do not format the store.
 - id: yarn.unexpected_error_starting_node_status
   contains: [Unexpected error starting NodeStatusUpdater, Unexpected error rebooting NodeStatusUpdater]
-  pattern: Unexpected error \w+ NodeStatusUpdater{THROWN}(?P<said>Connect(?:Timeout)?Exception|NoRouteToHost)
+  pattern: Unexpected error \w+ NodeStatusUpdater{THROWN}(?P<cause>Connect(?:Timeout)?Exception|NoRouteToHost)
   meaning: It gave up on reaching the ResourceManager.
   advice: >-
     Is a ResourceManager active (`bdops yarn status`)? Then try the address in the line from this host. If that is
