@@ -1,119 +1,118 @@
-# The messages in logs of Elasticsearch (5 to 9) and OpenSearch that bdops knows, a server's or a client's.
-# `readings/log_texts.py` says how they are written.
+# Log rules for Elasticsearch 5 to 9, OpenSearch and their clients. The format is described in bdops/logs/loader.py.
 #
-# The texts are those of `BootstrapChecks`, `NodeEnvironment`, `NodeMetadata`, `IndexMetadataVerifier`, `PluginsService`,
+# The texts come from `BootstrapChecks`, `NodeEnvironment`, `NodeMetadata`, `IndexMetadataVerifier`, `PluginsService`,
 # `SSLService`, `ElasticsearchUncaughtExceptionHandler`, `JarHell`, `ClusterFormationFailureHelper`, `JoinHelper`,
 # `TcpTransport`, `StoreRecovery`, `Store`, `PeerRecoveryTargetService`, `Publication`, `PersistedClusterStateService`,
 # `FsHealthService`, `MasterService`, `ClusterApplierService`, `TransportService`, `ThreadPool`, `AuthenticationService`,
-# `RealmsAuthenticator`, OpenSearch's security plugin, Java, Docker, systemd, and events of Kubernetes (`kubectl describe pod`).
+# `RealmsAuthenticator`, the OpenSearch security plugin, Java, Docker, systemd and Kubernetes events.
 
 fragments:
-  # Only what is thrown while it starts ends a server: the same exceptions come of requests.
+  # Requests throw the same exceptions, which are fatal only during startup.
   BOOTING: (?:uncaught exception in thread \[main\]|fatal exception while booting|StartupException|Likely root cause|Exception in thread "main"|b\.Bootstrap *\] \[[^]]*\] Exception){THROWN}
   ONE_POD: >-
-    Does Kubernetes start one alone, and wait for it? Its StatefulSet needs `podManagementPolicy: Parallel`, which only
-    a new one takes: delete the old one with `--cascade=orphan`, which leaves the pods
+    If Kubernetes starts only one pod and waits for it, recreate the StatefulSet with `podManagementPolicy: Parallel`.
+    Delete the old one with `--cascade=orphan`, which keeps the pods
   SHARED_DISK: >-
-    Does it come back? A shared filesystem (GlusterFS, NFS, SMB) changes the times of files by itself: use local disks
+    If it recurs on a shared file system (GlusterFS, NFS, SMB), which changes file times by itself, use local disks
   SMALL_HEAP: >-
-    See ES_HEAP. Its heap is too small for its shards and requests, or the host swaps (`free -m`). Its heap may be half
-    of the memory, and less than 32 GB
-  # An index in an old snapshot, or one that the cluster did not know, does not keep a server from starting.
+    See ES_HEAP. The heap is too small for the node's shards and requests, or the host swaps (`free -m`). The heap can
+    be up to half of the memory, and must stay below 32 GB
+  # An index in an old snapshot, or a dangling index, does not prevent a start.
   ITS_OWN: (?<!cannot be upgraded\n)(?<!as closed\n)^(?!.*cannot be upgraded).*
   ENDED: (?:fatal error in thread|uncaught exception in thread \[main\]|fatal exception while booting|StartupException|Likely root cause)
-  ALL_CHECKS: 'The lines beside this one name other checks that failed, if there are any: mend them too'
-  # What only a node writes that looks for a master: connections between nodes break whenever one restarts.
+  ALL_CHECKS: Also fix any other bootstrap checks that the adjacent lines name
+  # Only a node that looks for a master logs these. Other connections break at every restart.
   LOOKING: (?:connectToRemoteMasterNode\[|requesting \[\w+\]|discovery result)
-  # The master answered a join, and what failed is its own connection to the node.
+  # The master answered a join, but its own connection to the node failed.
   CALLED_BACK: '{THROWN}/join\]{THROWN}ConnectTransportException'
   LDAP: (?:Authentication to realm \S+ failed|LDAPException|LdapException)
   TOO_LONG: took \[[^]]*\],? (?:which is )?(?:above the warn threshold of|over)
-  # Who writes a line about TLS: the port for nodes (9300). The texts are the same at that for clients.
+  # TLS errors have the same texts on both ports. These loggers belong to the transport port (9300).
   BETWEEN_NODES: (?:(?:Netty4?|Tcp)Transport\b|TcpChannel|on transport layer)
-  # Who writes a line about TLS: the port for clients (9200). The texts are the same at that for nodes.
+  # These loggers belong to the HTTP port (9200).
   OF_HTTP: (?:HttpServerTransport|handling client http traffic)
-  KEEP_VOLUME: 'Delete no PersistentVolumeClaim: its data are there'
+  KEEP_VOLUME: Do not delete the PersistentVolumeClaim, which holds the data
   NO_MASTER: '(?:master|cluster-manager) not discovered '
-  # The file on the disk may be years old, and to load it would undo all that was changed in the cluster since.
+  # The file on disk may be years old, and loading it would undo all later changes.
   LIVE_CONFIG: >-
-    `securityadmin.sh -backup FOLDER`, with the admin certificate, writes the `config.yml` that is in force: correct that
-    one, and load it alone (`-f FOLDER/config.yml -t config`)
-  KEEP: Delete nothing below `path.data`
-  LOST: What no snapshot has of a deleted index is lost
-  SINCE: What was written since the snapshot is lost
-  MOVED: Keep the old folder until ES_STATUS is green, as it may have the last copy of a shard
+    Export the active `config.yml` with `securityadmin.sh -backup FOLDER` and the admin certificate. Correct that file,
+    and load only it (`-f FOLDER/config.yml -t config`)
+  KEEP: Do not delete anything under `path.data`
+  LOST: Deleted data is lost unless a snapshot has it
+  SINCE: Writes since the snapshot are lost
+  MOVED: Keep the old directory until ES_STATUS is green, because it may have the last copy of a shard
   # Version 8 rearranges `path.data` before it reads the mappings.
   NO_WAY_BACK: >-
-    Does neither version start? Upgrade no other node, and keep its `path.data`. Have the others a master, and is ES_STATUS
-    not red? Then start the old version on another, empty folder: it copies its shards from them. Else restore a
-    snapshot. {SINCE}
-  # What the master writes of the target of a move that has failed.
+    If neither version starts, upgrade no other node, and keep this `path.data`. If the others have a master and
+    ES_STATUS is not red, start the old version on a new, empty directory, so that it recovers its shards from them.
+    Otherwise restore a snapshot. {SINCE}
+  # The master logs this about the target of a failed relocation.
   FAILED_MOVE: (?:received shard failed for|failing shard \[).*relocating \[.*s\[INITIALIZING\]
-  # Where it listens on localhost alone it starts all the same, and warns.
+  # A node that listens only on localhost logs a warning instead, and starts.
   ENFORCED: ^(?!.*\bWARN).*
 
-# Why a process ends, or does not start, the surest first.
+# Why a process exits or does not start. The most specific rule is first.
 fatal:
 - include: jvm.heap_too_small
-- id: es.error_map_failed
+- id: es.max_map_count_too_low
   contains: ['vm.max_map_count [', 'Error: Map failed', 'Exception: Map failed']
   pattern:
   - '{ENFORCED}vm\.max_map_count \['
   - '(?:Error|Exception): Map failed'
-  meaning: Its host allows too few memory maps.
+  meaning: The host allows too few memory maps.
   advice: >-
-    On the host, also for containers: `sysctl -w vm.max_map_count=1048576`, and the same line in a file of
-    `/etc/sysctl.d`. Then start it. {ALL_CHECKS}.
-- id: es.may_open_too_few_files
+    On the host, also for containers, run `sysctl -w vm.max_map_count=1048576`, and add it to `/etc/sysctl.d`.
+    {ALL_CHECKS}.
+- id: es.file_limit_too_low
   contains: ['max file descriptors [']
   pattern: '{ENFORCED}max file descriptors \['
-  meaning: It may open too few files.
+  meaning: The limit of open files is too low.
   advice: >-
-    `systemctl edit` its service: `[Service]` and `LimitNOFILE=65536`, then restart it. Docker: `--ulimit
-    nofile=65536:65536`. systemd does not read `limits.conf`. {ALL_CHECKS}.
-- id: es.may_not_lock_memory_bootstrap
+    Add `[Service]` and `LimitNOFILE=65536` with `systemctl edit`, because systemd ignores `limits.conf`. For Docker,
+    use `--ulimit nofile=65536:65536`. {ALL_CHECKS}.
+- id: es.memory_not_locked
   contains: [but memory is not locked]
   pattern: '{ENFORCED}but memory is not locked'
-  meaning: It may not lock its memory, as `bootstrap.memory_lock` wants.
+  meaning: The process may not lock its memory, which `bootstrap.memory_lock` requires.
   advice: >-
-    `systemctl edit` its service: `[Service]` and `LimitMEMLOCK=infinity`. Docker: `--ulimit memlock=-1:-1`. Kubernetes
-    has no such limit: take `bootstrap.memory_lock` out. Its nodes need no swap. {ALL_CHECKS}.
-- id: es.max_size_virtual_memory
+    Add `[Service]` and `LimitMEMLOCK=infinity` with `systemctl edit`. For Docker, use `--ulimit memlock=-1:-1`. On
+    Kubernetes, remove `bootstrap.memory_lock` and disable swap on the hosts. {ALL_CHECKS}.
+- id: es.user_limit_too_low
   contains: ['max number of threads [', 'max size virtual memory [', 'max file size [']
   pattern: '{ENFORCED}max (?:number of threads|size virtual memory|file size) \['
-  meaning: A limit of its user is too low.
+  meaning: A resource limit of the process is too low.
   advice: >-
-    `systemctl edit` its service: `[Service]` and `LimitNPROC=4096`, `LimitAS=infinity` or `LimitFSIZE=infinity`,
-    whichever the line names. {ALL_CHECKS}.
-- id: es.heap_may_grow_which
+    With `systemctl edit`, add `[Service]` and the limit that the line names (`LimitNPROC=4096`, `LimitAS=infinity` or
+    `LimitFSIZE=infinity`). {ALL_CHECKS}.
+- id: es.heap_sizes_differ
   contains: ['initial heap size [']
   pattern: '{ENFORCED}initial heap size \['
-  meaning: Its heap may grow, which is not allowed.
+  meaning: The initial and maximum heap sizes differ.
   advice: >-
-    Give `-Xms` and `-Xmx` the same value, in a file of `jvm.options.d` or in ES_JAVA_OPTS (OPENSEARCH_JAVA_OPTS): at
-    most half of the memory, and less than 32 GB. {ALL_CHECKS}.
-- id: es.nobody_told_where_other_nodes
+    Set `-Xms` and `-Xmx` to the same value in `jvm.options.d` or ES_JAVA_OPTS (OPENSEARCH_JAVA_OPTS), at most half of
+    the memory and below 32 GB. {ALL_CHECKS}.
+- id: es.discovery_not_configured
   contains: [default discovery settings are unsuitable]
   pattern: '{ENFORCED}default discovery settings are unsuitable'
-  meaning: Nobody told it where the other nodes are.
+  meaning: Discovery is not configured.
   advice: >-
-    Set `discovery.seed_hosts` to the masters of the cluster. Only where no cluster is yet, set
-    `cluster.initial_master_nodes` too: on a node that should join one, it may found a second cluster. A server that
-    stays alone: `discovery.type: single-node`. {ALL_CHECKS}.
+    Set `discovery.seed_hosts` to the cluster's masters. Set `cluster.initial_master_nodes` only for a new cluster,
+    because it can make a joining node form a second cluster. For a single node, set `discovery.type: single-node`.
+    {ALL_CHECKS}.
 - id: es.transport_ssl_must_enabled
   contains: [Transport SSL must be enabled]
   pattern: '{ENFORCED}Transport SSL must be enabled'
-  meaning: It has logins, and no TLS between the nodes.
+  meaning: Security is enabled without transport TLS.
   advice: >-
-    Set `xpack.security.transport.ssl.enabled: true` with certificates of the CA that the other nodes use; for a new
-    cluster `elasticsearch-certutil` makes them. Nodes with and without TLS do not find each other. {ALL_CHECKS}.
-- id: es.kernel_container_service_file
+    Set `xpack.security.transport.ssl.enabled: true`, with certificates from the other nodes' CA
+    (`elasticsearch-certutil` for a new cluster). Nodes with and without TLS cannot connect. {ALL_CHECKS}.
+- id: es.syscall_filter_failed
   contains: [system call filters failed to install]
   pattern: '{ENFORCED}system call filters failed to install'
-  meaning: Its kernel, container or service file does not let it give up rights.
+  meaning: The kernel, container or unit does not allow the system call filter.
   advice: >-
-    Does its service file have `SystemCallFilter`? Add `seccomp` to it by `systemctl edit` (OpenSearch 3.0 lacks it).
-    Else the kernel or the container's profile forbids seccomp. {ALL_CHECKS}.
+    If the unit has `SystemCallFilter`, add `seccomp` with `systemctl edit` (OpenSearch 3.0 lacks it). Otherwise the
+    kernel or the container's profile forbids seccomp. {ALL_CHECKS}.
 - id: es.cannot_downgrade_node_version
   contains:
   - cannot downgrade a node from version
@@ -127,17 +126,15 @@ fatal:
   - cannot downgrade a node from version
   - 'nodes/0: Not a directory'
   - '{BOOTING}(?P<cause>_state/[^\n]*(?:Unexpected|unknown) field|Unexpected field \[)'
-  meaning: Its data were written by a newer version.
+  meaning: The node's data was written by a newer version.
   advice: >-
-    Install the version that it ran last, and start it. {KEEP}, and do not use `override-version`. To go back for good,
-    restore a snapshot that the older version took into a new cluster. {NO_WAY_BACK}.
+    Install the version that it last ran. {KEEP}, and do not use `override-version`. To downgrade permanently, restore a
+    snapshot of the older version into a new cluster. {NO_WAY_BACK}.
 - id: es.cannot_upgrade_node_version
   contains: [cannot upgrade a node from version, is only supported from version]
-  meaning: It was upgraded over a version that must not be left out.
-  advice: >-
-    Install the version that it ran last again, then upgrade by way of the one that the line names (6.8, 7.17 or 8.19:
-    the last of each major version). {KEEP}.
-- id: es.minimum_compatible_version
+  meaning: The upgrade skipped a required intermediate version.
+  advice: Reinstall the previous version, and upgrade through the one that the line names (6.8, 7.17 or 8.19). {KEEP}.
+- id: es.index_too_old
   contains:
   - the minimum compatible version is
   - It should be reindexed in
@@ -154,11 +151,10 @@ fatal:
   - cannot upgrade node because incompatible indices
   - (?<!closing connection\n)^.*Version id \d+ must contain OpenSearch mask
   - '{BOOTING}(?P<cause>IndexFormatTooOldException)'
-  meaning: It has an index that is too old for this version.
+  meaning: The node has an index that is too old for this version.
   advice: >-
-    Install the version that it ran last again, and start it: that works as long as the new one has not joined a
-    cluster. Reindex the old indices there, delete those that nobody needs, or mark them read-only if the line says so,
-    then upgrade. ES_VERSIONS lists them. {LOST}. {KEEP}.
+    Reinstall the previous version, which works until the new one has joined a cluster. Reindex the old indices
+    (ES_VERSIONS), delete unneeded ones, or mark them read-only if the line says so. Then upgrade. {LOST}. {KEEP}.
 - id: es.could_not_load_codec
   contains:
   - uncaught exception in thread [main]
@@ -170,12 +166,11 @@ fatal:
   - IndexFormatTooNewException
   - indexCreatedVersionMajor is in the
   pattern: '{BOOTING}(?P<cause>Could not load codec|IndexFormatTooNewException|indexCreatedVersionMajor)'
-  meaning: Its data were written by a newer version, or with a plugin that is gone.
+  meaning: The data was written by a newer version, or with a plugin that is gone.
   advice: >-
-    Install the version, and the plugins, that it ran last. {KEEP}. Does the newer one not start either, as an index is
-    too old for it? Then restore the last snapshot with the older version, on an empty disk. {SINCE}, so keep the old
-    disk.
-- id: es.built_elasticsearch_version
+    Install the version and plugins that the node last ran. {KEEP}. If an index is too old for that version, restore the
+    last snapshot with the older version on an empty disk. {SINCE}, so keep the old disk.
+- id: es.plugin_version_mismatch
   contains:
   - was built for Elasticsearch version
   - was built for OpenSearch version
@@ -183,15 +178,14 @@ fatal:
   - due to jar hell
   - is incompatible with Elasticsearch [
   - contains illegal permission
-  meaning: A plugin is of another version than the server.
+  meaning: A plugin was built for another version.
   advice: >-
-    `elasticsearch-plugin remove NAME`, then `install NAME` (`opensearch-plugin`), and start it. Does `remove` fail?
-    Move its folder out of `plugins`. Plugins go with each upgrade. Wait with the upgrade where a maker has no build for
-    the new version yet.
+    Run `elasticsearch-plugin remove NAME` and `install NAME` (`opensearch-plugin`). If `remove` fails, move its
+    directory out of `plugins`. Postpone the upgrade if the plugin has no build for the new version.
 - id: es.could_not_load_plugin_descriptor
   contains: [Could not load plugin descriptor]
-  meaning: Its `plugins` folder has something in it that is no plugin.
-  advice: Move the folder or file that the line names out of `plugins`, and start it.
+  meaning: The `plugins` directory contains something that is not a plugin.
+  advice: Move the named file or directory out of `plugins`, and start the node.
 - include: jvm.wrong_java_version
   also_contains:
   - Unrecognized VM option
@@ -203,37 +197,35 @@ fatal:
   - requires at least Java
   - suffers from critical bug
   advice: >-
-    Use the Java that comes with it: take JAVA_HOME and ES_JAVA_HOME (OPENSEARCH_JAVA_HOME) out of its environment.
-    After an upgrade take the package's new `jvm.options`, and put your own lines into `jvm.options.d`.
-- id: es.can_not_run_elasticsearch_root
+    Use the bundled Java by unsetting JAVA_HOME and ES_JAVA_HOME (OPENSEARCH_JAVA_HOME). After an upgrade, use the
+    package's new `jvm.options`, and put your own options into `jvm.options.d`.
+- id: es.started_as_root
   contains: [can not run elasticsearch as root, can not run opensearch as root]
-  meaning: Somebody started it as root.
-  advice: >-
-    Start its service: `systemctl start`. First give what root has written back to the service's user: `chown -R` of its
-    data, log and config folders.
-- id: es.does_not_quorum_voting_configuration
+  meaning: The server was started as root.
+  advice: Run `chown -R` on its data, log and config directories for the service's user, then use `systemctl start`.
+- id: es.single_node_without_quorum
   contains: [does not have quorum in voting configuration]
-  meaning: It is set to be alone, and its data are of a cluster with more masters.
+  meaning: The node is configured as a single node, but its data belongs to a cluster with several masters.
   advice: >-
-    Take `discovery.type: single-node` out, set `discovery.seed_hosts`, and start the other masters with their disks.
+    Remove `discovery.type: single-node`, set `discovery.seed_hosts`, and start the other masters with their disks.
     {KEEP}.
-- id: es.does_not_data_role
+- id: es.shards_without_data_role
   contains: [does not have the data role but has, roles but has index metadata, Node is started with node.data]
-  meaning: It lost the role `data`, and still has shards on its disk.
+  meaning: The node has lost the `data` role but still has shards on disk.
   advice: >-
-    Give it the role back (`node.roles`; before 7.9 `node.data: true`), and start it. Move its shards away with `bdops
-    es drain NODE`, then take the role. `repurpose` deletes them: never use it while ES_STATUS is red.
-- id: es.must_stored_inside_elasticsearch_yml_found
+    Restore the role (`node.roles`; before 7.9, `node.data: true`), start the node, and run `bdops es drain NODE` before
+    you remove the role. `repurpose` deletes the shards, so never use it while ES_STATUS is red.
+- id: es.plain_setting_in_keystore
   contains: ['must be stored inside elasticsearch.yml, but was found inside the']
-  meaning: Its keystore has a setting that belongs in elasticsearch.yml.
-  advice: The line names it. `elasticsearch-keystore remove NAME`, write it into elasticsearch.yml, and start it.
+  meaning: The keystore has a setting that belongs in elasticsearch.yml.
+  advice: Run `elasticsearch-keystore remove NAME` for the named setting, and add it to elasticsearch.yml.
 - id: es.must_set_keystore
   contains: [must be set in keystore]
-  meaning: Its keystore lacks a key that one of its settings needs.
+  meaning: The keystore lacks a key that a setting requires.
   advice: >-
-    The line names it. Compare `elasticsearch-keystore list` with a node that runs, and add the same key (`add`, or
-    `add-file`): a new one cannot read what the old one encrypted. Then start it.
-- id: es.unknown_secure_setting
+    Compare `elasticsearch-keystore list` with a running node, and `add` or `add-file` the same key. A new key cannot
+    decrypt existing data.
+- id: es.unknown_setting_at_start
   contains:
   - uncaught exception in thread [main]
   - fatal exception while booting
@@ -243,34 +235,31 @@ fatal:
   - unknown setting [
   - unknown secure setting [
   pattern: '{BOOTING}(?P<cause>unknown (?:secure )?setting \[)'
-  meaning: It does not know one of its settings.
+  meaning: A setting is unknown.
   advice: >-
-    Correct that line of elasticsearch.yml (opensearch.yml), or take it out; a container gets settings from its
-    environment too. Is it a plugin's? Install the plugin. A secure setting: `elasticsearch-keystore remove NAME`.
+    Correct or remove it in elasticsearch.yml (opensearch.yml) or the container's environment, or install the plugin
+    that defines it. For a secure setting, run `elasticsearch-keystore remove NAME`.
 - id: es.found_index_level_settings_node
   contains: [Found index level settings on node level]
-  meaning: Its elasticsearch.yml has settings of indices, which are not allowed there.
-  advice: Take all lines that start with `index.` out, and start it. Put them into an index template.
+  meaning: elasticsearch.yml contains index settings.
+  advice: Remove all lines that start with `index.`, and put them into an index template.
 - id: es.failed_load_settings
   contains: [Failed to load settings from]
-  meaning: Its elasticsearch.yml cannot be read.
-  advice: >-
-    The lines below name the line and column. Most often it is a tab, a missing space after a colon, or a setting that
-    is there twice.
-- id: es.following_settings_configured_elasticsearch
+  meaning: elasticsearch.yml cannot be parsed.
+  advice: The following lines give the position. Look for a tab, a missing space after a colon, or a duplicate setting.
+- id: es.ssl_enabled_not_set
   contains: [but the following settings have been configured in elasticsearch.yml]
-  meaning: It has settings for TLS, and nothing says whether TLS is on.
+  meaning: TLS settings are present, but `ssl.enabled` is not set.
   advice: >-
-    Set the `ssl.enabled` that the line names as the other nodes have it. The settings listed may be in the keystore:
-    `elasticsearch-keystore list`.
+    Set the named `ssl.enabled` as on the other nodes. The listed settings may be in `elasticsearch-keystore list`.
 - id: es.provided_keystore_password_incorrect
   contains: [Provided keystore password was incorrect, Keystore has been corrupted or tampered with]
-  meaning: It cannot open its keystore.
+  meaning: The node cannot open its keystore.
   advice: >-
-    Put the password into a file that only its own user reads, `systemctl set-environment
-    ES_KEYSTORE_PASSPHRASE_FILE=FILE`, and start it. Docker: KEYSTORE_PASSWORD, without quotes in it. Nobody knows it?
-    Move `elasticsearch.keystore` away, keep it, and add anew what it held: the certificates' passwords too.
-- id: es.keystore_password_incorrect
+    Put the password into a file that only the service's user can read, and run `systemctl set-environment
+    ES_KEYSTORE_PASSPHRASE_FILE=FILE`. For Docker, set KEYSTORE_PASSWORD without quotes. If the password is lost, move
+    `elasticsearch.keystore` away, keep it, and add all its entries again, including certificate passwords.
+- id: es.certificate_file_unreadable
   contains:
   - keystore password was incorrect
   - does not contain valid private key
@@ -279,11 +268,11 @@ fatal:
   - this is usually caused by an incorrect password
   - Invalid keystore format
   - Cannot recover key
-  meaning: The file with its certificate or key has another password, or another format.
+  meaning: A certificate or key file has another password or format.
   advice: >-
-    `keytool -list -keystore FILE` shows whether the password is right: put it into the keystore of the node
-    (`elasticsearch-keystore add xpack.security.transport.ssl.keystore.secure_password`, or `truststore`, or `http`).
-    OpenSearch wants keys as PKCS 8: `openssl pkcs8 -topk8 -nocrypt -in KEY -out NEW`, readable for its user alone.
+    Test the password with `keytool -list -keystore FILE`, and store it with `elasticsearch-keystore add
+    xpack.security.transport.ssl.keystore.secure_password` (or `truststore`, or `http`). OpenSearch needs PKCS 8 keys
+    (`openssl pkcs8 -topk8 -nocrypt -in KEY -out NEW`), readable only by its user.
 - id: es.failed_load_ssl_configuration
   contains:
   - failed to load SSL configuration
@@ -292,45 +281,44 @@ fatal:
   - Error while initializing HTTP SSL
   - exists and is readable regarding to permissions
   - Your keystore or PEM does not
-  meaning: It cannot use its certificate or key.
+  meaning: The node cannot use its certificate or key.
   advice: >-
-    The line, or the one below, names the file. It must be in the config folder, the service's user must be able to read
-    it, and its password must be in the keystore. Make no new CA: the other nodes would refuse it.
+    The named file must be in the config directory and readable by the service's user, and its password must be in the
+    keystore. Do not create a new CA, which the other nodes would reject.
 - id: es.must_set_if_transport_ssl
   contains: [must be set if transport ssl, must be set if http, Wrong Transport, Wrong HTTP SSL conf]
   pattern: must be set if (?:transport ssl|https?)|Wrong (?:Transport\S*|HTTP) SSL configuration
-  meaning: OpenSearch has TLS, and its settings do not name the certificates.
+  meaning: OpenSearch has TLS enabled but no certificates configured.
   advice: >-
-    Was it upgraded? Its opensearch.yml may be a new one: yours is beside it, as `.rpmsave` or `.dpkg-old`. Else set
-    `pemcert_filepath`, `pemkey_filepath` and `pemtrustedcas_filepath` of `plugins.security.ssl.transport` and `.http`,
-    to files below its config folder.
+    After an upgrade, your opensearch.yml may have been renamed to `.rpmsave` or `.dpkg-old`. Otherwise set
+    `pemcert_filepath`, `pemkey_filepath` and `pemtrustedcas_filepath` of `plugins.security.ssl.transport` and `.http`
+    to files in the config directory.
 - id: es.device_resource_busy
   contains: [Device or resource busy]
   pattern: '\.tmp -> \S+: Device or resource busy'
-  meaning: It wants to write one of its config files anew, and that file alone is mounted into the container.
+  meaning: The node cannot rewrite a config file that is mounted into the container on its own.
   advice: >-
-    Mount the whole `config` folder, with all that the image has in it. Is the file elasticsearch.yml? Then
-    `xpack.security.enabled` in it, true or false, will do: without it Elasticsearch 8 and later add certificates and
-    passwords at the first start. Set that as the other nodes have it. With false, whoever reaches its port can read and
-    delete all data.
+    Mount the whole `config` directory, including the image's files. For elasticsearch.yml, it is enough to set
+    `xpack.security.enabled` as on the other nodes, which skips the auto-configuration of Elasticsearch 8. With false,
+    anybody who reaches the port can read and delete all data.
 - id: es.aborting_enrolling_cluster
   contains: [Aborting enrolling to cluster, Invalid enrollment token]
-  meaning: It could not join the cluster with its enrolment token.
+  meaning: The node could not join the cluster with its enrollment token.
   advice: >-
-    A token is good for 30 minutes, and for a node that never ran. Make a new one on a node that serves:
-    `elasticsearch-create-enrollment-token -s node`. Port 9200 there must be open for this host.
+    A token is valid for 30 minutes, and only for a node that never ran. Create one with
+    `elasticsearch-create-enrollment-token -s node`, and open that node's port 9200 to this host.
 - id: es.no_custom_admin_password_found
   contains: [No custom admin password found, 'failed validation: "']
   pattern: 'No custom admin password found|Password \S+ failed validation: "'
-  meaning: OpenSearch 2.12 and later want a first password for `admin`.
+  meaning: OpenSearch 2.12 and later need an initial `admin` password.
   advice: >-
-    Set OPENSEARCH_INITIAL_ADMIN_PASSWORD in the container's environment, a strong one. With certificates and users of
-    your own: DISABLE_INSTALL_DEMO_CONFIG=true instead.
+    Set a strong OPENSEARCH_INITIAL_ADMIN_PASSWORD. With your own certificates and users, set
+    DISABLE_INSTALL_DEMO_CONFIG=true instead.
 - include: os.address_not_local
   advice: >-
-    Set `network.host` to an address that `ip address` shows there. What others reach it by, behind NAT or in a cloud,
-    is `network.publish_host`.
-- id: es.no_up_running_site_local
+    Set `network.host` to an address that `ip address` shows. An external address behind NAT or in a cloud belongs in
+    `network.publish_host`.
+- id: es.network_host_unresolved
   contains:
   - uncaught exception in thread [main]
   - fatal exception while booting
@@ -340,39 +328,39 @@ fatal:
   - No up-and-running site-local
   - UnknownHostException
   pattern: '{BOOTING}(?P<cause>No up-and-running site-local|UnknownHostException(?!: artifacts\.))'
-  meaning: It finds no address for `network.host`.
-  advice: Set `network.host` to an address that `ip address` shows on its host, or mend the name in DNS or /etc/hosts.
-- id: es.bind_transport
+  meaning: The node finds no address for `network.host`.
+  advice: Set it to an address that `ip address` shows, or fix the name in DNS or /etc/hosts.
+- id: es.port_in_use
   contains: [BindTransportException, BindHttpException, Address already in use, port is already allocated]
-  meaning: One of its ports is taken.
+  meaning: One of the node's ports is in use.
   advice: >-
-    `ss -ltnp` on its host shows who has 9200 or 9300: often an old process of its own that still ends. Wait for that
-    one, or stop it by its service.
+    Find the process on 9200 or 9300 with `ss -ltnp`. It is often the previous process, so wait for it or stop its
+    service.
 - include: os.disk_full
   advice: &disk_full >-
-    `df -h` and `df -i` on its host show which. Move old logs and heap dumps (`*.hprof`) away, or enlarge the disk, then
-    start it. {KEEP}: delete indices through the cluster.
+    Check `df -h` and `df -i`. Move old logs and heap dumps (`*.hprof`) away, or enlarge the disk, and start the node.
+    {KEEP}; delete indices through the API.
 - id: es.read_only_file_system
   contains: [Read-only file system]
   pattern: Exception.*Read-only file system
-  meaning: Its disk can only be read.
+  meaning: The disk is read-only.
   advice: >-
-    `dmesg -T` on its host: after errors of a disk the kernel makes it read-only. Have the disk checked before you mount
-    it again. A container: is the volume mounted read-only?
+    The kernel does this after disk errors (`dmesg -T`). Check the disk before you remount it. In a container, check
+    whether the volume is mounted read-only.
 - id: es.keystore_tmp
   contains: [.keystore.tmp]
   pattern: FileAlreadyExistsException.*\.keystore\.tmp
-  meaning: A half-written copy of its keystore is in the way.
+  meaning: A partly written copy of the keystore is in the way.
   advice: >-
-    A start or a keystore command was cut off. Is none at work now? Move the `.tmp` file away, keep the keystore itself,
-    and start it. A container: does another one write to the same `config` folder?
-# Before the next one: it comes with an AccessDeniedException for a file that is not there.
+    If no start or keystore command is running, move the `.tmp` file away, keep the keystore itself, and start the node.
+    Check whether another container writes to the same `config` directory.
+# This comes with an AccessDeniedException for a missing file, so it precedes the next rule.
 - id: es.unable_create_temporary_keystore
   contains: [unable to create temporary keystore, will not overwrite keystore at]
-  meaning: It wants to bring its keystore up to date, and may not write there.
+  meaning: The node may not write the keystore that it needs to upgrade.
   advice: >-
-    As root: `elasticsearch-keystore upgrade`, then `chown root:elasticsearch` and `chmod 660` for
-    `elasticsearch.keystore`. A container: mount the whole `config` folder, and let user 1000 write to it.
+    As root, run `elasticsearch-keystore upgrade`, then `chown root:elasticsearch` and `chmod 660` on
+    `elasticsearch.keystore`. In a container, mount the whole `config` directory, writable by user 1000.
 - id: es.access_denied
   contains:
   - uncaught exception in thread [main]
@@ -386,32 +374,32 @@ fatal:
   - write permission is required
   - Operation not permitted
   pattern: '{BOOTING}(?P<cause>AccessDeniedException)|Error opening log file.*Permission denied|to access ''path\.|write permission is required|^(?:.*[ |])?chown: .*Operation not permitted'
-  meaning: It may not use one of its own files or folders.
+  meaning: The node may not access one of its own files or directories.
   advice: >-
-    The line names it. Give it back to the service's user by `chown -R`; in the official images that is 1000, group 0
-    (Kubernetes: `fsGroup: 1000`). Somebody may have started it as root.
-# Before the next one, whose words come first whatever kept the lock from being taken.
+    It may have been started as root once. Run `chown -R` on the named path for the service's user, which is 1000 with
+    group 0 in the official images (Kubernetes: `fsGroup: 1000`).
+# "failed to obtain node locks" is logged for any lock failure, so this rule precedes it.
 - id: es.mount_point_not_found
   contains: [Mount point not found]
-  meaning: Java does not find the mount of its data folder.
+  meaning: Java cannot find the mount of the data directory.
   advice: >-
-    `findmnt -T PATH` for its `path.data`: that mount must be in /proc/mounts as the process sees it. A subvolume of
-    btrfs, a chroot or a container's own layers may hide it: mount the folder by itself, or give it a volume. In a jail
-    set `enforce_statfs` to 1. Keep its data as they are.
+    The mount that `findmnt -T PATH` shows for `path.data` must be in the process's /proc/mounts. A btrfs subvolume,
+    chroot or container layer can hide it, so mount the directory itself or use a volume. In a jail, set
+    `enforce_statfs` to 1. Leave the data untouched.
 - id: es.no_locks_available
   contains: [No locks available]
   pattern: '{BOOTING}(?P<cause>No locks available)'
-  meaning: The filesystem of its data folder cannot lock files.
+  meaning: The data directory's file system does not support locks.
   advice: >-
-    Is `path.data` on NFS? Mount it as version 4, or start `rpc.statd` on both sides; a local disk is better. Do not
-    mount it with `nolock`: two nodes could then write the same files.
+    For NFS, mount version 4 or start `rpc.statd` on both sides; a local disk is better. Do not mount with `nolock`,
+    because two nodes could then write the same files.
 - id: es.failed_obtain_node_locks
   contains: [failed to obtain node locks, failed to obtain legacy node locks, failed to obtain lock on]
-  meaning: Another process uses its data folder, or it may not write there.
+  meaning: Another process uses the data directory, or the node may not write to it.
   advice: >-
-    `ps -ef | grep -i -e elasticsearch -e opensearch` on its host: is an old process still there? Let it end first. Two
-    containers must not share a volume. None is there? Look at owner and mount of `path.data`: a network share must lock
-    files (NFS 4). Do not delete `node.lock`.
+    Look for an old process with `ps -ef | grep -i -e elasticsearch -e opensearch`, and let it exit. Two containers must
+    not share a volume. Otherwise check the owner and mount of `path.data`; a network share must support locks (NFS 4).
+    Do not delete `node.lock`.
 - id: es.underlying_file_changed_external
   contains:
   - uncaught exception in thread [main]
@@ -423,13 +411,12 @@ fatal:
   - Underlying file changed by an external
   - Unexpected lock file size
   pattern: (?:{BOOTING}|fatal error in thread{THROWN})(?P<cause>Underlying file changed by an external|Unexpected lock file size)
-  meaning: Somebody else changed a lock file below its `path.data`.
+  meaning: Another program changed a lock file under `path.data`.
   advice: >-
-    `ps` and `lsof` on its host: do two processes or containers use one `path.data`? Stop the one that does not belong
-    there. Does a backup or a clean-up touch files there? Leave them out of it. Has a container its data in its image?
-    Copy them out first (`docker cp`, while it is stopped), as they go with the container, and give `path.data` a volume
-    with that copy. Then start it. {SHARED_DISK}.
-- id: es.failed_read_local_state_exiting
+    Use `ps` and `lsof` to find and stop a second process or container, and exclude the directory from backups and
+    cleanups. If a container keeps its data in the image, first copy it out with `docker cp` while it is stopped,
+    because it is deleted with the container; then give `path.data` a volume. {SHARED_DISK}.
+- id: es.local_state_unreadable
   contains:
   - uncaught exception in thread [main]
   - fatal exception while booting
@@ -446,108 +433,105 @@ fatal:
   - failed to read local state, exiting
   - failed to find metadata for existing index
   - failed to read \[id:\d+, [^]]*/indices/[^]]*/_state/
-  meaning: What it knows of the cluster is damaged on its disk, or was written by another version.
+  meaning: The cluster state on the node's disk is corrupt, or was written by another version.
   advice: >-
-    Delete nothing. Was its version changed just now? Then start the one that wrote the data, and upgrade by one major
-    version at a time. If not: have the others an elected master, and is ES_STATUS not red? Then move its `path.data`
-    away, and start it: it copies its shards from the others. Else copy the folder first, and restore what is missing
-    from a snapshot. {SINCE}. {MOVED}.
+    Delete nothing. After a version change, start the version that wrote the data, and upgrade one major version at a
+    time. Otherwise, if the others have a master and ES_STATUS is not red, move `path.data` away and start the node,
+    which recovers its shards from them. If not, copy the directory, and restore what is missing from a snapshot.
+    {SINCE}. {MOVED}.
 - include: jvm.thread_limit
 - id: es.direct_buffer_memory
   contains: [Direct buffer memory, of direct buffer memory, byte(s) of direct memory]
-  meaning: Its memory beside the heap was too small for what it was sent.
+  meaning: The node ran out of direct memory.
   advice: >-
-    Start it. Let clients send at most 10 MB at once. This memory is half as large as the heap: take
-    `-XX:MaxDirectMemorySize` out of `jvm.options` if it is there, or give it more heap.
-- id: es.heap_too_small_even_start
+    Start it, and limit client requests to 10 MB. Direct memory is half of the heap, so remove any
+    `-XX:MaxDirectMemorySize` from `jvm.options`, or raise the heap.
+- id: es.heap_too_small_to_start
   contains: [OutOfMemoryError]
   pattern: 'fatal error in thread \[main\], exiting\s+(?P<cause>java\.lang\.OutOfMemoryError: Java heap space)'
-  meaning: Its heap was too small even to start.
+  meaning: The heap is too small for the node to start.
   advice: >-
-    Raise `-Xms` and `-Xmx` alike, in `jvm.options.d` or in `ES_JAVA_OPTS` (`OPENSEARCH_JAVA_OPTS`), which wins: to 1 GB
-    at least, and half of the memory at most. Then start it. Move its `*.hprof` to another disk.
+    Raise `-Xms` and `-Xmx` equally, to at least 1 GB and at most half of the memory. `ES_JAVA_OPTS`
+    (`OPENSEARCH_JAVA_OPTS`) overrides `jvm.options.d`. Move the `*.hprof` file to another disk.
 - include: jvm.out_of_memory
   contains: [OutOfMemoryError]
   pattern:
   - '^(?:Terminating due to |Exception: |Exception in thread .*)?java\.lang\.OutOfMemoryError'
   - fatal error in thread.*OutOfMemoryError
   advice: >-
-    Start it. Then look for the cause: large aggregations, huge bulk requests, too many shards (ES_SHARD_LIMIT). Its
-    heap may be half of the memory, and less than 32 GB. Move its `*.hprof` to another disk.
+    Start the node, then look for large aggregations, huge bulk requests or too many shards (ES_SHARD_LIMIT). The heap
+    can be up to half of the memory, and must stay below 32 GB. Move the `*.hprof` file to another disk.
 - include: jvm.heap_unavailable
   contains: [insufficient memory for the Java Runtime, Native memory allocation, 'os::commit_memory(']
-  advice: '`free -m` on its host. Set `-Xms` and `-Xmx` to half of the memory that it has for itself, and start it.'
+  advice: Check `free -m`, and set `-Xms` and `-Xmx` to half of the memory that is available to the node.
 - include: os.killed
   contains: [OOM killer, oom-kill, status=9/KILL, Killed process]
   pattern: OOM killer|oom-kill|status=9/KILL|Killed process \d+ \((?:java|elasticsearch|opensearch)
   advice: >-
-    `dmesg -T | grep -i kill` on its host says so. Its heap may be half of the memory of host or container, as it needs
-    as much beside it. Move other programs to another host, then start it.
+    Confirm it with `dmesg -T | grep -i kill`. Limit the heap to half of the host's or container's memory, move other
+    programs away, and start the node.
 - id: es.cgroup_info_get_mount_point
   contains: [CgroupInfo.getMountPoint, CgroupV2Subsystem.getInstance, readSysFsCgroup]
-  meaning: Its Java does not understand how this host counts memory and processors (cgroups).
+  meaning: The bundled Java does not support this host's cgroups.
   advice: >-
-    The host's kernel, or Docker, was upgraded, and this version is too old for it. Upgrade to the last release of its
-    major version (7.17, 8.19; OpenSearch 1.3, 2.19), one node after another. There is no way back: have a snapshot, or
-    a copy of `path.data`, first.
+    This follows a kernel or Docker upgrade. Upgrade to the last release of the major version (7.17, 8.19; OpenSearch
+    1.3, 2.19), one node at a time. That cannot be undone, so first take a snapshot or copy `path.data`.
 - id: es.sigill
   contains: [SIGILL]
-  meaning: Its Java uses an instruction that this processor does not have.
+  meaning: Java uses an instruction that this CPU lacks.
   advice: >-
-    Is it a container on an Apple M4? Set `_JAVA_OPTIONS=-XX:UseSVE=0` in its environment, or take the newest image. Is
-    it a virtual machine? Let that show the host's own kind of processor (`host`, not `kvm64`).
+    In a container on an Apple M4, set `_JAVA_OPTIONS=-XX:UseSVE=0`, or use the latest image. In a virtual machine, use
+    the CPU type `host` instead of `kvm64`.
 - id: es.exec_format_error
   contains: [exec format error]
-  meaning: Its program is for another kind of processor.
+  meaning: The program was built for another CPU architecture.
   advice: >-
-    `uname -m` shows the host's. Take an image or package for that one (`--platform linux/arm64` or `linux/amd64`).
-    Elasticsearch has them for ARM from 7.8 on.
+    Use an image or package for the architecture in `uname -m` (`--platform linux/arm64` or `linux/amd64`). ARM builds
+    exist since Elasticsearch 7.8.
 - id: es.invalid_maximum_heap_size
   contains:
   - Invalid maximum heap size
   - Invalid initial heap size
   - Could not reserve enough space for
   - Initial heap size set to a larger value
-  meaning: The size of its heap is written wrongly, or is more than the host has.
+  meaning: The heap size is invalid, or larger than the host's memory.
   advice: >-
-    Give `-Xms` and `-Xmx` one value, such as `-Xms4g`: at most half of the memory. Look in `jvm.options`, in
-    `jvm.options.d`, and in ES_JAVA_OPTS (OPENSEARCH_JAVA_OPTS), which comes last and counts.
-- id: es.too_restrictive_disable
+    Give `-Xms` and `-Xmx` the same value, such as `-Xms4g`, at most half of the memory. Check `jvm.options`,
+    `jvm.options.d` and ES_JAVA_OPTS (OPENSEARCH_JAVA_OPTS), which overrides both.
+- id: es.auto_create_index_too_restrictive
   contains: [is too restrictive. disable]
-  meaning: '`action.auto_create_index` forbids indices that it needs itself.'
-  advice: >-
-    In elasticsearch.yml let it end with `.watches,.triggered_watches,.watcher-history-*`, or take it out, and start it.
+  meaning: '`action.auto_create_index` forbids indices that the server itself needs.'
+  advice: Append `.watches,.triggered_watches,.watcher-history-*` to it in elasticsearch.yml, or remove the setting.
 - id: es.access_control_denied
   contains: ['java.security.AccessControlException: access denied']
   pattern: (?:Error injecting constructor, |{BOOTING})(?P<cause>java\.security\.AccessControlException)
-  meaning: A plugin wants rights that it was not given.
+  meaning: A plugin needs permissions that it was not granted.
   advice: >-
-    The lines beside it name the plugin, or a file outside its `config` folder: move that file into it. Install the
-    plugin's newest build for this very version: `elasticsearch-plugin remove NAME`, then `install`. Has its maker none?
-    Start without it only if it does not guard the logins.
+    If the adjacent lines name a file outside `config`, move it there. Otherwise install the plugin's build for this
+    exact version with `elasticsearch-plugin remove NAME` and `install`. Run without the plugin only if it does not
+    provide authentication.
 - id: es.unable_upgrade_mappings_index
   contains: [unable to upgrade the mappings for the index, Failed to parse mappings for index]
   pattern: '{ITS_OWN}(?:unable to upgrade the mappings for the index|Failed to parse mappings for index)'
-  meaning: It cannot read the mapping of an index that an older version made.
+  meaning: The node cannot read the mapping of an index from an older version.
   advice: >-
-    Install the version that it ran last again, and start it. The line names the index. Does nobody need it? Delete it
-    there. {LOST}. Else copy it into a new one (`POST _reindex`), and delete it when all its documents are in that. Then
-    upgrade. {KEEP}. {NO_WAY_BACK}.
+    Reinstall the previous version. Delete the named index if nobody needs it. {LOST}. Otherwise copy it with `POST
+    _reindex`, and delete it when all documents have arrived. Then upgrade. {KEEP}. {NO_WAY_BACK}.
 - id: es.err_image_pull
   contains: [ErrImagePull, ImagePullBackOff, Back-off pulling image, Failed to pull image, manifest unknown]
   resolved_by: 'Pulled '
-  meaning: Kubernetes, or Docker, cannot get its image.
+  meaning: Kubernetes or Docker cannot pull the image.
   advice: >-
-    The line names it: is there such a version? Those of Bitnami moved to `bitnamilegacy` in 2025, without updates: take
-    it from there for now, and the maker's own for good. A registry with logins needs `imagePullSecrets`.
-- id: es.detected_runtime_environment
+    Check the tag, and `imagePullSecrets` for a private registry. Bitnami images moved to `bitnamilegacy` in 2025 and
+    get no updates, so plan a move to the official image.
+- id: es.jvm_crashed
   contains: [detected by the Java Runtime Environment, status=11/SEGV, status=6/ABRT, status=3/QUIT]
-  meaning: Its Java crashed, or another program ended it by a signal.
+  meaning: The JVM crashed, or another program killed it with a signal.
   advice: >-
-    Is there an `hs_err_pid*.log` beside its logs? Its first lines name the cause: use the Java that comes with the
-    server, and test the host's memory if it crashes at another place each time. Is there none? A tool that patches
-    running Java processes does so too (log4j hotpatch): leave this one out.
-- id: es.jvm_using_client_vm
+    The first lines of `hs_err_pid*.log`, beside the logs, have the cause. Use the bundled Java, and test the host's
+    memory if the place of the crash varies. Without that file, exclude the process from tools that patch running JVMs
+    (log4j hotpatch).
+- id: es.unsupported_jvm
   contains:
   - JVM is using the client VM
   - JVM is using the serial collector
@@ -555,31 +539,29 @@ fatal:
   - is an early-access build
   - requires forking but is prevented
   pattern: '{ENFORCED}(?:JVM is using the (?:client VM|serial collector)|when used with G1GC|is an early-access build|requires forking but is)'
-  meaning: Its Java, or an option that it is given, is one that may not run it.
+  meaning: The JVM, or one of its options, is not allowed.
   advice: >-
-    Use the Java that comes with it: take JAVA_HOME and ES_JAVA_HOME (OPENSEARCH_JAVA_HOME) out of its environment. Take
-    `-XX:+UseSerialGC`, `OnError` and `OnOutOfMemoryError` out of `jvm.options.d` and ES_JAVA_OPTS. Has it one
-    processor? Add `-XX:+UseG1GC`. {ALL_CHECKS}.
-- id: es.https_required_order_use_token_service
+    Use the bundled Java by unsetting JAVA_HOME and ES_JAVA_HOME (OPENSEARCH_JAVA_HOME). Remove `-XX:+UseSerialGC`,
+    `OnError` and `OnOutOfMemoryError` from the options. With a single CPU, add `-XX:+UseG1GC`. {ALL_CHECKS}.
+- id: es.token_service_needs_https
   contains: [HTTPS is required in order to use the token service, a PKI realm is enabled but cannot be used]
   pattern: '{ENFORCED}(?:HTTPS is required in order to use the token|a PKI realm is enabled but cannot)'
-  meaning: A way to log in needs TLS, which is off.
+  meaning: An authentication method needs TLS, which is disabled.
   advice: >-
-    Set `xpack.security.http.ssl.enabled: true`, with a certificate. Does nobody need it?
-    `xpack.security.authc.token.enabled: false`, and take the PKI realm out. {ALL_CHECKS}.
-- id: es.secure_setting_must_stored_inside
+    Set `xpack.security.http.ssl.enabled: true` with a certificate, or set `xpack.security.authc.token.enabled: false`
+    and remove the PKI realm. {ALL_CHECKS}.
+- id: es.secure_setting_in_config
   contains: [is a secure setting and must be stored inside]
-  meaning: A password is in its elasticsearch.yml, and belongs in its keystore.
+  meaning: elasticsearch.yml has a password that belongs in the keystore.
   advice: >-
-    Take the line out (a container: out of its environment), `elasticsearch-keystore add NAME` on each node, and start
-    it.
-- id: es.not_allowed_discovery_type
+    Remove it from the file or the container's environment, and run `elasticsearch-keystore add NAME` on each node.
+- id: es.conflicting_settings
   contains: ['is not allowed when [discovery.type]', and use legacy role setting]
-  meaning: Two of its settings exclude each other.
+  meaning: Two settings conflict.
   advice: >-
-    The line names them. `discovery.type: single-node` is for a server that stays alone: else take it out. Is it about
-    roles? List all that the node has in `node.roles`, then take `node.master`, `node.data` and `node.ingest` out.
-- id: es.one_settings_value_not_allowed
+    `discovery.type: single-node` is only for a node without a cluster. For roles, list all of them in `node.roles`, and
+    remove `node.master`, `node.data` and `node.ingest`.
+- id: es.invalid_setting_value
   contains:
   - uncaught exception in thread [main]
   - fatal exception while booting
@@ -587,32 +569,29 @@ fatal:
   - Likely root cause
   - Exception in thread "main"
   pattern: '{BOOTING}(?P<cause>Failed to parse value \[|failed to parse setting \[|unknown role \[|No enum constant)'
-  meaning: One of its settings has a value that is not allowed.
+  meaning: A setting has an invalid value.
   advice: >-
-    The line names it. Sizes and times need a unit (`4gb`, `30s`); roles are `master`, `data`, `ingest` and so on.
-    Correct it in elasticsearch.yml, or in the container's environment, and start it.
+    Correct the named setting in elasticsearch.yml or the container's environment. Sizes and times need a unit (`4gb`,
+    `30s`), and roles are `master`, `data`, `ingest` and so on.
 - id: es.missing_plugin
   contains: ['Missing plugin [']
   pattern: Missing plugin \[[^\]]*\], dependency of
-  meaning: A plugin needs another one that is not there.
-  advice: '`elasticsearch-plugin install` the one that the line names first, of the same version, and start it.'
+  meaning: A plugin depends on another one that is missing.
+  advice: Run `elasticsearch-plugin install` for the first plugin in the line, with the same version.
 - id: es.atomic_move_not_supported
   contains: [atomic_move is not supported]
-  meaning: The file system of its disk cannot do what it needs.
-  advice: >-
-    Give `path.data` a local disk with ext4 or XFS. Shares of Windows, and folders that a desktop lends to Docker, will
-    not do.
+  meaning: The file system lacks atomic moves.
+  advice: Put `path.data` on a local ext4 or XFS disk. Windows shares and Docker Desktop bind mounts do not work.
 - id: es.temporary_file_directory
   contains: ['Temporary file directory [']
-  meaning: Its folder for temporary files is not there.
+  meaning: The directory for temporary files does not exist.
   advice: >-
-    Make the one that the line names, and give it to its user, or name another in ES_TMPDIR (OPENSEARCH_TMPDIR). Does
-    something clean /tmp? Leave `elasticsearch-*` out of that.
+    Create it for the service's user, or set ES_TMPDIR (OPENSEARCH_TMPDIR). Exclude `elasticsearch-*` from any cleanup
+    of /tmp.
 - include: jvm.main_class_missing
   advice: >-
-    May its user read it? `chmod -R a+rX /usr/share/elasticsearch/lib` (opensearch); not the folder above, which can
-    hold keys. Is a part missing? Install the same version again. Take CLASSPATH and JAVA_TOOL_OPTIONS out of its
-    environment.
+    Run `chmod -R a+rX /usr/share/elasticsearch/lib` (opensearch), but not on its parent, which can hold keys. If files
+    are missing, reinstall the same version. Unset CLASSPATH and JAVA_TOOL_OPTIONS.
 - id: es.improperly_formatted_jvm
   contains:
   - improperly formatted JVM
@@ -621,66 +600,65 @@ fatal:
   - Improperly specified VM option
   - Could not create the Java Virtual Machine
   pattern: 'improperly formatted JVM|Unrecognized option: |\] errors? parsing \[|Improperly specified VM option|Could not create the Java Virtual'
-  meaning: A line of its `jvm.options` is written wrongly.
+  meaning: A line in `jvm.options` is malformed.
   advice: >-
-    This line, or the one above, names it. An option starts with `-`, and has a line of its own. Look in `jvm.options.d`
-    and in ES_JAVA_OPTS (OPENSEARCH_JAVA_OPTS) too.
+    This or the previous line names it. Each option starts with `-`, on its own line. Also check `jvm.options.d` and
+    ES_JAVA_OPTS (OPENSEARCH_JAVA_OPTS).
 - id: es.create_container_config_error
   contains: [CreateContainerConfigError]
-  meaning: Kubernetes does not find a secret, or a map of settings, that its pod names.
+  meaning: Kubernetes cannot find a Secret or ConfigMap of the pod.
   advice: >-
-    `kubectl describe pod` says which, and `kubectl get secret,configmap` what there is. Make it: the pod goes on by
-    itself.
+    Compare `kubectl describe pod` with `kubectl get secret,configmap`, and create it. The pod then starts
+    automatically.
 - id: es.node_low_resource
   contains: [The node was low on resource]
-  meaning: Kubernetes evicted its pod, as the host was short of disk or memory.
+  meaning: Kubernetes evicted the pod because its host was short of disk or memory.
   advice: >-
-    The line says of what. What it writes beside its volume counts (logs, heap dumps): keep these on the volume. For
-    memory set `requests` and `limits` alike. It starts again elsewhere. {KEEP_VOLUME}.
+    Keep logs and heap dumps on the volume, and set memory `requests` equal to `limits`. The pod restarts elsewhere.
+    {KEEP_VOLUME}.
 - id: es.violates_pod_security
   contains: [violates PodSecurity, against any security context constraint, vm.max_map_count]
   pattern: (?:violates PodSecurity|against any security context constraint).*(?:privileged|sysctl)|(?:setting|on) key ["']vm\.max_map_count
-  meaning: Kubernetes does not let its pod raise the host's limit for memory maps.
+  meaning: Kubernetes does not let the pod raise the host's limit of memory maps.
   advice: >-
-    Set `vm.max_map_count=1048576` on the hosts, in /etc/sysctl.d, and switch the chart's init container for it off
-    (`sysctlInitContainer.enabled: false`; OpenSearch: `sysctlInit.enabled: false`). May nobody? `node.store.allow_mmap:
-    false` will do, and is slower.
-- id: es.exit_code
+    Set `vm.max_map_count=1048576` in /etc/sysctl.d on the hosts, and disable the init container
+    (`sysctlInitContainer.enabled: false`; OpenSearch: `sysctlInit.enabled: false`). The slower alternative is
+    `node.store.allow_mmap: false`.
+- id: es.exit_code_78
   contains: [status=78, with exit code 78, exited with code 78, 'exit value [es]: 78', 'exit value [ElasticSearch]: 78']
-  meaning: It found its settings, or its host's limits, wrong.
-  advice: >-
-    Its own log says which: /var/log/elasticsearch/CLUSTER.log (opensearch), and `bdops es log FILE` explains it.
-- id: es.tart_operation_timed_out
+  meaning: The node exited because of invalid settings or host limits.
+  advice: Run `bdops es log FILE` on /var/log/elasticsearch/CLUSTER.log (opensearch).
+- id: es.start_timed_out
   contains: [tart operation timed out, Failed with result 'timeout']
-  meaning: Systemd ended it before it was up.
+  meaning: systemd stopped the node before it finished starting.
   advice: >-
-    `systemctl edit` its service: `[Service]` and `TimeoutStartSec=900`, and start it. It may have much to read; or it
-    waits for a master: its own log says so.
+    Add `[Service]` and `TimeoutStartSec=900` with `systemctl edit`. The node's log shows whether it is loading data or
+    waiting for a master.
 - id: es.failed_map_segment_shared_object
   contains: [failed to map segment from shared object]
   pattern: '{ENFORCED}failed to map segment from shared object'
-  meaning: Its folder for temporary files is mounted `noexec`.
-  advice: Make a folder elsewhere that its user owns, and name it in ES_TMPDIR (OPENSEARCH_TMPDIR).
+  meaning: The directory for temporary files is mounted `noexec`.
+  advice: Set ES_TMPDIR (OPENSEARCH_TMPDIR) to another directory that the service's user owns.
 - id: es.failure_running_machine_learning_native_code
   contains: [Failure running machine learning native code]
-  meaning: Its programs for machine learning do not run here.
+  meaning: The native machine learning code cannot run on this host.
   advice: >-
-    Is /tmp mounted `noexec`? Set ES_TMPDIR to another folder. Does nobody use machine learning? `xpack.ml.enabled:
-    false` on all nodes.
+    If /tmp is mounted `noexec`, set ES_TMPDIR. If machine learning is unused, set `xpack.ml.enabled: false` on all
+    nodes.
 - id: es.multi_attach_error_volume
   contains: [Multi-Attach error for volume, FailedAttachVolume]
   resolved_by: 'Pulled '
-  meaning: Its disk is still attached to another host.
+  meaning: The pod's disk is still attached to another host.
   advice: >-
-    Does the old pod still run? Wait until it has ended. Is its host switched off? `kubectl delete node` frees the disk.
-    Not while the host may still run, only cut off: two that write to one disk destroy it. {KEEP_VOLUME}.
+    Wait until the old pod has exited. If its host is powered off, `kubectl delete node` releases the disk. Do not do
+    that while the host may only be cut off, because two writers destroy the disk. {KEEP_VOLUME}.
 - id: es.failed_mount
   contains: [FailedMount, Unable to attach or mount volumes, MountVolume.SetUp failed]
   resolved_by: 'Pulled '
-  meaning: Kubernetes cannot mount what its pod needs.
+  meaning: Kubernetes cannot mount one of the pod's volumes.
   advice: >-
-    The line names it. Is it a secret or a config map, as for certificates? `kubectl get secret,configmap` shows whether
-    it is there: make it. Is it a disk? `kubectl describe pvc`. {KEEP_VOLUME}.
+    Create a Secret or ConfigMap that `kubectl get secret,configmap` does not show. For a disk, run `kubectl describe
+    pvc`. {KEEP_VOLUME}.
 - id: es.failed_scheduling
   contains:
   - FailedScheduling
@@ -688,17 +666,17 @@ fatal:
   - has unbound PersistentVolumeClaims
   - volume node affinity conflict
   resolved_by: Successfully assigned
-  meaning: Kubernetes finds no host for its pod.
+  meaning: Kubernetes finds no host for the pod.
   advice: >-
-    The line says what is missing: processors, memory, a disk, or one more host, as `antiAffinity: hard` wants one for
-    each pod. {KEEP_VOLUME}.
+    The line shows whether CPU, memory, a disk or a host is missing. `antiAffinity: hard` needs one host per pod.
+    {KEEP_VOLUME}.
 - id: es.liveness_probe_failed
   contains: [Liveness probe failed]
   min_count: 3
-  meaning: Kubernetes ends it, as it answers too slowly.
+  meaning: Kubernetes kills the pod because its liveness probe fails.
   advice: >-
-    Take the liveness probe out: a server that reads its data, or collects garbage, is killed by it again and again. A
-    readiness probe will do.
+    Remove the liveness probe, which kills a node that is loading data or collecting garbage. A readiness probe is
+    enough.
 - id: es.stack_overflow_error
   contains:
   - fatal error in thread
@@ -706,31 +684,30 @@ fatal:
   - fatal exception while booting
   - StackOverflowError
   pattern: fatal error in thread{THROWN}(?P<cause>StackOverflowError)
-  meaning: A request that was nested too deeply ended it.
+  meaning: A deeply nested request killed the node.
   advice: >-
-    Start it. It ends again when the request comes back: find the client that sends a very long `regexp`, `wildcard` or
-    `query_string`, or a query of many levels. Later versions refuse most of these: upgrade.
+    Start it, and find the client that sends a very long `regexp`, `wildcard` or `query_string`, or a deeply nested
+    query. Later versions reject most of these.
 - id: es.unsafe_memory_access_operation
   contains: [unsafe memory access operation]
-  meaning: It could not read a file that it had open, and ended.
+  meaning: The node exited because it could not read a memory-mapped file.
   advice: >-
-    `dmesg -T` and `df -h` on its host: the disk fails, is full, or went away (NFS). Mend that first, then start it. Do
-    others have its shards (ES_STATUS is not red)? What is damaged is then built anew from theirs.
+    Check `dmesg -T` and `df -h` for a failing, full or disconnected disk. Fix it, then start the node. If ES_STATUS is
+    not red, corrupt shards are recovered from other nodes.
 - id: es.demo_certificates_found
   contains: [Demo certificates found]
-  meaning: OpenSearch has the certificates of the demonstration, which everybody knows.
+  meaning: OpenSearch uses the public demo certificates.
   advice: >-
-    Give it certificates of your own, name them in `plugins.security.ssl` of opensearch.yml, and move the old ones
-    (`kirk.pem`, `esnode.pem`, its `root-ca.pem`) out of its `config`. Only for a test:
-    `plugins.security.allow_unsafe_democertificates: true`.
+    Configure your own in `plugins.security.ssl`, and move `kirk.pem`, `esnode.pem` and their `root-ca.pem` out of
+    `config`. Only for tests, set `plugins.security.allow_unsafe_democertificates: true`.
 - id: es.jar_hell
   contains: [jar hell!, codebase property already set]
-  meaning: Its program folder has files of two versions.
+  meaning: The installation has files of two versions.
   advice: >-
-    The line names them. Is it a plugin's file? Remove that plugin. Else delete `lib` and `modules` in its program
-    folder (save first what was put there by hand; they hold no data), and install the same version over it (`apt-get
-    install --reinstall`, `dnf reinstall`). Do not remove the package: its settings may go with it.
-- id: es.part_program_missing_another_version
+    If the line names a plugin's file, remove that plugin. Otherwise save anything that was added by hand, delete `lib`
+    and `modules` (they hold no data), and reinstall the same version (`apt-get install --reinstall`, `dnf reinstall`).
+    Do not remove the package, which may delete its settings.
+- id: es.class_missing
   contains:
   - fatal error in thread
   - uncaught exception in thread [main]
@@ -738,18 +715,18 @@ fatal:
   - NoClassDefFoundError
   - NoSuchMethodError
   pattern: '{ENDED}{THROWN}(?P<cause>(?:NoClassDef|NoSuchMethod|NoSuchField|ClassNotFound)\w+|ServiceConfigurationError(?=: Error loading SPI))'
-  meaning: A part of its program is missing, or is of another version.
+  meaning: Part of the installation is missing or has another version.
   advice: >-
-    Was it upgraded while it ran? Start it. Does it end again? Install the package and its plugins again, all of one
-    version. `com.sun.jna`: its folder for temporary files is full or `noexec` (ES_TMPDIR).
-- id: es.invalid_xlog_option
+    If it was upgraded while running, just start it. Otherwise reinstall the package and its plugins in one version. For
+    `com.sun.jna`, the directory for temporary files is full or `noexec` (ES_TMPDIR).
+- id: es.log_dir_missing
   contains: [Error opening log file, Invalid -Xlog option]
   pattern: Error opening log file .*No such file
-  meaning: Its folder for logs is not there.
+  meaning: The log directory does not exist.
   advice: >-
-    The line names it. Make it, and give it to the service's user (`chown`). Is it gone after each restart of the host?
-    Something cleans it up, or it lies in memory (tmpfs).
-- id: es.configured_resource_limit_exceeded
+    Create it, and `chown` it to the service's user. If it disappears at each reboot, it is on tmpfs or is being cleaned
+    up.
+- id: es.unit_invalid
   contains:
   - configured resource limit was exceeded
   - Failed to load environment files
@@ -757,26 +734,24 @@ fatal:
   - status=200/CHDIR
   - status=217/USER
   - status=226/NAMESPACE
-  meaning: Systemd could not even begin to start it.
+  meaning: systemd could not launch the process.
   advice: >-
-    Its unit names something that is not there: a file of settings, a folder below /run, its user or its program.
-    `journalctl -u SERVICE` says which, and `systemctl cat SERVICE` shows the unit.
-# A shell writes that word alone.
+    The unit names a missing settings file, directory under /run, user or program. See `journalctl -u SERVICE` and
+    `systemctl cat SERVICE`.
+# A shell prints only the word "Killed".
 - id: es.oom_killed
   contains: [OOMKilled, exited with code 137, with exit code 137, Killed]
   pattern: 'OOMKilled|exited with code 137|with exit code 137|^Killed *(?:"\$@".*)?$|line \d+: +\d+ Killed '
-  meaning: It was killed, most often for want of memory.
-  advice: >-
-    Its container, or host, needs twice the memory of its heap (`-Xmx`): raise its limit, or lower the heap. Then start
-    it.
-- id: es.status_127
+  meaning: The process was killed, most likely for lack of memory.
+  advice: The container or host needs twice the heap (`-Xmx`). Raise its limit or lower the heap.
+- id: es.fatal_exit_code
   contains: [status=127, status=3/NOTIMPLEMENTED, status=126, status=124]
   pattern: '(?:elasticsearch|opensearch|wazuh-indexer)\S*: [Mm]ain process exited.*status=(?:127|126|124|3)/'
-  meaning: It ended itself after an error that it could not go on from.
+  meaning: The node exited after an unrecoverable error.
   advice: >-
-    Most often its heap was full: 127 and 3 are that, 126 is a request nested too deeply, 124 a failed disk. The end of
-    its own log says which: `bdops es log FILE`.
-- id: es.plugin_ends_start_older_template
+    Exit codes 127 and 3 mean a full heap, 126 a stack overflow, and 124 a failed disk. Run `bdops es log FILE` on its
+    own log.
+- id: es.plugin_template_conflict
   contains:
   - uncaught exception in thread [main]
   - fatal exception while booting
@@ -786,19 +761,19 @@ fatal:
   - b.Bootstrap]
   - multiple index templates may not match
   pattern: '{BOOTING}(?P<cause>index template \[)[^\n]*multiple index templates may not match'
-  meaning: A plugin ends its start, as an older template has the pattern and the priority of the plugin's own.
+  meaning: A plugin fails at startup because an older template has the same pattern and priority as its own.
   advice: >-
-    The log names the old one, after `existing templates`. Save it (`GET`), then `DELETE _index_template/NAME` on a node
-    that runs. None runs? Start one without that plugin (`ss4o_`: opensearch-observability) to do so, then put the
-    plugin back. Do not go back to the older version. {KEEP}.
+    The old template follows `existing templates`. Save it with `GET`, then run `DELETE _index_template/NAME` on a
+    running node. If none runs, start one temporarily without the plugin (`ss4o_` is opensearch-observability). Do not
+    downgrade. {KEEP}.
 - id: es.failed_load_plugin_class
   contains: ['failed to load plugin class [']
   pattern: failed to load plugin class \[{DEEPEST}
-  meaning: One of its plugins does not start.
+  meaning: A plugin fails to start.
   advice: >-
-    The line names the cause: correct the plugin's settings. Is it no setting? `elasticsearch-plugin remove NAME`, then
-    `install NAME` (`opensearch-plugin`), and start it.
-- id: es.file_folder_needs_not_there
+    Correct the setting that the line names, or run `elasticsearch-plugin remove NAME` and `install NAME`
+    (`opensearch-plugin`).
+- id: es.required_file_missing
   contains:
   - uncaught exception in thread [main]
   - fatal exception while booting
@@ -806,18 +781,15 @@ fatal:
   - Likely root cause
   - Exception in thread "main"
   pattern: '{BOOTING}(?P<cause>NoSuchFileException)'
-  meaning: A file or folder that it needs is not there.
-  advice: >-
-    The line names it. Is it data, or on a mount? Mount that first, then start it. Is it a file of settings? Copy it
-    from a node that runs, or install the package again.
-- id: es.does_not_start_disk_nearly
+  meaning: A required file or directory is missing.
+  advice: Mount it first if it is on a mount. Copy a settings file from a running node, or reinstall the package.
+- id: es.start_blocked_by_flood_stage
   contains: [read-only-allow-delete block]
   pattern: '{BOOTING}(?P<cause>ClusterBlockException).*read-only-allow-delete block'
-  meaning: It does not start, as its disk is or was nearly full.
+  meaning: The node does not start because its disk is or was nearly full.
   advice: >-
-    `df -h` on its host. Move old logs and heap dumps (`*.hprof`) away, or enlarge the disk, until it is below the high
-    watermark (90 %), then start it. Does it end again? A plugin writes to the blocked index at the start: take that one
-    out until the block is gone (the stack names it). {KEEP}.
+    Move old logs and heap dumps (`*.hprof`) away, or enlarge the disk, until `df -h` is below the high watermark (90
+    %). If the node exits again, remove the plugin in the stack until the index block is gone. {KEEP}.
 - id: es.unexplained_exit
   contains:
   - fatal error in thread
@@ -827,13 +799,13 @@ fatal:
   - Likely root cause
   pattern: '{ENDED}{DEEPEST}'
   is_catch_all: true
-  meaning: It ended with an error.
+  meaning: The node exited with an error.
   advice: >-
-    The line names the cause, or the stack below it does. Start it once more. Does it end again? Compare its version,
-    its plugins, elasticsearch.yml and `elasticsearch-keystore list` with a node that runs, and look for the line in the
-    issues of Elasticsearch or OpenSearch: a later patch release may mend it. Keep its data as they are.
+    The line or its stack names the cause. Start it once more. If it exits again, compare its version, plugins,
+    elasticsearch.yml and `elasticsearch-keystore list` with a running node, and search the issue tracker for the line.
+    Leave its data untouched.
 - include: os.stopped
-- id: es.did_not_exit_normally_check_logs
+- id: es.exit_without_reason
   contains:
   - did not exit normally - check the logs at
   - Start request repeated too quickly
@@ -848,47 +820,45 @@ fatal:
   - not readable (yet?) after start
   - failed because the control process exited with error
   - starting java failed with [
-  meaning: It ended, and these lines do not say why.
+  meaning: The node exited, and these lines do not show why.
   advice: >-
-    Its own log does: `bdops es log FILE`. In a container: `docker logs` (`kubectl logs --previous`) from its start on.
-    SonarQube's is `logs/es.log`.
+    Run `bdops es log FILE` on its own log. For a container, use `docker logs` or `kubectl logs --previous`. SonarQube
+    writes `logs/es.log`.
 
-# Why one that runs is in no cluster, the surest first.
+# Why a running node is in no cluster. The most specific rule is first.
 not_joining:
 - include: os.disk_full
   advice: *disk_full
-- id: es.now_trying_join_different_cluster
+- id: es.different_cluster_uuid
   contains: [is now trying to join a different cluster, with a different cluster uuid]
-  meaning: Its disk is of another cluster than the one that it finds.
+  meaning: The node's data belongs to another cluster than the one that it finds.
   advice: >-
-    {KEEP} yet: it may be all that is left of the data. Compare `GET _cat/indices` of both clusters. Have the masters
-    lost their disks? Give them the old ones back. Is it sure that nobody needs what this node holds? Then move its
-    `path.data` away, and start it: it joins without these indices.
-# With one name it is a node that came back before the master had dropped its old entry: that passes.
-- id: es.same_id_different_node_instance
+    {KEEP} yet, because it may be the only remaining data. Compare `GET _cat/indices` of both clusters. If the masters
+    lost their disks, restore those. Only if nobody needs this node's data, move `path.data` away and start it; it joins
+    without these indices.
+# If both have the same name, a node returned before the master dropped its old entry, which is transient.
+- id: es.duplicate_node_id
   contains: [with the same id but is a different node instance]
   pattern: can't add node \{([^}]*)\}.*found existing node \{(?!\1\}).*with the same id but
-  meaning: Its disk is a copy of another node's, and both have one id.
+  meaning: The node's disk is a copy of another node's, so both have the same ID.
   advice: >-
-    Find out which of the two is the copy: the line names both. Stop that one, move its `path.data` away, and start it.
-    Not the original's. {MOVED}.
-- id: es.may_not_join_cluster
+    Find out which of the two named nodes is the copy. Stop only that one, move its `path.data` away, and start it.
+    {MOVED}.
+- id: es.incompatible_version
   contains:
   - may not join a cluster
   - 'version not supported:'
   - is missing required features
   - Unknown license version found
-  meaning: Its version is too old, or too new, for the cluster.
-  advice: >-
-    Install the version that the other nodes have. After an upgrade no node of the old version can come back: upgrade it
-    too.
+  meaning: The node's version is too old or too new for the cluster.
+  advice: Install the other nodes' version. After an upgrade, a node with the old version cannot rejoin.
 - id: es.unknown_named_writeable
   contains: ['Unknown NamedWriteable [']
-  meaning: The cluster uses a plugin, or a part of Elasticsearch, that this node does not have.
+  meaning: The cluster uses a plugin or module that this node lacks.
   advice: >-
-    Give it the package and the plugins that the others have (`GET _cat/plugins?v`). Is it one of `-oss` or OpenSearch,
-    and the others are not? It can never join them: restore a snapshot into a new cluster, and keep the old one, which
-    alone has what was written since.
+    Install the same package and plugins (`GET _cat/plugins?v`). An `-oss` or OpenSearch node can never join other
+    distributions. In that case, restore a snapshot into a new cluster, and keep the old one, which alone has the later
+    writes.
 - id: es.unsupported_version
   contains:
   - from unsupported version
@@ -896,76 +866,74 @@ not_joining:
   - exception caught on transport
   - must contain OpenSearch mask
   pattern: (?:{BETWEEN_NODES}{THROWN})?(?:from unsupported version|is incompatible with local node version|must contain OpenSearch mask)
-  meaning: Somebody whose version does not fit speaks to its transport port (9300).
+  meaning: A peer with an incompatible version connects to the transport port (9300).
   advice: >-
-    Is it a node? Upgrade the old ones first to the last minor version of theirs (6.8, 7.17, 8.19; OpenSearch 2.19; to
-    go to OpenSearch 6.8 to 7.10.2). Else it is an old Java client: no harm to the server.
+    If it is a node, first upgrade the old nodes to their last minor version (6.8, 7.17, 8.19; OpenSearch 2.19; 6.8 to
+    7.10.2 for a move to OpenSearch). An old Java client does no harm.
 - id: es.mismatched_cluster_name
   contains: [mismatched cluster name, does not match local cluster name]
-  meaning: It has another `cluster.name` than the nodes that it finds.
-  advice: Is it to join them? Set the same `cluster.name`. If not, take them out of its `discovery.seed_hosts`.
-- id: es.followup_connection
+  meaning: The node has another `cluster.name` than the nodes that it finds.
+  advice: Set the same `cluster.name`, or remove those nodes from its `discovery.seed_hosts`.
+- id: es.publish_address_unreachable
   contains: [but followup connection, but could not connect to it at its publish address]
   needs_peers_up: true
-  meaning: Another node names an address that cannot be reached from here.
+  meaning: Another node publishes an address that cannot be reached from here.
   advice: >-
-    Set `network.publish_host` of that node to the address by which the others reach it, and restart it. The address in
-    the line is most often one inside Docker.
+    It is usually an address inside Docker. Set that node's `network.publish_host` to a reachable address, and restart
+    it.
 - id: es.could_not_connect_back_joining_node
   contains: [could not connect back to the joining node]
-  meaning: The master cannot reach a node that wants to join.
+  meaning: The master cannot connect back to a joining node.
   advice: >-
-    The line names it, with its address. Is that the right one? Then open 9300 from the master to it: nodes speak both
-    ways. Is it one inside Docker? Set `network.publish_host` on that node, and restart it.
-- id: es.ensure_each_node_own_distinct_publish
+    If the address in the line is right, open 9300 from the master to that node. If it is inside Docker, set
+    `network.publish_host` on that node, and restart it.
+- id: es.duplicate_publish_address
   contains: [Ensure that each node has its own distinct publish address]
-  meaning: Two nodes name one address as theirs.
-  advice: >-
-    The line names both. Set `network.publish_host` on each to its own address, which leads to no other, and restart
-    them. An address of a load balancer will not do.
+  meaning: Two nodes publish the same address.
+  advice: Give each its own `network.publish_host`, not a load balancer's address, and restart them.
 - id: es.failed_resolve_host
   contains: ['failed to resolve host [', '] resolving host [']
   min_count: 3
   needs_peers_up: true
-  meaning: It does not find the address of a host in `discovery.seed_hosts`.
+  meaning: A host in `discovery.seed_hosts` does not resolve.
   advice: >-
-    `getent hosts NAME` on its host. Correct the name or the DNS, or write addresses. Kubernetes: its headless service
-    needs `publishNotReadyAddresses: true`.
+    Check it with `getent hosts NAME`, and fix the name or DNS. On Kubernetes, the headless Service needs
+    `publishNotReadyAddresses: true`.
 - id: es.dynamic_hosts_list
   contains: [a dynamic hosts list at]
   needs_peers_up: true
-  meaning: The file with the addresses of the masters is not there.
+  meaning: The file with the seed hosts is missing.
   advice: >-
-    Put it where the line says, an address a line. Or take `file` out of `discovery.seed_providers`, and set
-    `discovery.seed_hosts`.
+    Create it at the named path, with one address per line. Alternatively remove `file` from `discovery.seed_providers`,
+    and set `discovery.seed_hosts`.
 - id: es.extended_key_usage_does_not_permit
   contains: [Extended key usage does not permit use for TLS client, does not permit use for TLS client authentication]
-  meaning: A node's certificate is for servers alone, and each node is a client too.
+  meaning: A node's certificate allows only server use, but each node is also a client.
   advice: >-
-    Make new ones with `serverAuth` and `clientAuth`. Public CAs no longer give such: between the nodes use a CA of your
-    own (`elasticsearch-certutil`). All nodes must trust that CA before the first of them gets its new certificate.
-- id: es.trust_anchors_parameter_must_non_empty
+    Issue certificates with `serverAuth` and `clientAuth` from your own CA (`elasticsearch-certutil`), because public
+    CAs no longer do. All nodes must trust that CA before the first one gets its new certificate.
+- id: es.truststore_empty
   contains: [trustAnchors parameter must be non-empty]
-  meaning: A truststore has no certificate of a CA in it.
+  meaning: A truststore contains no CA certificate.
   advice: >-
-    `keytool -list -keystore FILE` must show a `trustedCertEntry`: `keytool -importcert -file CA -keystore FILE`. Is it
-    Java's own? Use the Java that comes with the server, or install `ca-certificates-java` again.
+    `keytool -list -keystore FILE` must show a `trustedCertEntry`; add one with `keytool -importcert -file CA -keystore
+    FILE`. For Java's own truststore, use the bundled Java, or reinstall `ca-certificates-java`.
 - include: tls.hostname_mismatch
   pattern: '{BETWEEN_NODES}{THROWN}(?P<cause>No (?:subject alternative|name matching))'
   advice: >-
-    Make it anew with all of them, by the CA that the nodes trust: `elasticsearch-certutil cert --ca FILE --dns NAME
-    --ip ADDRESS`. Until then `xpack.security.transport.ssl.verification_mode: certificate` (OpenSearch:
-    `plugins.security.ssl.transport.enforce_hostname_verification: false`) on all nodes asks for the CA alone.
-- id: es.invalid_ecdh_server_key_exchange_signature
+    Reissue it from the same CA with `elasticsearch-certutil cert --ca FILE --dns NAME --ip ADDRESS`. Meanwhile,
+    `xpack.security.transport.ssl.verification_mode: certificate` (OpenSearch:
+    `plugins.security.ssl.transport.enforce_hostname_verification: false`) on all nodes verifies only the CA.
+- id: es.key_does_not_match_certificate
   contains: [Invalid ECDH ServerKeyExchange signature, key values mismatch]
-  meaning: Its key does not belong to its certificate.
+  meaning: The private key does not match the certificate.
   advice: >-
-    `openssl x509 -noout -pubkey -in CERTIFICATE` and `openssl pkey -pubout -in KEY` must print the same. Set both files
-    of one pair, and restart that node.
+    `openssl x509 -noout -pubkey -in CERTIFICATE` and `openssl pkey -pubout -in KEY` must print the same key. Configure
+    a matching pair, and restart the node.
 - include: tls.certificate_expired
   advice: >-
-    ES_CERTIFICATES shows whose; of OpenSearch `openssl x509 -noout -enddate -in FILE`. Renew it with the same CA.
-    Running nodes keep the connections that they have: restart none before it has its new certificate.
+    ES_CERTIFICATES shows which (for OpenSearch, use `openssl x509 -noout -enddate -in FILE`). Renew it with the same
+    CA. Existing connections keep working, so do not restart a node before it has its new certificate.
 - id: es.failed_establish_trust_server
   contains:
   - did not trust this server's certificate
@@ -977,199 +945,184 @@ not_joining:
   - did not trust this server's certificate.*Netty4TcpChannel
   - failed to establish trust
   - '{BETWEEN_NODES}{THROWN}(?P<cause>bad_certificate|certificate_unknown|unknown_ca|PKIX path \w+ failed)'
-  meaning: Nodes do not trust each other's certificates.
+  meaning: The nodes do not trust each other's certificates.
   advice: >-
-    All nodes need certificates of one CA, and that CA in their truststore or `certificate_authorities`. To change the
-    CA let all trust both first, then change the certificates one by one.
-- id: es.transport_client_authentication_no_longer
+    All nodes need certificates from one CA, which must be in their truststore or `certificate_authorities`. To change
+    the CA, first make all nodes trust both, then replace the certificates one at a time.
+- id: es.not_a_node_certificate
   contains:
   - Transport client authentication no longer supported
   - Illegal parameter in http or transport request
   - could not securely connect to the cluster
-  meaning: OpenSearch does not take a certificate for one of a node.
+  meaning: OpenSearch does not recognize a certificate as a node's.
   advice: >-
-    `plugins.security.nodes_dn` of all nodes must have the subject of each node's certificate, to the letter (patterns
-    with `*` are allowed): `openssl x509 -noout -subject -nameopt RFC2253 -in FILE`. Restart them one after another.
+    `plugins.security.nodes_dn` on all nodes must match the subject from `openssl x509 -noout -subject -nameopt RFC2253
+    -in FILE` exactly or by a `*` pattern. Restart the nodes one at a time.
 - id: es.ssl_tls_not_enabled_node
   contains: [SSL/TLS is not enabled on this node, 'invalid internal transport message format, got (16,']
   pattern: SSL/TLS is not enabled on this node|message format, got \(16,
-  meaning: Somebody with TLS speaks to its transport port (9300), which has none.
+  meaning: A peer uses TLS on the transport port (9300), which has none.
   advice: >-
-    Is the address in the line a node's? Then TLS is on there, and not here. Set `xpack.security.transport.ssl`
-    (OpenSearch: `plugins.security.ssl.transport`) on the one that differs as the others have it, and restart that one
-    alone. Else it is a client: `https://` belongs on 9200.
+    If the address is a node's, align `xpack.security.transport.ssl` (OpenSearch: `plugins.security.ssl.transport`) on
+    the node that differs, and restart only that one. A client must use port 9200.
 - id: es.port_scan
   kind: harmless
   contains: [invalid internal transport message format, This is not a HTTP port, This is not an HTTP port]
-  meaning: Somebody who is no node speaks to its transport port (9300).
-  advice: No harm to the server. A client or a health check belongs on 9200, and a scanner nowhere.
-- id: es.essage_not_fully_read
+  meaning: Something other than a node connects to the transport port (9300).
+  advice: This is harmless to the server. Clients and health checks belong on port 9200.
+- id: es.message_not_fully_read
   contains: [essage not fully read (]
-  meaning: A node of another version, or with other plugins, speaks to it.
-  advice: 'Compare them: `GET _cat/nodes?v&h=name,version,jdk` and `GET _cat/plugins?v`. Give all nodes the same.'
+  meaning: A peer node has another version or other plugins.
+  advice: Compare `GET _cat/nodes?v&h=name,version,jdk` and `GET _cat/plugins?v`, and make them identical.
 - id: es.received_plaintext_traffic_encrypted_channel
   contains: [received plaintext traffic on an encrypted channel, not an SSL/TLS record]
   pattern: received plaintext traffic on an encrypted channel|{BETWEEN_NODES}{THROWN}not an SSL/TLS record
-  meaning: Somebody without TLS speaks to its transport port (9300).
-  advice: >-
-    Is the address in the line a node's? Switch TLS on there as on the others. Else it is a probe or an old client,
-    which does no harm: those belong on 9200.
-- id: es.master_answers_connections_too_slowly
+  meaning: A peer without TLS connects to the transport port (9300).
+  advice: If the address is a node's, enable TLS there. A probe or an old client does no harm, and belongs on port 9200.
+- id: es.master_handshake_slow
   contains: ['connectToRemoteMasterNode[', 'connection failed: [']
   pattern: '{LOOKING}{THROWN}(?P<cause>SslHandshakeTimeout|handshake timed out|handshake_timeout)'
   needs_peers_up: true
-  meaning: A master answers its connections too slowly.
+  meaning: A master answers connection attempts too slowly.
   advice: >-
-    The line above names its address. See the load of both hosts (`GET _nodes/hot_threads`), and whether large packets
-    get through: `ping -M do -s 1472 HOST`. Is there a proxy or a service mesh between the nodes? Take port 9300 out of
-    it.
-- id: es.nothing_answers_address_master_port
+    Check the load of both hosts (`GET _nodes/hot_threads`), and large packets with `ping -M do -s 1472 HOST`. Exclude
+    port 9300 from any proxy or service mesh.
+- id: es.master_connection_refused
   contains: ['requesting [', 'connectToRemoteMasterNode[']
   pattern: '{LOOKING}{THROWN}(?P<cause>Connection refused)'
   needs_peers_up: true
-  meaning: Nothing answers at the address of a master on port 9300.
+  meaning: Nothing listens at a master's address on port 9300.
   advice: >-
-    Is the server there up? Start it: its log says why it is down. Does it run? Then it listens on another address: set
-    its `network.host`. Are the addresses right? `discovery.seed_hosts` names them; those on its own host with 9301 to
-    9305 it only tries, and they do no harm.
-- id: es.gets_no_answer_master_port
+    Start that node, or if it is running, correct its `network.host`. Check `discovery.seed_hosts`. Attempts on local
+    ports 9301 to 9305 are harmless.
+- id: es.master_connect_timeout
   contains: ['connectToRemoteMasterNode[', 'connection failed: [']
   pattern: '{LOOKING}{THROWN}(?P<cause>connect_timeout|connection timed out|No route to host)'
   needs_peers_up: true
-  meaning: It gets no answer from a master's port 9300.
+  meaning: A master's port 9300 does not answer.
   advice: >-
-    The line names the address. Is that host up? Then a firewall, a security group or a network policy stops 9300: open
-    it both ways between all nodes. Is the address an old one? Correct `discovery.seed_hosts`.
-- id: es.address_names_own_leads_master
+    If that host is up, open 9300 in both directions in firewalls, security groups and network policies. Correct an
+    outdated address in `discovery.seed_hosts`.
+- id: es.own_publish_address_wrong
   contains: ['failed to join {', 'failed to send join request to ']
   pattern: failed to (?:join \{|send join request to )(?={CALLED_BACK}.*unexpected remote node){DEEPEST}
   needs_peers_up: true
-  meaning: The address that it names as its own leads the master to another node.
+  meaning: The node's published address leads the master to another node.
   advice: >-
-    The line has that address, before `handshake failed`. Does it begin with 127? Then its host name stands for
-    loopback: correct /etc/hosts. Or set its `network.publish_host` to an address that leads to it alone. Then restart
-    it. Its data are not to blame.
-- id: es.reaches_master_cannot_connect
+    If the address before `handshake failed` starts with 127, correct /etc/hosts. Otherwise set `network.publish_host`
+    to a unique address. Then restart the node. Its data is not at fault.
+- id: es.master_cannot_connect_back
   contains: ['failed to join {', 'failed to send join request to ']
   pattern: failed to (?:join \{|send join request to )(?={CALLED_BACK}){DEEPEST}
   needs_peers_up: true
-  meaning: It reaches the master, but the master cannot connect back to it.
+  meaning: The node reaches the master, but the master cannot connect back.
   advice: >-
-    Nodes speak both ways. The log has the address and port after `ConnectTransportException`: try them on the master's
-    host (`nc -vz ADDRESS PORT`), and open the firewall from the master to this node. Is the address wrong, or one
-    inside Docker? Set `network.publish_host` on this node, and restart it.
+    On the master's host, run `nc -vz ADDRESS PORT` with the address after `ConnectTransportException`, and open the
+    firewall. If the address is wrong or inside Docker, set this node's `network.publish_host`, and restart it.
 - id: es.handshake_failed_unexpected_remote_node
   contains: [handshake failed. unexpected remote node]
   min_count: 2
   needs_peers_up: true
-  meaning: The address that another node names as its own leads to a different one.
+  meaning: Another node's published address leads to a different node.
   advice: >-
-    The line names the node that was wanted, its address, and who answered. Just after a restart of that node it passes.
-    Else set `network.publish_host` of each to an address that leads to it alone, and restart them one by one: those
-    inside Docker (172.17.0.2) are the same on each host.
-# Before version 7 nodes with one id each take another for the master, and no line names the id as the cause.
+    This is transient right after that node's restart. Otherwise give each node a unique `network.publish_host`, and
+    restart them one at a time. Docker addresses such as 172.17.0.2 repeat on every host.
+# Before version 7, nodes with the same ID each take another for the master, and no line names the ID as the cause.
 - id: es.not_master_join_request
   contains: [not master for join request]
   needs_peers_up: true
-  meaning: The node that it takes for the master is none.
+  meaning: The node that this one takes for the master is not the master.
   advice: >-
-    It passes with an election. Does it stay, and were machines or disks copied? Then nodes have one id: compare `GET
-    _nodes/_local?filter_path=nodes.*.name` of each. Stop the copies, move their `path.data` away, and start them. Not
-    the original's. {MOVED}. Do the ids differ? Then too few masters reach each other:
-    `discovery.zen.minimum_master_nodes`, port 9300.
+    An election resolves this. If it persists after machines or disks were cloned, compare the IDs in `GET
+    _nodes/_local?filter_path=nodes.*.name`. Stop only the copies, move their `path.data` away, and start them. {MOVED}.
+    If the IDs differ, check `discovery.zen.minimum_master_nodes` and port 9300.
 - id: es.failed_validate_incoming_join
   contains: ['failed to join {', 'failed to send join request to ', failed to validate incoming join]
   pattern: failed to (?:join \{|send join request to |validate incoming join){DEEPEST}
   needs_peers_up: true
-  meaning: A master does not take it into the cluster.
+  meaning: A master rejects the node's join request.
   advice: >-
-    The line names the cause, and the log of that master may say more. Compare its version and plugins with other nodes.
-    Does the master answer too late? See its load, and the network between the two.
+    This line and the master's log have the cause. Compare the node's version and plugins with the others. For a
+    timeout, check the master's load and the network.
 - id: es.does_not_match_bootstrap_requirements
   contains: [does not match bootstrap requirements]
   needs_peers_up: true
-  meaning: It is not one of the nodes that are to found the new cluster.
+  meaning: The node is not one of those that bootstrap the new cluster.
   advice: >-
-    Right for all but the first masters. Is no master elected? Then the names in `cluster.initial_master_nodes` are not
-    the `node.name` of the masters, to the letter.
-- id: es.disk_empty_finds_no_cluster
+    This is normal except for the first masters. If no master is elected, `cluster.initial_master_nodes` does not
+    exactly match their `node.name`.
+- id: es.empty_node_finds_no_cluster
   contains: [master not discovered, cluster-manager not discovered]
   pattern: '{NO_MASTER}yet, this node has not previously joined.*nodes\] is empty on this node'
   needs_peers_up: true
-  meaning: Its disk is empty, and it finds no cluster.
+  meaning: The node's disk is empty, and it finds no cluster.
   advice: >-
-    Is there a cluster? Set `discovery.seed_hosts` to its masters, and open 9300. Had it data before? Its disk is not
-    mounted. Only for a new cluster set `cluster.initial_master_nodes` (OpenSearch 2: `initial_cluster_manager_nodes`),
-    alike on all masters, and take it out once there is a master.
-- id: es.waits_all_first_masters_found
+    If it had data, its disk is not mounted. To join a cluster, set `discovery.seed_hosts` and open 9300. Only for a new
+    cluster, set the same `cluster.initial_master_nodes` (OpenSearch 2: `initial_cluster_manager_nodes`) on all masters,
+    and remove it after the first election.
+- id: es.waits_for_initial_masters
   contains: [master not discovered, cluster-manager not discovered]
   pattern: '{NO_MASTER}yet, this node has not previously joined.*this node must discover'
   needs_peers_up: true
-  meaning: It waits for all first masters, to found a new cluster.
+  meaning: The node waits for the other initial masters to form a new cluster.
   advice: >-
-    The names in `cluster.initial_master_nodes` must be the `node.name` of the masters, to the letter; start them all,
-    with 9300 open between them. Is there a cluster already? Take the setting out: it belongs to new ones alone.
+    `cluster.initial_master_nodes` must exactly match the masters' `node.name`. Start them all, with 9300 open. If a
+    cluster already exists, remove the setting.
 - id: es.waits_for_election
   contains: [master not discovered, cluster-manager not discovered]
   pattern: '{NO_MASTER}yet: have discovered'
   needs_peers_up: true
-  meaning: It is no master itself, and waits for one to be elected.
+  meaning: The node is not master-eligible, and waits for a master to be elected.
   advice: >-
-    The logs of the masters say why they elect none: look there. Have they one (`GET _cat/master`)? Then set
-    `discovery.seed_hosts` of this node to them, and open 9300.
-- id: es.somebody_ran_elasticsearch_node_detach
+    Read the masters' logs. If `GET _cat/master` shows a master, set this node's `discovery.seed_hosts` to the masters,
+    and open 9300.
+- id: es.detached_node
   contains: [master not discovered, cluster-manager not discovered]
   pattern: '{NO_MASTER}yet and this node was detached'
   needs_peers_up: true
-  meaning: Somebody ran `elasticsearch-node detach-cluster` on it, and it finds no master to join.
-  advice: >-
-    It elects none itself. Set `discovery.seed_hosts` to the masters of the cluster that it is to join, and open 9300.
-    {KEEP}.
-- id: es.became_master_only_now_may
+  meaning: The node was detached with `elasticsearch-node detach-cluster`, and finds no master.
+  advice: It cannot elect one itself. Set `discovery.seed_hosts` to the target cluster's masters, and open 9300. {KEEP}.
+- id: es.new_master_without_vote
   contains: [master not discovered, cluster-manager not discovered]
   pattern: '{NO_MASTER}or elected yet.*this node was not master-eligible the last time'
   needs_peers_up: true
-  meaning: It became a master only now, and may not elect one alone.
+  meaning: The node has only just become master-eligible, and cannot elect a master alone.
   advice: >-
-    Start the old masters with their disks. Are these gone for good? Restore a snapshot into a new cluster. {SINCE}, and
-    `elasticsearch-node unsafe-bootstrap` can lose data.
-- id: es.finds_enough_masters_they_elect
+    Start the old masters with their disks. If they are permanently gone, restore a snapshot into a new cluster.
+    {SINCE}, and `elasticsearch-node unsafe-bootstrap` can lose data.
+- id: es.quorum_without_election
   contains: [master not discovered, cluster-manager not discovered]
   pattern: '{NO_MASTER}or elected yet, an election requires.*(?:possible quorum|which is a quorum)'
   needs_peers_up: true
-  meaning: It finds enough masters, and they elect none.
+  meaning: The node finds enough masters, but they elect none.
   advice: >-
-    Look at the logs of the masters named. Do they reach each other at the addresses after `have discovered`? `curl
-    ADDRESS:9300` from each answers `This is not an HTTP port`. Is an address in another network (Docker Swarm, a second
-    card)? Set `network.publish_host` of that node, and restart it. Else open 9300 both ways. If they do, one may be
-    slow or hang: look for slow disks and long garbage collections, and at `GET _nodes/_local/hot_threads` of each. Keep
-    their data as they are.
-- id: es.looks_other_masters_own_host
+    Read the named masters' logs. From each, `curl ADDRESS:9300` for the addresses after `have discovered` must answer
+    `This is not an HTTP port`. If not, correct `network.publish_host` or open 9300 in both directions. Otherwise look
+    for slow disks, GC pauses and `GET _nodes/_local/hot_threads`. Leave their data untouched.
+- id: es.seed_hosts_only_local
   contains: [master not discovered, cluster-manager not discovered]
   pattern: '{NO_MASTER}or elected yet, an election requires.*using \[(?:127\.0\.[01]\.1|\[::1\]|\[0:0:0:0:0:0:0:1\]):\d+(?:, (?:127\.0\.[01]\.1|\[::1\]|\[0:0:0:0:0:0:0:1\]):\d+)*\] from hosts providers and \[(?:(?!\}, \{).)*\] from last-known'
   needs_peers_up: true
-  meaning: It looks for other masters on its own host alone.
+  meaning: The node looks for other masters only on its own host.
   advice: >-
-    Are they on other hosts? Then set `discovery.seed_hosts` of this node to all masters, and restart it: it does not
-    find them, even when they run. Is it the only one left? Then a master was taken out with its vote: start that one
-    again with its old disk. {KEEP}.
-- id: es.too_few_masters_there_elect
+    Set its `discovery.seed_hosts` to all masters, and restart it. If it is the only one left, a master was removed
+    together with its vote, so start that one again with its old disk. {KEEP}.
+- id: es.no_master_quorum
   contains: [master not discovered, cluster-manager not discovered]
   pattern: '{NO_MASTER}or elected yet, an election requires'
   needs_peers_up: true
-  meaning: Too few masters are there to elect one.
+  meaning: Too few masters are present for an election.
   advice: >-
-    Start the other master-eligible nodes with their old disks: new ones have no vote. Are they up? Open 9300 between
-    all. {ONE_POD}. `unsafe-bootstrap` can lose data: only when their disks are gone for good.
+    Start the other master-eligible nodes with their old disks, because new ones have no vote, and open 9300 between
+    them. {ONE_POD}. `unsafe-bootstrap` can lose data, so use it only if their disks are permanently gone.
 - id: es.not_enough_master_nodes
   contains: [not enough master nodes discovered, 'not enough master nodes (has [']
   pattern: not enough master nodes (?:discovered|\(has).*but needed \[
   needs_peers_up: true
-  meaning: It finds fewer masters than it asks for.
+  meaning: The node finds fewer masters than it requires.
   advice: >-
-    The end of the line says how many it needs. Right is more than half of the masters: 2 of 3, 3 of 5. Then start the
-    others, and open 9300 between them. Is it more? Correct `discovery.zen.minimum_master_nodes` in elasticsearch.yml of
-    all masters, and restart this one.
+    The required number, at the end of the line, should be a majority (2 of 3, 3 of 5). If it is, start the others and
+    open 9300. If it is higher, correct `discovery.zen.minimum_master_nodes` on all masters, and restart this node.
 - id: es.no_master
   contains:
   - master not discovered
@@ -1177,15 +1130,15 @@ not_joining:
   - not enough master nodes discovered
   - while waiting for initial discovery state
   needs_peers_up: true
-  meaning: It finds no master.
+  meaning: The node finds no master.
   advice: >-
-    Is one elected? `GET _cat/master` on the masters. If so, set `discovery.seed_hosts` (before 7
-    `discovery.zen.ping.unicast.hosts`) to them, and open 9300. If not, start the masters that are down.
+    If `GET _cat/master` on the masters shows one, set `discovery.seed_hosts` (before 7,
+    `discovery.zen.ping.unicast.hosts`), and open 9300. Otherwise start the masters that are down.
 - id: es.waits_for_master
   contains: [Wait for cluster to be available]
   needs_peers_up: true
-  meaning: OpenSearch waits until there is a master.
-  advice: 'Start the other masters: more than half must be there. {ONE_POD}.'
+  meaning: OpenSearch waits for a master.
+  advice: Start a majority of the masters. {ONE_POD}.
 - id: es.no_users
   contains:
   - OpenSearch Security not initialized
@@ -1197,40 +1150,38 @@ not_joining:
   - No data for roles while
   min_count: 3
   needs_peers_up: true
-  meaning: OpenSearch's users are not loaded yet, so nobody can log in.
+  meaning: OpenSearch's security index is not initialized, so nobody can log in.
   advice: >-
-    First there must be a master, and the index `.opendistro_security` with its shard. A new cluster: `securityadmin.sh
-    -cd CONFIG_FOLDER` with the admin certificate. Had it users before? Do not: that overwrites them with those of the
-    files. `-backup FOLDER` saves them.
+    It needs a master and the shard of `.opendistro_security`. Only in a new cluster, run `securityadmin.sh -cd
+    CONFIG_FOLDER` with the admin certificate, because it overwrites existing users. `-backup FOLDER` saves them.
 
-# What keeps a shard from its node.
+# Why a shard cannot be allocated.
 shards:
 - id: es.maximum_sequence_number
   contains: ['Maximum sequence number [']
   pattern: (?:IndexShardRestoreFailedException|recovery_source\[snapshot recovery){THROWN}(?P<cause>Maximum sequence number \[)
-  meaning: A snapshot of Elasticsearch 6 does not fit into this version, though it should.
-  advice: 'Restore it into a cluster of the last 7 (7.17), and take a snapshot there: that one can be restored here.'
+  meaning: An Elasticsearch 6 snapshot cannot be restored into this version.
+  advice: Restore it into a 7.17 cluster, take a snapshot there, and restore that one.
 - id: es.sync_id_number_docs_differ
   contains: [with sync id but number of docs differ]
-  meaning: A replica does not have what its primary has, though both are marked as equal.
+  meaning: A replica differs from its primary although both have the same sync ID.
   advice: >-
-    `POST INDEX/_flush?force=true`, then `bdops es reroute retry-failed`. Does it fail again? Take a snapshot of the
-    index first, as only the primary is left meanwhile. Then set `index.number_of_replicas` to 0 and back: the copies
-    are made anew.
+    Run `POST INDEX/_flush?force=true`, then `bdops es reroute retry-failed`. If it fails again, first snapshot the
+    index, because only the primary remains meanwhile. Then set `index.number_of_replicas` to 0 and back.
 - id: es.translog_already_closed
   contains: [translog is already closed]
   pattern: recovery/start_recovery\]{THROWN}(?P<cause>translog is already closed)
-  meaning: A replica cannot be built, as its primary has closed its translog.
+  meaning: A replica cannot recover because its primary has closed its translog.
   advice: >-
-    Once, while a node stops, it does no harm. Else look at the node of the primary: its disk was full, or fails (`df
-    -h`, `dmesg -T`). Mend that. Does it go on? `POST INDEX/_close`, then `_open`: nobody can use the index meanwhile.
-    Then `bdops es reroute retry-failed`. The primary may be the only copy: delete no file of its translog.
+    This is harmless once, while a node stops. Otherwise fix the primary's disk (`df -h`, `dmesg -T`). If it continues,
+    run `POST INDEX/_close` and `_open`, during which the index is unavailable, then `bdops es reroute retry-failed`.
+    The primary may be the only copy, so delete no translog file.
 - id: es.does_not_match_global_checkpoint
   contains: [does not match global checkpoint]
-  meaning: A shard does not start as long as its index is closed.
+  meaning: A shard cannot start while its index is closed.
   advice: >-
-    `POST INDEX/_open`: nothing is lost, but the index was closed before all that was written was saved, and only an
-    open one does that. Close it again when ES_STATUS is green.
+    Run `POST INDEX/_open`, so that it can commit its last writes. No data is lost. Close it again when ES_STATUS is
+    green.
 - id: es.concurrent_modification_index
   contains:
   - concurrent modification of the index-N
@@ -1238,33 +1189,33 @@ shards:
   - contents of the repository do not match its
   - Failed to load repository data generation
   - Resetting repository generation tracker
-  meaning: Somebody else writes to a repository of its snapshots.
+  meaning: Something else writes to a snapshot repository.
   advice: >-
-    Most often a second cluster has it too: register it there with `readonly=true`, or give that one another place. Then
-    register it here again: `bdops es repository register NAME`, and take a snapshot. Delete no files in it.
+    Usually a second cluster has it registered. Register it there with `readonly=true`, or use another location. Then
+    run `bdops es repository register NAME` here, and take a snapshot. Do not delete files in it.
 - id: es.rejected_execution_primary_shard
   contains: [rejected execution on primary shard]
   pattern: rejected execution on primary shard.*(?:Stale Replicas|lagging behind)
   min_count: 3
-  meaning: A shard takes no writes, as its replicas or its remote store do not keep up.
+  meaning: A shard rejects writes because its replicas or remote store lag behind.
   advice: >-
-    `GET _cat/segment_replication?v` names the slow copies: look at the disk of their nodes and the network to them, or
-    to the remote store. Let clients try again after a 429.
+    `GET _cat/segment_replication?v` names the slow copies. Check their disks and network, or the remote store. Clients
+    should retry after a 429.
 - id: es.segment_replication_failed
   contains: [Segment Replication failed, 'Replication failed, timing data']
   min_count: 3
-  meaning: A replica could not copy what its primary has written.
+  meaning: A replica failed to copy segments from its primary.
   advice: >-
-    It tries again, and is made anew if need be. Does the index stay yellow? See ES_UNASSIGNED_SHARDS, and the log of
-    that node for what came before. Newer versions of OpenSearch have mended several faults of it.
-- id: es.should_exist
+    It is retried, or rebuilt. If the index stays yellow, see ES_UNASSIGNED_SHARDS and that node's log. Newer OpenSearch
+    versions fix several causes.
+- id: es.shard_files_missing
   contains: ['should exist, but doesn''t', no segments* file found, failed to fetch index version after copying]
-  meaning: The files of a shard are missing on its disk.
+  meaning: A shard's files are missing on disk.
   advice: >-
-    Are all disks of the node mounted, each at its place (`path.data`)? Did its disk fill up? Make room first. Is there
-    another copy? The cluster makes a new one from it. If not, bring back the old disk, or restore the index from a
-    snapshot. Delete nothing before. {SINCE}, in all shards of the index.
-- id: es.under_name
+    Delete nothing. Check that all disks of `path.data` are mounted in the right place and have space. Another copy is
+    used automatically. Without one, bring back the old disk, or restore the index from a snapshot. {SINCE}, in all
+    shards of the index.
+- id: es.analysis_plugin_missing
   contains:
   - under name
   - Unknown TokenFilter type [
@@ -1278,225 +1229,212 @@ shards:
   - Unknown analyzer type [
   - Unknown char_filter type [
   pattern: failed to find (?:tokenizer|filter|char_filter|analyzer|global)|Unknown (?:[Tt]ok\w+|[Aa]nalyzer|CharFilter|char_filter|filter) type
-  meaning: An index needs a plugin for its texts that a node does not have.
+  meaning: An index needs an analysis plugin that a node lacks.
   advice: >-
-    The line names what is missing (`icu`: `analysis-icu`; `phonetic`: `analysis-phonetic`). `GET _cat/plugins?v` shows
-    which nodes lack it: `elasticsearch-plugin install NAME` there, and restart them one after another. Then `bdops es
-    reroute retry-failed`.
+    Find the nodes without it (`analysis-icu` for `icu`, `analysis-phonetic` for `phonetic`) in `GET _cat/plugins?v`.
+    Run `elasticsearch-plugin install NAME` there, restart them one at a time, and run `bdops es reroute retry-failed`.
 - id: es.exceeded_maximum_number_retries
   contains: [has exceeded the maximum number of retries]
-  meaning: A shard was tried five times on its node, and is tried no more.
-  advice: See ES_UNASSIGNED_SHARDS for what failed, and mend that. Then `bdops es reroute retry-failed`.
-- id: es.since_older_than_primary_version
+  meaning: A shard's allocation failed five times, and is no longer retried.
+  advice: Fix the cause in ES_UNASSIGNED_SHARDS, then run `bdops es reroute retry-failed`.
+- id: es.replica_waits_for_upgrade
   contains: [since this is older than the primary version]
-  meaning: Copies wait until more nodes have the new version.
+  meaning: Replicas wait until more nodes have the new version.
   advice: >-
-    Go on with the upgrade: yellow is right until two nodes have the new version. Does an operator of Kubernetes wait
-    for green? Take a snapshot, set `number_of_replicas: 0` for the index that is yellow, and put it back when the next
-    node is upgraded.
-- id: es.path_file_not_readable
+    Continue the upgrade; yellow is expected until two nodes have it. If a Kubernetes operator waits for green, take a
+    snapshot, set `number_of_replicas: 0` for the yellow index, and restore the setting after the next node.
+- id: es.analysis_file_unreadable
   contains:
   - '_path: file not readable'
   - '_path: files must be UTF-8'
   - Could not load hunspell dictionary
   - IOException while reading
   pattern: '_path: file not readable|_path: files must be UTF-8|Could not load hunspell|IOException while reading \w+_path: /'
-  meaning: An index needs a file of synonyms or a dictionary (such as stop words) that a node cannot read.
-  advice: >-
-    The line names it. Put the same file into the `config` folder of each node, in UTF-8. Then `bdops es reroute
-    retry-failed`.
-- id: es.copy_primary_shard_existed
+  meaning: An index needs a synonym or dictionary file that a node cannot read.
+  advice: Put the same UTF-8 file into the `config` directory of each node, then run `bdops es reroute retry-failed`.
+- id: es.no_shard_copy
   contains: [copy of the primary shard existed but can no longer be found]
-  meaning: No node has a copy of a shard any more.
+  meaning: No node has a copy of a shard.
   advice: >-
-    Start the node that had it, with its old disk: that brings all back. Is the disk gone for good? Restore the index
-    from a snapshot. {SINCE}, in all shards of the index. Only without one: `bdops es reroute allocate-empty` gives the
-    data up.
-- id: es.copies_shard_either_stale_corrupt
+    Start the node that had it, with its old disk, which restores everything. If the disk is permanently gone, restore
+    the index from a snapshot. {SINCE}, in all shards of the index. Only without a snapshot, give up the data with
+    `bdops es reroute allocate-empty`.
+- id: es.only_stale_copies
   contains: [copies of the shard are either stale or corrupt]
-  meaning: Of a shard only old or damaged copies are left.
+  meaning: Only stale or corrupt copies of a shard remain.
   advice: >-
-    Start the nodes that are down: one of them has the newest copy. Is it gone for good? Restore the index from a
-    snapshot. {SINCE}, in all shards of the index. `bdops es reroute allocate-stale` loses what was written since the
-    old copy fell behind, in that shard alone.
-- id: es.copy_shard_already_allocated_node
+    Start the nodes that are down, because one has the newest copy. If it is permanently gone, restore the index from a
+    snapshot. {SINCE}, in all shards of the index. `bdops es reroute allocate-stale` loses the writes that the stale
+    copy missed, in that shard only.
+- id: es.more_replicas_than_nodes
   contains: [copy of this shard is already allocated to this node, on which a copy of the shard already exists]
-  meaning: An index wants more copies than there are nodes for.
+  meaning: An index has more replicas than there are nodes for.
   advice: >-
-    Is a node down? Start it. Else add one, or `PUT INDEX/_settings` with a lower `index.number_of_replicas`: 0 for a
-    single node.
-- id: es.there_too_many_copies_shard_allocated
+    Start a node that is down, add one, or lower `index.number_of_replicas` with `PUT INDEX/_settings` (0 for a single
+    node).
+- id: es.awareness_blocks_allocation
   contains: [there are too many copies of the shard allocated to nodes with attribute]
-  meaning: The zones of the cluster leave no node for a copy.
+  meaning: Zone awareness leaves no node for a replica.
   advice: >-
-    Are the nodes of one zone down? Start them. Does a node lack the attribute that the line names, or is it misspelt
-    there? Correct its elasticsearch.yml, and restart it. `bdops es why INDEX` shows the rule for each node.
-- id: es.node_does_not_match_index_setting
+    Start the nodes of a zone that is down. If a node lacks or misspells the named attribute, correct its
+    elasticsearch.yml, and restart it. `bdops es why INDEX` shows the decision for each node.
+- id: es.allocation_filter
   contains:
   - node does not match index setting [
   - node does not match cluster setting [
   - node matches index setting [
   - node matches cluster setting [
-  meaning: A rule about nodes keeps a shard off them.
+  meaning: An allocation filter keeps a shard off some nodes.
   advice: >-
-    The line names the setting. Is a node being emptied, or does the index belong on other nodes? Then it is right. Is
-    it left over? `bdops es undrain NODE` takes back what a drain set; else set it to `null` (`PUT INDEX/_settings`,
-    `PUT _cluster/settings`).
-- id: es.allocated_node_index
+    This is intended while a node is drained, or if the index belongs elsewhere. Remove a stale filter with `bdops es
+    undrain NODE`, or set it to `null` (`PUT INDEX/_settings`, `PUT _cluster/settings`).
+- id: es.shards_per_node_limit
   contains: ['allocated to this node for index [', 'allocated to this node, cluster setting [']
   pattern: too many shards \[\d+\] allocated to this node
-  meaning: A node has as many shards of an index as it may.
-  advice: >-
-    The line names the setting (`total_shards_per_node`): raise it, or set it to `null`. It must leave room for all
-    copies when a node is down.
-- id: es.allocations_allowed
+  meaning: A node has reached an index's limit of shards per node.
+  advice: Raise `total_shards_per_node`, or set it to `null`. It must leave space for all replicas while a node is down.
+- id: es.allocation_disabled
   contains: [allocations are allowed due to, allocations are forbidden due to]
-  meaning: Somebody switched off that shards get a node.
+  meaning: Shard allocation is disabled.
   advice: >-
-    Is an upgrade or a restart under way? It is switched on again then. Else `PUT _cluster/settings` with
-    `cluster.routing.allocation.enable: null` (an index: `index.routing.allocation.enable`).
+    An upgrade or restart in progress enables it again. Otherwise run `PUT _cluster/settings` with
+    `cluster.routing.allocation.enable: null` (for an index, `index.routing.allocation.enable`).
 - id: es.node_above_low_watermark
   contains: [the node is above the low watermark, the node is above the high watermark, bring the node above the]
-  meaning: Disks are too full for one more copy.
+  meaning: The disks are too full for another replica.
   advice: >-
-    See ES_DISK: delete old indices that nobody needs, or add disks or nodes. The copies come by themselves then.
-    {LOST}.
-- id: es.shards_partially_mounted_indices
+    See ES_DISK. Add disks or nodes, or delete unneeded indices. {LOST}. The replicas are then allocated automatically.
+- id: es.no_shared_cache
   contains: [shards of partially mounted indices cannot be allocated]
-  meaning: No node has room set aside for indices that are mounted from snapshots.
+  meaning: No node has a shared cache for partially mounted indices.
   advice: >-
-    Add a node with the role `data_frozen` alone: it sets most of its disk aside by itself. Has a frozen node other
-    roles too? Set `xpack.searchable.snapshot.shared_cache.size` on it, and restart it. From Elasticsearch 8 on a node
-    without that role does not start with this setting.
+    Add a node with only the `data_frozen` role. On a frozen node with other roles, set
+    `xpack.searchable.snapshot.shared_cache.size`, and restart it. Since Elasticsearch 8, a node without that role does
+    not start with this setting.
 - id: es.failed_build_synonyms
   contains: [failed to build synonyms, Invalid synonym rule at line]
-  meaning: A line in the synonyms of an index is written wrongly.
+  meaning: A synonym rule of an index is invalid.
   advice: >-
-    The line below names it. Correct it (a file on all nodes alike), then `bdops es reroute retry-failed`. `lenient:
-    true` in the filter skips bad lines.
+    Correct the rule from the next line (in a file, on all nodes), then run `bdops es reroute retry-failed`. `lenient:
+    true` in the filter skips invalid rules.
 - id: es.failed_update_mapping
   contains: [failed to update mapping]
   pattern: (?:shard failed|failing shard|failed shard).*failed to update mapping
-  meaning: A node cannot take the mapping of an index, so shards that move there or start there fail.
+  meaning: A node cannot apply an index's mapping, so its shards fail there.
   advice: >-
-    Stop no node that has a copy of it: it may not start again. The line names the field. Does the node lack a plugin
-    that the others have (`GET _cat/plugins?v`)? Else `POST _reindex` to a new index with a correct mapping.
-- id: es.shard_mounted_restored_index
+    Do not stop a node that has a copy, because it may not start again. Check `GET _cat/plugins?v` for a missing plugin.
+    Otherwise `POST _reindex` into a new index with a correct mapping.
+- id: es.backing_snapshot_missing
   contains: [SnapshotMissingException]
   pattern: (?:RecoveryFailedException|failing shard \[){THROWN}(?P<cause>SnapshotMissingException)
-  meaning: A shard of a mounted or restored index cannot start or move, as its snapshot is gone.
+  meaning: A shard of a mounted or restored index cannot start or move, because its snapshot is gone.
   advice: >-
-    A mounted index has its data in that snapshot alone: stop no node that still serves it. Does the repository point to
-    the right place (`GET _snapshot`)? Else bring the snapshot back from a copy of the repository, or mount another.
+    A mounted index has its data only in that snapshot, so do not stop a node that still serves it. Check the
+    repository's location (`GET _snapshot`). Otherwise recover the snapshot from a copy of the repository, or mount
+    another.
 - id: es.failed_create_index
   contains: ['] failed to create index']
   pattern: WARN.*\] failed to create index{DEEPEST}
   meaning: An index cannot be opened on a node.
   advice: >-
-    The line names the cause. Most often the node lacks a plugin or a file that the others have: `GET _cat/plugins?v`.
-    Then `bdops es reroute retry-failed`.
-- id: es.allocation_not_permitted_any_nodes
+    The node usually lacks a plugin (`GET _cat/plugins?v`) or a file that the others have. Fix that, then run `bdops es
+    reroute retry-failed`.
+- id: es.no_eligible_node
   contains: [allocation is not permitted to any of the nodes, index has a preference for tiers]
-  meaning: The rules for shards leave no node for one.
+  meaning: The allocation rules leave no node for a shard.
   advice: >-
-    `bdops es why INDEX` says which rule it is, node by node. Is it a tier (`data_hot`, `data_warm`)? Add that role to a
-    node, or set `index.routing.allocation.include._tier_preference` to a tier that there is.
+    `bdops es why INDEX` shows the rule for each node. For a missing tier (`data_hot`, `data_warm`), add the role to a
+    node, or change `index.routing.allocation.include._tier_preference`.
 - id: es.recovery_failed
   contains: [RecoveryFailedException, recovery/]
   pattern: (?:Recovery failed from|RecoveryFailedException){THROWN}(?P<cause>(?:ReceiveTimeoutTransport|NodeDisconnected|NodeNotConnected|ConnectTransport)Exception.*recovery/)
-  meaning: A copy of a shard could not be built, as the two nodes lost each other.
+  meaning: A shard recovery failed because the two nodes lost their connection.
   advice: >-
-    The line names the node that did not answer: see its load, disk and heap, and the network between the two. Do very
-    many copies start at once? Put `cluster.routing.allocation.node_concurrent_recoveries` back to 2. Then `bdops es
-    reroute retry-failed`.
+    Check the named node's load, disk, heap and network. Reset a raised
+    `cluster.routing.allocation.node_concurrent_recoveries` to 2. Then run `bdops es reroute retry-failed`.
 
-# What one that serves suffers or refuses, the worst first.
+# Problems of a node that serves requests, most severe first.
 running:
 - include: os.conntrack_full
 - include: jvm.full_gc
-- id: es.creating_index_cause
+- id: es.ransom_index
   contains: ['] creating index, cause [']
   pattern: \[(?:read_+me\w*|please_?read|how_to_(?:recover|restore)\w*|[\w.-]+-meow)\] creating index
-  meaning: Somebody from outside deletes indices, and leaves a demand for money.
+  meaning: An attacker deletes indices and leaves a ransom note.
   advice: >-
-    Close port 9200 to the outside at once, and switch logins on. Pay nothing: the data are not kept. Restore them from
-    a snapshot, after its repository was looked at too.
+    Close port 9200 to the outside immediately, and enable authentication. Do not pay, because the attacker keeps no
+    data. Inspect the snapshot repository, then restore from it.
 - id: es.unhealthy
   contains: [this node is unhealthy, 'health check of [']
   pattern: this node is unhealthy|health check of \[[^]]*\] failed
-  meaning: It cannot write to its disk, and leaves the cluster.
+  meaning: The node cannot write to its disk, and leaves the cluster.
   advice: >-
-    `dmesg -T`, `df -h` and `df -i` on its host: the disk is full, read-only or dying. The cluster makes new copies
+    Check `dmesg -T`, `df -h` and `df -i` for a full, read-only or failing disk. The cluster creates new replicas
     elsewhere. {KEEP}.
-- id: es.received_cluster_state_different_master
+- id: es.split_brain
   contains: [received a cluster state from a different master, which is also master but]
-  meaning: Two parts of the cluster have a master each.
+  meaning: Two parts of the cluster each have a master.
   advice: >-
-    Both take writes, and one half will lose its own. Stop the clients. Find out which half has the newer data, and save
-    what only the other one has: by a snapshot, or copies of `path.data`. Set `discovery.zen.minimum_master_nodes` to
-    more than half of the masters (2 of 3) on all of them, then restart the nodes of that other half.
+    Both accept writes, and one half will lose its own. Stop the clients. Determine which half has the newer data, and
+    save what only the other has, with a snapshot or copies of `path.data`. Set `discovery.zen.minimum_master_nodes` to
+    a majority (2 of 3) on all masters, then restart the nodes of the other half.
 - id: es.minimum_master_nodes
   contains: [minimum_master_nodes]
   pattern: minimum_master_nodes\S* is too low
-  meaning: Two masters may be elected at once, as the setting against it is too low.
+  meaning: '`discovery.zen.minimum_master_nodes` is too low to prevent a split brain.'
   advice: >-
-    `PUT _cluster/settings` with `discovery.zen.minimum_master_nodes`: more than half of the masters, 2 of 3, and the
-    same in elasticsearch.yml. Are there only two? Add a third, or the loss of one stops the cluster. Elasticsearch 7
-    and later do it themselves.
+    Set it to a majority (2 of 3) with `PUT _cluster/settings` and in elasticsearch.yml. With only two masters, add a
+    third, or the loss of one stops the cluster. Elasticsearch 7 and later manage this themselves.
 - id: es.deposed
   contains: [cluster-manager for term, master for term, failed to commit cluster state version]
   pattern: no longer (?:master|cluster-manager) for term|failed to commit cluster state version
   min_count: 5
-  meaning: Masters are elected, and lose the others again before they have done anything.
+  meaning: Masters are elected, but lose their followers before they can publish.
   advice: >-
-    Look for what slows them down: their disks (`writing cluster state took`), long garbage collections, the network
-    between them. Very many indices do so too (ES_SHARD_LIMIT): the next election begins before the winner has told the
-    others. Then set `cluster.election.initial_timeout: 2s` in the settings file of each master, and restart them one by
-    one with their disks. Three masters are enough, and more disturb each other: take none out while none is elected.
+    Look for slow disks (`writing cluster state took`), GC pauses and network delays. With very many indices
+    (ES_SHARD_LIMIT), set `cluster.election.initial_timeout: 2s` on each master, and restart them one at a time with
+    their disks. Three masters are enough, but do not remove one while none is elected.
 - id: es.flood_stage_disk_watermark
   contains: [flood stage disk watermark, 'flood-stage watermark [']
   pattern: flood.stage (?:disk )?watermark \[.*exceeded on
-  meaning: A disk is nearly full, and its indices take no writes.
+  meaning: A disk is nearly full, so its indices reject writes.
   advice: >-
-    Delete indices that nobody needs (`DELETE /INDEX`), or add disks or nodes. {LOST}. {KEEP}. The block ends by itself;
-    before Elasticsearch 7.4: `PUT _all/_settings` with `index.blocks.read_only_allow_delete: null`.
+    Add disks or nodes, or delete unneeded indices (`DELETE /INDEX`). {LOST}. {KEEP}. The block is removed
+    automatically; before Elasticsearch 7.4, run `PUT _all/_settings` with `index.blocks.read_only_allow_delete: null`.
 - id: es.high_disk_watermark
   contains: ['high disk watermark [', insufficient disk space available to execute them]
-  meaning: A disk is rather full, and shards leave it.
-  advice: >-
-    See ES_DISK. Delete old indices that nobody needs, or add disks or nodes, before it reaches the flood stage: then
-    writes stop. {LOST}.
-- id: es.local_checksum_ok
+  meaning: A disk is above the high watermark, so shards are moved off it.
+  advice: See ES_DISK. Add disks or nodes, or delete unneeded indices, before the flood stage stops writes. {LOST}.
+- id: es.corrupted_in_transit
   contains: [local checksum OK]
-  meaning: A file of a shard was damaged on its way to another node.
+  meaning: A shard file was corrupted on its way to another node.
   advice: >-
-    The copy that it came from is whole. Look at the node that the line names: its memory (`dmesg -T`, a memory test),
-    its disk and its network card. Until you know, `bdops es drain NODE` keeps shards off it.
+    The source copy is intact. Check the named node's memory (`dmesg -T`, a memory test), disk and network card.
+    Meanwhile, `bdops es drain NODE` keeps shards off it.
 - id: es.loading_dictionary
   contains: [exception while loading dictionary]
   pattern: exception while loading dictionary{DEEPEST}
-  meaning: A dictionary for words cannot be loaded.
+  meaning: A Hunspell dictionary cannot be loaded.
   advice: >-
-    Each node needs the same files below `config/hunspell/LANGUAGE`: one `.aff` and one or more `.dic`, all readable for
-    the server's user. Then restart the nodes one after another.
-- id: es.failed_create_shard
+    Each node needs the same `.aff` and `.dic` files in `config/hunspell/LANGUAGE`, readable by the service's user. Then
+    restart the nodes one at a time.
+- id: es.resize_source_missing
   contains: [failed to create shard, not all required shards of index]
   pattern: failed to create shard.*(?:IndexNotFound|no such index)|not all required shards of index
-  meaning: A shrink, split or clone does not find its source on the node.
+  meaning: A shrink, split or clone cannot find its source on the node.
   advice: >-
-    The line names the source: keep it. For a shrink set its `index.routing.allocation.require._name` to one node, and
-    wait until that has a copy of each shard. Then `bdops es reroute retry-failed`. If the source is deleted, only a
-    snapshot has the data.
+    Keep the source index, because without it only a snapshot has the data. For a shrink, set its
+    `index.routing.allocation.require._name` to one node, and wait until that node has every shard. Then run `bdops es
+    reroute retry-failed`.
 - id: es.restore_failed
   contains: [RestoreFailedException, failed to restore snapshot]
   meaning: A shard could not be restored from a snapshot.
   advice: >-
-    The end of the line says why. `NoSuchFile`: do all nodes see the same folder (`POST _snapshot/REPOSITORY/_verify`)?
-    `Corrupt`: use an older snapshot. `FileAlreadyExists`: the first failure in the log of that node names the cause. It
-    is given up after five tries: if nobody has written to the index since, delete it, and restore it again. Else
-    restore it under another name. Without a good snapshot keep it, for its other shards. Is it mounted from the
-    snapshot? Delete nothing: `bdops es reroute retry-failed`.
-- id: es.translog_corrupted
+    For `NoSuchFile`, run `POST _snapshot/REPOSITORY/_verify`. For `Corrupt`, use an older snapshot. For
+    `FileAlreadyExists`, read that node's first failure. After five attempts, delete and restore the index again only if
+    nobody has written to it; otherwise restore it under another name. Without a good snapshot, keep it for its other
+    shards. For a mounted index, delete nothing, and run `bdops es reroute retry-failed`.
+- id: es.shard_corrupt
   contains:
   - TranslogCorruptedException
   - CorruptIndexException
@@ -1521,59 +1459,57 @@ running:
   - Remote file corruption on node
   - translog has a lower generation
   - NoSuchFileException\S* ?\S*/translog/translog(?!-\d{15})[-.]
-  meaning: A copy of a shard is damaged on its disk.
+  meaning: A shard copy is corrupt on disk.
   advice: >-
-    Have the disk checked (`dmesg -T`). Is there another copy? The cluster makes a new one from it. If not, restore the
-    index from a snapshot. {SINCE}, in all shards of the index. `elasticsearch-shard remove-corrupted-data` loses
-    documents: the last resort.
+    Check the disk (`dmesg -T`). Another copy is used automatically. Without one, restore the index from a snapshot.
+    {SINCE}, in all shards of the index. `elasticsearch-shard remove-corrupted-data` loses documents, and is the last
+    resort.
 - include: os.disk_failed
   also_contains: [Structure needs cleaning, Remote I/O error]
   advice: >-
-    `dmesg -T` on its host names the disk: keep it. Do others have the shards (ES_STATUS is not red)? `bdops es drain
-    NODE`, and change the disk when no shard is on it.
+    Identify the disk with `dmesg -T`, and keep it. If ES_STATUS is not red, run `bdops es drain NODE`, and replace the
+    disk when it has no shards left.
 - include: os.system_file_limit
 - include: os.too_many_open_files
-  advice: 'No data is lost: {MORE_FILES}. Too many small shards use them up too: see ES_SHARD_LIMIT.'
+  advice: No data is lost. {INCLUDED} Too many small shards also cause this (ES_SHARD_LIMIT).
 - id: es.knn_vector_fields_rejected_circuit_breaker
   contains: [knn vector fields is rejected as circuit breaker triggered]
-  meaning: Documents with vectors are refused, as a node has no memory left for these.
+  meaning: Documents with vectors are rejected because a node's k-NN memory is full.
   advice: >-
-    It passes when there is room again. See ES_READ_ONLY_BLOCK: `GET _plugins/_knn/stats` shows which node. Clients must
-    send again what was refused.
-# It would take less than 10 MB, and no other request holds 100 MB.
-- id: es.heap_full_refuses_whatever_asked
+    Find the node with `GET _plugins/_knn/stats`, and see ES_READ_ONLY_BLOCK. Clients must resend the rejected
+    documents.
+# The request needs less than 10 MB, and no other request holds 100 MB.
+- id: es.parent_breaker_heap_full
   contains: ['Data too large, data for']
   pattern: 'Data too large, data for(?!.*\brequest=\d{9}).*new bytes reserved: \[\d{1,7}/'
   min_count: 3
-  meaning: Its heap is full, and it refuses whatever it is asked for.
+  meaning: The heap is full, so the circuit breaker rejects even small requests.
   advice: >-
-    No request is to blame. See ES_HEAP and ES_SHARD_LIMIT: it needs more heap (`-Xms` and `-Xmx`: half of the memory,
-    at most 30 GiB), or fewer shards. Until then copies of shards fail too. Do not raise `indices.breaker.*`: without
-    that limit it ends with an OutOfMemoryError.
-- id: es.would_larger_than_configured_breaker
+    See ES_HEAP and ES_SHARD_LIMIT. The node needs fewer shards or more heap (half of the memory, at most 30 GiB); until
+    then, recoveries fail too. Do not raise `indices.breaker.*`, which would lead to an OutOfMemoryError.
+- id: es.circuit_breaker
   contains: ['Data too large, data for', would be larger than configured breaker]
   min_count: 3
-  meaning: It refuses requests, as they would fill its heap.
+  meaning: The circuit breaker rejects requests that would fill the heap.
   advice: >-
-    Look for large aggregations and bulk requests of more than 15 MB; ES_HEAP shows which nodes. Do not raise
-    `indices.breaker.*`: without that limit it ends with an OutOfMemoryError.
+    Look for large aggregations and bulk requests above 15 MB. ES_HEAP shows the nodes. Do not raise
+    `indices.breaker.*`, which would lead to an OutOfMemoryError.
 - id: es.environment_not_locked
   contains: [environment is not locked, changed by an external force]
-  meaning: Files below its `path.data` were deleted or changed while it ran.
+  meaning: Files under `path.data` were deleted or changed while the node was running.
   advice: >-
-    It takes no new copy of a shard until it is restarted. Find out who does so: a clean-up, a backup, a second
-    container on the volume. Then `bdops es restart NODE`, which asks first whether others have its shards.
-    {SHARED_DISK}.
+    It accepts no new shards until it is restarted. Find the cleanup, backup or second container that did it, then run
+    `bdops es restart NODE`, which first checks for other copies. {SHARED_DISK}.
 - id: es.gc_old
   contains: ['[gc][old][']
   pattern: WARN.*\[gc\]\[old\]\[.*duration \[
-  meaning: It stood still for a long garbage collection, and may have left the cluster for it.
+  meaning: The node paused for a long garbage collection, and may have left the cluster.
   advice: '{SMALL_HEAP}.'
-- id: es.overhead_spent
+- id: es.gc_overhead
   contains: ['overhead, spent [', '[gc][young][', attempting to trigger G1GC due to high heap usage]
   pattern: WARN.*(?:overhead, spent \[|\[gc\]\[young\]\[.*duration \[)|attempting to trigger G1GC due
   min_count: 5
-  meaning: It stands still for its garbage collection.
+  meaning: The node spends much of its time in garbage collection.
   advice: '{SMALL_HEAP}.'
 - id: es.failed_apply_updated_cluster_state
   contains:
@@ -1586,18 +1522,18 @@ running:
   - failed to apply mappings
   - failed to refresh-mapping in cluster state
   pattern: failed to (?:(?:apply updated cluster state|execute cluster state applier) in \[|notify ClusterState\w+|apply (?:(?:cluster )?settings|mappings)|refresh-mapping in cluster state){DEEPEST}
-  meaning: A node cannot take over a change of the cluster.
+  meaning: A node cannot apply a cluster state update.
   advice: >-
-    The line names the cause. Compare its version and its plugins with the others (`GET _cat/nodes?v&h=name,version`,
-    `GET _cat/plugins?v`): all need the same. Look at its disk. Then `bdops es restart NODE`.
+    Check its disk, and compare its version and plugins with the others (`GET _cat/nodes?v&h=name,version`, `GET
+    _cat/plugins?v`). Then run `bdops es restart NODE`.
 - id: es.high_resource_consumption
   contains: [due to high resource consumption, AdmissionController limit reached]
   pattern: (?<!\[monitor_only mode\] )cancelling task \[.*due to high resource consumption|AdmissionController limit reached
   min_count: 3
-  meaning: OpenSearch ends searches and refuses requests, as they take too much of a node.
+  meaning: OpenSearch cancels searches and rejects requests that use too much of a node.
   advice: >-
-    It protects itself: do not switch that off. Look for the searches that are too large, and see ES_HEAP and
-    ES_HOT_SPOT. Let clients try again after a 429.
+    Keep this protection enabled. Find the expensive searches, and see ES_HEAP and ES_HOT_SPOT. Clients should retry
+    after a 429.
 - id: es.because_jna_not_available
   contains:
   - because JNA is not available
@@ -1605,68 +1541,67 @@ running:
   - JNA not found. native methods
   - unable to link C library
   - Unable to load native provider
-  meaning: It cannot use parts of its host, as its folder for temporary files is `noexec` or full.
+  meaning: Native features are unavailable, because the directory for temporary files is full or `noexec`.
   advice: >-
-    If it starts at all, it has no locked memory and no guards. Name a folder that its user owns, on a disk that is not
-    mounted `noexec`, in ES_TMPDIR (OPENSEARCH_TMPDIR), and restart it.
-- id: es.rejected_execution_coordinating_operation
+    The node runs without locked memory and system call filters. Set ES_TMPDIR (OPENSEARCH_TMPDIR) to an executable
+    directory that its user owns, and restart it.
+- id: es.indexing_pressure
   contains:
   - rejected execution of coordinating operation
   - rejected execution of primary operation
   - rejected execution of replica operation
   min_count: 3
-  meaning: It refuses writes, as more of them are under way than its heap may hold.
+  meaning: The node rejects writes because those in progress exceed a tenth of its heap.
   advice: >-
-    A tenth of the heap is for them. Let clients send at most 10 MB at once, fewer at a time, and try again after a 429.
-    Is one node slow (ES_HOT_SPOT)? Then the others wait for it.
-- id: es.refuses_searches_too_many_them
+    Clients should send at most 10 MB per request, with less concurrency, and retry after a 429. One slow node
+    (ES_HOT_SPOT) makes the others wait.
+- id: es.search_queue_full
   contains: [queue capacity =, '(queue capacity ']
   pattern:
   - '[Rr]ejected.*[/\[]search(?:_\w+)?, queue capacity ='
   - '[Rr]ejected.*\(queue capacity \d+\) on \S*\.search\.'
   min_count: 3
-  meaning: It refuses searches, as too many of them wait.
+  meaning: The node rejects searches because its queue is full.
   advice: >-
-    ES_QUEUES shows where, and `GET _nodes/NODE/hot_threads` what is slow. Let clients search fewer shards, and less
-    often, or add nodes and replicas. A longer queue helps nobody.
-- id: es.refuses_requests_queue_full
+    See ES_QUEUES and `GET _nodes/NODE/hot_threads`. Search fewer shards or less often, or add nodes and replicas. A
+    longer queue does not help.
+- id: es.queue_full
   contains: [queue capacity =, '(queue capacity ']
   pattern: '[Rr]ejected.*queue capacity (?:=|\d)'
   min_count: 3
-  meaning: It refuses requests, as its queue is full.
+  meaning: The node rejects requests because a queue is full.
   advice: >-
-    ES_QUEUES shows which. Let clients send fewer and larger bulk requests, and try again after a 429. A longer queue
-    helps nobody.
+    ES_QUEUES shows which. Clients should send fewer and larger bulk requests, and retry after a 429. A longer queue
+    does not help.
 - id: es.lagging_cluster_state_version
   contains: [is lagging at cluster state version, followers check retry count exceeded, 'failed to ping, tried [']
   pattern:
   - is lagging at cluster state version
   - followers check retry count exceeded
   - node[_-]failed.*failed to ping, tried \[
-  meaning: A node was too slow for the master, and was taken out of the cluster.
+  meaning: The master removed a node that applied cluster states too slowly.
   advice: >-
-    Look at the log of the node that the line names: long garbage collections, a slow disk, a paused machine or a
-    network that drops connections. Longer timeouts only hide it.
-- id: es.umber_documents_index
+    Check that node for GC pauses, a slow disk, a paused machine or dropped connections. Longer timeouts only hide the
+    problem.
+- id: es.document_limit
   contains: [umber of documents in the index can]
   pattern: umber of documents in the index can(?:not|'t) exceed
-  meaning: A shard has as many documents as one can hold.
+  meaning: A shard has reached the maximum number of documents.
   advice: >-
-    It takes no more: write to a new index (`POST ALIAS/_rollover`), with more shards in the template, and let a policy
-    do so at 50 GB. Deleted and nested documents count too: `POST INDEX/_forcemerge?only_expunge_deletes=true` frees
-    some.
-- id: es.could_not_lock_memory_so
+    Write to a new index (`POST ALIAS/_rollover`) with more shards, and let a policy roll over at 50 GB. Deleted and
+    nested documents count too, so `POST INDEX/_forcemerge?only_expunge_deletes=true` frees some.
+- id: es.memory_lock_failed
   contains: [Unable to lock JVM Memory]
-  meaning: It could not lock its memory, so its host may write that to the disk.
+  meaning: The node could not lock its memory, so the host may swap it out.
   advice: >-
-    `free -m` on its host: is more memory free than swap in use? Then switch swap off (`swapoff -a`, and in /etc/fstab):
-    that is enough. Or `systemctl edit` its service: `[Service]` and `LimitMEMLOCK=infinity`.
+    If `free -m` shows more memory free than swap in use, disable swap (`swapoff -a`, and in /etc/fstab). Alternatively
+    add `[Service]` and `LimitMEMLOCK=infinity` with `systemctl edit`.
 - id: es.index_writer_closed
   contains: [this IndexWriter is closed, already closed by tragic event]
-  meaning: A shard closed itself after an error that it could not go on from.
+  meaning: A shard closed itself after an unrecoverable error.
   advice: >-
-    The error that came first stands above it, or below as `Caused by`: a full or broken disk, or too little memory.
-    Mend that, then `bdops es reroute retry-failed`.
+    The preceding error or `Caused by` shows a full or failing disk, or too little memory. Fix it, then run `bdops es
+    reroute retry-failed`.
 - id: es.failed_write_global_state
   contains:
   - failed to write global state
@@ -1674,17 +1609,17 @@ running:
   - Exception occurred when storing new meta data
   - cannot write incremental state
   pattern: (?:failed to write (?:global|index) state|Exception occurred when storing new meta data|cannot write incremental state){DEEPEST}
-  meaning: It cannot write down what it knows of the cluster.
-  advice: 'Look at its disk: `df -h`, `df -i`, `dmesg -T`, and who owns `path.data`. {KEEP}.'
-- id: es.uploading_new_segments_remote_segment_store
+  meaning: The node cannot write the cluster state to disk.
+  advice: Check `df -h`, `df -i`, `dmesg -T` and the owner of `path.data`. {KEEP}.
+- id: es.remote_store_upload_failed
   contains: [Exception while uploading new segments to the remote segment store]
   pattern: Exception while uploading new segments to the remote segment store{DEEPEST}
   min_count: 3
-  meaning: OpenSearch cannot copy its data to the remote store.
+  meaning: OpenSearch cannot upload segments to the remote store.
   advice: >-
-    The line names the cause. `GET _remotestore/stats/INDEX` shows how far behind it is. Look at the store, and whether
-    all nodes reach it: writes are refused when it lasts.
-- id: es.going_initiate_auto_pause
+    `GET _remotestore/stats/INDEX` shows the lag. Check the store, and that all nodes can reach it, because writes are
+    eventually rejected.
+- id: es.replication_auto_paused
   contains:
   - Going to initiate auto-pause of
   - Encountered exception while auto-pausing
@@ -1696,28 +1631,27 @@ running:
   - Exiting index replication task
   - Failed to start replication for
   - Setup checks failed while triggering replication
-  meaning: OpenSearch no longer copies an index of another cluster.
+  meaning: OpenSearch has paused the replication of an index from another cluster.
   advice: >-
-    `GET _plugins/_replication/INDEX/_status` names the cause: mend it, then `POST _plugins/_replication/INDEX/_resume`
-    with `{}`. Was it paused for more than 12 hours? Then it must be made anew: `_stop` it, delete the copy, and start
-    it. Do that only while the other cluster has the whole index.
-- id: es.replication_index
+    Fix the cause in `GET _plugins/_replication/INDEX/_status`, then run `POST _plugins/_replication/INDEX/_resume` with
+    `{}`. After more than 12 hours, you must `_stop` it, delete the follower and start again. Do that only while the
+    other cluster has the whole index.
+- id: es.replication_task_left_over
   contains: ['{replication:index:']
   pattern: \{replication:index:[^}]*\} already exist
-  meaning: Something is left of an older copy of an index of another cluster.
+  meaning: An earlier cross-cluster replication of the index has left state behind.
   advice: >-
-    `POST _plugins/_replication/INDEX/_stop` with `{}` takes it away. Then start the copy anew. Is there an index of
-    that name? It is in the way: delete it only if the other cluster has all that is in it.
-- id: es.sure_configured_remote_cluster_credentials
+    Run `POST _plugins/_replication/INDEX/_stop` with `{}`, and start the replication again. Delete an existing index of
+    that name only if the other cluster has all its data.
+- id: es.remote_cluster_key_rejected
   contains:
   - sure you have configured remote cluster credentials
   - expected API key type of [cross_cluster]
   - requires channel profile to be [_remote_cluster]
-  meaning: Another cluster does not take the key with which this one calls it.
+  meaning: A remote cluster rejects this cluster's API key.
   advice: >-
-    Make a key there (`POST _security/cross_cluster/api_key`). Here, on each node: `elasticsearch-keystore add
-    cluster.remote.NAME.credentials`, then `POST _nodes/reload_secure_settings`. Its address there has port 9443, not
-    9300.
+    Create a key there (`POST _security/cross_cluster/api_key`). On each local node, run `elasticsearch-keystore add
+    cluster.remote.NAME.credentials`, then `POST _nodes/reload_secure_settings`. The remote port is 9443, not 9300.
 - id: es.error_reloading_watcher
   contains:
   - error reloading watcher
@@ -1725,25 +1659,23 @@ running:
   - not starting watcher, upgrade API run required
   - missing watcher index templates
   pattern: (?:error (?:reloading|starting) watcher|not starting watcher, upgrade API|missing watcher index templates){DEEPEST}
-  meaning: Its watches do not run.
+  meaning: Watcher is not running.
   advice: >-
-    `GET _watcher/stats` shows the state, and `GET _cat/shards/.watches*` whether their index is whole: mend that first
-    (ES_STATUS), then `POST _watcher/_start`. After an upgrade use the Upgrade Assistant of Kibana.
+    Check `GET _watcher/stats` and `GET _cat/shards/.watches*`. Repair its index first (ES_STATUS), then run `POST
+    _watcher/_start`. After an upgrade, use Kibana's Upgrade Assistant.
 - id: es.error_processing_operator_settings
   contains: [Error processing operator settings, Error processing state change request for]
   pattern: (?:Error processing operator settings|Error processing state change request for){DEEPEST}
-  meaning: The settings in its `operator/settings.json` are refused.
+  meaning: The settings in `operator/settings.json` are rejected.
   advice: >-
-    `operator/settings.json` below its `config` folder is wrong, and the old settings stay. Does ECK write it? `kubectl
-    describe stackconfigpolicy` names the cause.
+    The previous settings stay in effect. If ECK writes the file, `kubectl describe stackconfigpolicy` shows the cause.
 - id: es.failed_execute_watch
   contains: ['failed to execute watch [', 'failed to execute action [', '] input for watch [']
   pattern: failed to execute (?:(?:watch|action) \[|\[\w+\] input for watch){DEEPEST}
-  meaning: A watch does not do its work.
+  meaning: A watch failed.
   advice: >-
-    The line names the cause. Is it mail? `elasticsearch-keystore add
-    xpack.notification.email.account.NAME.smtp.secure_password`, and `POST _nodes/reload_secure_settings`; Google wants
-    an app password there. `GET .watcher-history*/_search` has more.
+    For email, run `elasticsearch-keystore add xpack.notification.email.account.NAME.smtp.secure_password` (Google needs
+    an app password) and `POST _nodes/reload_secure_settings`. `GET .watcher-history*/_search` has details.
 - id: es.monitor_run_failed
   contains:
   - Monitor run failed for monitor
@@ -1756,20 +1688,17 @@ running:
   - Failed to start Document-level-monitor
   - No nodes eligible for fanout
   pattern: (?:Monitor run failed for monitor|Failed running Document-level-monitor|Error loading alerts for monitor|Failed to run percolate search for){DEEPEST}|Workflow run failed for workflow|Error executing workflow delegate monitor|Unexpected error running (?:monitor|workflow)|Failed to start Document-level-monitor|No nodes eligible for fanout
-  meaning: OpenSearch could not run one of its monitors.
-  advice: >-
-    The line names the cause: an index that is gone, or who made it may not read that any more. Save the monitor again
-    as somebody who may.
-- id: es.because_no_suitable_nodes_found
+  meaning: An OpenSearch monitor failed.
+  advice: Its index is gone, or its creator may no longer read it. Save the monitor again as a user who may.
+- id: es.no_ml_node
   contains:
   - because no suitable nodes were found
   - no ML nodes with sufficient capacity
   - No eligible node found to execute this request
-  meaning: No node can take a job of machine learning.
+  meaning: No node can run a machine learning job.
   advice: >-
-    The line says why. Elasticsearch: a node with the role `ml` and more memory, or a lower `model_memory_limit` of the
-    job. OpenSearch: a node with the role `ml`. `plugins.ml_commons.only_run_on_ml_node: false` lets nodes with data do
-    it too, which takes memory from them.
+    Add a node with the `ml` role and enough memory, or lower the job's `model_memory_limit`. In OpenSearch,
+    `plugins.ml_commons.only_run_on_ml_node: false` allows data nodes, at the cost of their memory.
 - id: es.failed_deploy_model
   contains:
   - Failed to deploy model
@@ -1779,11 +1708,11 @@ running:
   - Failed to register model
   - Failed to auto reload model
   pattern: (?:Failed to (?:deploy|retrieve|download|register|auto reload) model|deploy model failed on all nodes){DEEPEST}
-  meaning: OpenSearch cannot load a model for machine learning.
+  meaning: OpenSearch cannot deploy a machine learning model.
   advice: >-
-    The line names the cause, or `GET _plugins/_ml/tasks/TASK`. `UnsatisfiedLinkError`, or a host that is not found: its
-    nodes must reach the internet once, for the libraries. Too little memory: models are outside the heap, so leave half
-    of the host free. Then `POST _plugins/_ml/models/ID/_deploy`.
+    See the line or `GET _plugins/_ml/tasks/TASK`. For `UnsatisfiedLinkError` or an unknown host, the nodes need
+    internet access once. Models use off-heap memory, so leave half of the host free. Then run `POST
+    _plugins/_ml/models/ID/_deploy`.
 - id: es.sending_notification_failed
   contains:
   - Sending notification failed
@@ -1792,49 +1721,49 @@ running:
   - Failed to create default notification channel
   - Failed to send notification
   pattern: (?:Sending notification failed|Failed to (?:send snapshot management|publish error notification|create default notification channel|send notification)){DEEPEST}
-  meaning: OpenSearch cannot send its notifications.
+  meaning: OpenSearch cannot send a notification.
   advice: >-
-    The line names the cause. `GET _plugins/_notifications/configs` lists the channels: try one in OpenSearch Dashboards
-    by "Send test message". Each node must reach that address. Right after a start it passes.
+    This is transient right after a start. Otherwise test the channel (`GET _plugins/_notifications/configs`) with "Send
+    test message" in Dashboards. Each node must reach its address.
 - id: es.process_stopped_unexpectedly
   contains: [process stopped unexpectedly, Failed to connect to autodetect for job, Failed to launch autodetect for job]
-  meaning: A job of machine learning has ended.
+  meaning: A machine learning job's process exited.
   advice: >-
-    `dmesg -T | grep -i kill` on its host: was it killed for want of memory? Then `POST
-    _ml/anomaly_detectors/JOB/_close?force=true`, and open the job and its datafeed again. What it learnt since it last
-    saved its model is lost.
+    Look for an out-of-memory kill with `dmesg -T | grep -i kill`. Run `POST
+    _ml/anomaly_detectors/JOB/_close?force=true`, and reopen the job and its datafeed. What it learned since its last
+    model snapshot is lost.
 - id: es.status_changed_hard_limit
   contains: [status changed to hard_limit]
-  meaning: A job of machine learning has used up its memory, and leaves things out.
+  meaning: A machine learning job has reached its memory limit, and skips data.
   advice: >-
-    Close it, raise its `model_memory_limit` (`POST _ml/anomaly_detectors/JOB/_update`), and open it again. Has a field
-    very many values? Leave it out of the job.
+    Close it, raise `model_memory_limit` (`POST _ml/anomaly_detectors/JOB/_update`), and reopen it. Remove
+    high-cardinality fields from the job.
 - id: es.memory_circuit_breaker_open
   contains: [Memory Circuit Breaker is open, Disk Circuit Breaker is open, Native Memory Circuit Breaker]
-  meaning: OpenSearch runs no models, as a node is short of memory or disk.
+  meaning: OpenSearch runs no models, because a node is short of memory or disk.
   advice: >-
-    See ES_HEAP and ES_DISK: it wants 15% of the heap, and 5 GB of disk, to be free. Unload models that nobody uses
-    (`POST _plugins/_ml/models/ID/_undeploy`), or give them nodes of their own, with the role `ml`.
+    It needs 15% of the heap and 5 GB of disk free (ES_HEAP, ES_DISK). Undeploy unused models (`POST
+    _plugins/_ml/models/ID/_undeploy`), or add dedicated `ml` nodes.
 - id: es.enrich_coordination_queue_capacity
   contains: [enrich coordination queue at capacity]
-  meaning: Documents are refused, as `enrich` in a pipeline is too slow for them.
+  meaning: Documents are rejected because the `enrich` queue is full.
   advice: >-
-    Let clients send fewer at a time, and try again. `GET _enrich/_stats` shows the queue. More `ingest` nodes help, or
-    a higher `enrich.coordinator_proxy.queue_capacity` in elasticsearch.yml.
-- id: es.copy_shard_missed_write_made
+    Check `GET _enrich/_stats`, and make clients send less and retry. More `ingest` nodes or a higher
+    `enrich.coordinator_proxy.queue_capacity` help.
+- id: es.replica_write_failed
   contains: ['] on replica [']
   pattern: failed to perform \S+ on replica{DEEPEST}
-  meaning: A copy of a shard missed a write, and is made anew.
+  meaning: A replica missed a write, and is being rebuilt.
   advice: >-
-    The line names the cause, and the node: was it restarted then? It passes. Else look at that node: its disk, its
-    heap, and whether it left the cluster.
-- id: es.fetching_cluster_state_auto_follow_pattern
+    This is transient if the named node was restarting. Otherwise check its disk and heap, and whether it left the
+    cluster.
+- id: es.auto_follow_failed
   contains: [fetching cluster state for auto follow pattern, Failed to assign auto follow task]
   pattern: (?:fetching cluster state for auto follow pattern|Failed to assign auto follow task){DEEPEST}
-  meaning: Indices cannot be copied from another cluster by their pattern.
+  meaning: Auto-follow cannot read the remote cluster's state.
   advice: >-
-    `GET _remote/info`: is that cluster connected? May the user who made the rule still read there? Elasticsearch: `GET
-    _ccr/stats`; OpenSearch: `GET _plugins/_replication/autofollow_stats`.
+    Check `GET _remote/info`, and the remote permissions of the pattern's creator. See `GET _ccr/stats` (OpenSearch:
+    `GET _plugins/_replication/autofollow_stats`).
 - id: es.error_creating_alert_finding_indices
   contains:
   - Error creating alert/finding indices
@@ -1847,10 +1776,10 @@ running:
   - Failed to update config index
   - Error setting up alerts and findings
   pattern: Error creating (?:alert/finding indices|ISM history index|comments indices){DEEPEST}|Error trying to create <?\.|Failed to create or update the ism history|failed to index indexMetaData History|roll over failed\.$|Failed to update config index (?:schema|mapping)|Error setting up alerts and findings indices
-  meaning: OpenSearch cannot keep its alerts, or the history of its policies.
+  meaning: OpenSearch cannot store alerts or policy history.
   advice: >-
-    The line names the cause: most often ES_SHARD_LIMIT, or a full disk (ES_DISK). Mend that. Alerts are only kept again
-    after a restart of the elected master: `GET _cat/master`, then `bdops es restart NODE`.
+    Fix the cause, usually ES_SHARD_LIMIT or ES_DISK. Alerts resume only after a restart of the elected master (`GET
+    _cat/master`, then `bdops es restart NODE`).
 - id: es.failed_sync_translog
   contains:
   - failed to sync translog
@@ -1866,17 +1795,15 @@ running:
   - error while listing local files
   - failed to run task org.
   pattern: (?:failed to (?:sync translog|flush (?:index|after merge|shard)|roll translog generation|write indexing buffer|read latest segment|load shard path|build store metadata|run task org\.\w+\.index)|Failed to (?:perform engine refresh|recover shard path)|could not lock IndexWriter|error while listing local files){DEEPEST}
-  meaning: A shard cannot write or read its files.
-  advice: >-
-    The line names the cause. Does it come again? `df -h` and `dmesg -T` on its host: a full or failing disk. Right
-    before a shard is closed or moved it does no harm.
+  meaning: A shard cannot read or write its files.
+  advice: This is harmless just before a shard closes or moves. If it recurs, check `df -h` and `dmesg -T`.
 - id: es.recovering_closed
   contains: [recovering as closed]
   pattern: failed - recovering as closed{DEEPEST}
-  meaning: An index could not be opened at the start, and is closed now.
+  meaning: An index could not be opened at startup, and is now closed.
   advice: >-
-    The line names the cause: most often a plugin that this version lacks, or a mapping that it no longer takes. Mend
-    that, then `POST INDEX/_open`. Its data are there.
+    Its data is intact. The cause is usually a missing plugin or an unsupported mapping. Fix it, then run `POST
+    INDEX/_open`.
 - id: es.error_updating_template
   contains:
   - Error updating template [
@@ -1885,45 +1812,43 @@ running:
   - error adding lifecycle policy
   - Templates are still reported as out of date
   pattern: (?:Error (?:updating|deleting) template \[|error adding (?:index template|lifecycle policy)|Templates are still reported as out){DEEPEST}
-  meaning: A template that comes with the server could not be written.
+  meaning: A built-in template could not be updated.
   advice: >-
-    It tries again. Does it last? See ES_PENDING_TASKS, ES_DISK and ES_MASTER. Do nodes of two versions run? Finish the
-    upgrade.
-# It says so at each stop too, which is no error.
+    It is retried. If it persists, see ES_PENDING_TASKS, ES_DISK and ES_MASTER, and finish any upgrade in progress.
+# Every stop logs this too, but not as an error.
 - id: es.native_controller_process_stopped
   contains: [Native controller process has stopped]
   pattern: ERROR.*Native controller process has stopped
-  meaning: Its program for machine learning has ended.
+  meaning: The machine learning controller process has exited.
   advice: >-
-    `dmesg -T | grep -i kill` on its host: was it killed for want of memory? Jobs for machine learning go on after a
-    restart of the node: `bdops es restart NODE`. Nothing else needs it.
-- id: es.error_unable_create_file
+    Look for an out-of-memory kill with `dmesg -T | grep -i kill`. Only machine learning is affected, and it resumes
+    after `bdops es restart NODE`.
+- id: es.log_file_not_writable
   contains:
   - 'ERROR Unable to create file '
   - unable to create manager for [
   - Null object returned for RollingFile
   - Could not define attribute view on path
-  meaning: It cannot write its own log.
-  advice: >-
-    The line names the file. Give its folder back to the service's user (`chown -R`): somebody may have started it as
-    root. Is the disk full (`df -h`)?
-- id: es.shard_follow_task_encounter_non_retryable
+  meaning: The node cannot write its log file.
+  advice: Run `chown -R` on the log directory for the service's user, and check `df -h`.
+- id: es.follower_failed
   contains: [shard follow task encounter non-retryable error]
   pattern: shard follow task encounter non-retryable error{DEEPEST}
-  meaning: A copy of an index of another cluster is no longer kept up to date.
+  meaning: A follower index has stopped replicating.
   advice: >-
-    The line names the cause: mend it. Then `POST INDEX/_ccr/pause_follow` and `POST INDEX/_ccr/resume_follow`: it does
-    not go on by itself. `GET _ccr/stats` shows others.
+    Fix the cause in the line, then run `POST INDEX/_ccr/pause_follow` and `POST INDEX/_ccr/resume_follow`. `GET
+    _ccr/stats` shows other followers.
 - id: es.cluster_name_mismatch_expected
   contains: [cluster name mismatch expected]
-  meaning: The addresses of another cluster lead to two clusters.
-  advice: 'The line names both. Correct `cluster.remote.NAME.seeds`: all of them must be nodes of one cluster.'
+  meaning: The seeds of a remote cluster belong to two different clusters.
+  advice: Correct `cluster.remote.NAME.seeds`.
 - id: es.unicast_hosts_txt
   contains: [unicast_hosts.txt]
   pattern: failed to read file \[.*unicast_hosts\.txt
-  meaning: The file with the addresses of other masters cannot be read.
-  advice: 'Give it to the server''s user, one address a line. Operators and plugins write it: does theirs run?'
-- id: es.unable_open_any_connections_remote_cluster
+  meaning: The seed hosts file cannot be read.
+  advice: >-
+    Make it readable by the service's user, with one address per line. Check the operator or plugin that writes it.
+- id: es.remote_cluster_unreachable
   contains:
   - Unable to open any connections to remote cluster
   - failed to connect to remote clusters
@@ -1933,50 +1858,48 @@ running:
   - fetching nodes from external cluster [
   - failed to connect to new remote cluster
   min_count: 3
-  meaning: It does not reach another cluster that it is to search or to copy.
+  meaning: A remote cluster cannot be reached.
   advice: >-
-    `GET _remote/info` shows its address. Is that cluster up? Open its port 9300 to all nodes here (9443 with API keys),
-    with a CA that both trust. Behind a load balancer set `mode: proxy`.
+    Check its address in `GET _remote/info`. Open its port 9300 (9443 with API keys) to all local nodes, with a CA that
+    both trust. Behind a load balancer, set `mode: proxy`.
 - id: es.transport_disconnected
   contains: [transport disconnected, 'reason: disconnected']
   pattern: 'node[_-](?:failed|left).*(?:transport disconnected|reason: disconnected)'
   min_count: 3
-  meaning: A node left the cluster, as its connection broke.
+  meaning: A node left the cluster because its connection closed.
   advice: >-
-    The line names it. Was it restarted then? It passes. Else see the end of its own log, and `dmesg -T` there: was it
-    killed? Has it run on? Then the network drops connections, as a firewall does with idle ones. Does it join and leave
-    every few seconds? That may be a race in the master, which OpenSearch 2.18 mends: stop the node for a minute.
-- id: es.consecutive_checks
+    This is transient if it was restarted. Otherwise check its log and `dmesg -T` for a kill, and the network for a
+    firewall that drops idle connections. If it joins and leaves every few seconds, stop it for a minute; OpenSearch
+    2.18 fixes that race.
+- id: es.master_checks_failed
   contains: ['failed to ping, tried [', 'consecutive checks of the ', '] failed, restarting discovery']
   pattern:
   - master.left.*failed to ping, tried \[
   - (?:master|cluster-manager) node \[.*\] failed, restarting discovery
   - consecutive checks of the (?:master|cluster-manager) node.*unsuccessful
   needs_peers_up: true
-  meaning: It heard nothing of the master any more, and left the cluster.
+  meaning: The node lost contact with the master, and left the cluster.
   advice: >-
-    Was the master restarted then? It passes. Else look in both logs for long garbage collections, and at the network
-    between them.
+    This is transient if the master was restarted. Otherwise look for GC pauses in both logs, and check the network.
 - id: es.failed_process_cluster_event
   contains: [failed to process cluster event (, pending task queue has been nonempty for]
   min_count: 3
-  meaning: The master does not get to a change in time.
-  advice: 'See ES_PENDING_TASKS: what its queue is full of, and whether one change hangs.'
+  meaning: The master did not process a cluster state change in time.
+  advice: ES_PENDING_TASKS shows what fills its queue, and whether one change hangs.
 - id: es.connection_pool_shut_down
   contains: [Connection pool shut down]
   pattern: (?:AmazonClientException|amazon_client_exception|SdkClientException).*Connection pool shut down
-  meaning: Its client for S3 has shut down, and it reaches no repository there.
+  meaning: The node's S3 client has shut down, so it cannot reach its repositories.
   advice: >-
-    Some versions do so with the role of a service account (IRSA). Restart the node: `bdops es restart NODE`. If it
-    comes back, upgrade.
+    Some versions do this with service account roles (IRSA). Run `bdops es restart NODE`, and upgrade if it recurs.
 - id: es.lock_already_held
   contains: ['lock already held for [']
   pattern: lock already held for \[[^\]]*\] with age \[\d{7,}ms\]
   min_count: 3
-  meaning: A node does not get the old copy of a shard closed, and cannot open it again.
+  meaning: A node cannot close an old shard copy, and so cannot reopen it.
   advice: >-
-    Only its restart helps: `bdops es restart NODE`, which asks first whether others have its shards. Then `bdops es
-    reroute retry-failed`. Delete no files.
+    Only a restart helps. Run `bdops es restart NODE`, which first checks for other copies, then `bdops es reroute
+    retry-failed`. Do not delete files.
 - id: es.shard_lock_obtain_failed
   contains:
   - ShardLockObtainFailedException
@@ -1987,81 +1910,79 @@ running:
   - no shard lock for pending delete
   - Repeated attempts to acquire shardLock
   min_count: 3
-  meaning: A shard is still closing on a node that is to open or delete it.
+  meaning: A shard is still closing on a node that needs to open or delete it.
   advice: >-
-    It passes. Does the copy stay unassigned? `bdops es reroute retry-failed`. Does it last for hours? `bdops es restart
-    NODE`. Delete no files.
-- id: es.action_would_add
+    This is transient. If the copy stays unassigned, run `bdops es reroute retry-failed`, and after hours, `bdops es
+    restart NODE`. Do not delete files.
+- id: es.shard_limit_reached
   contains: ['this action would add [']
   pattern: this action would add \[.*shards open
-  meaning: The cluster has as many shards as it may, and makes no new index.
+  meaning: The cluster has reached its shard limit, and creates no new indices.
   advice: >-
-    See ES_SHARD_LIMIT: delete or shrink old indices, and let new ones grow larger. Delete only those that nobody needs.
-    {LOST}. To gain time, raise `cluster.max_shards_per_node` a little by `PUT _cluster/settings`.
+    See ES_SHARD_LIMIT. Shrink old indices or delete unneeded ones, and let new ones grow larger. {LOST}. As a stopgap,
+    raise `cluster.max_shards_per_node` slightly with `PUT _cluster/settings`.
 - id: es.limit_total_fields
   contains: ['Limit of total fields [']
-  meaning: An index refuses documents with still more fields.
+  meaning: An index has reached its field limit, and rejects documents with new fields.
   advice: >-
-    See ES_FIELDS. Somebody writes data as field names: map that part as `flattened` (OpenSearch: `flat_object`), or
-    with `dynamic: false`. A higher limit costs all masters memory.
+    See ES_FIELDS. Map objects whose keys are data as `flattened` (OpenSearch: `flat_object`), or with `dynamic: false`.
+    A higher limit costs memory on all masters.
 - id: es.snapshot_progress
   contains: [snapshot_in_progress_exception, SnapshotInProgressException, indices that are being snapshotted]
-  meaning: An index is not deleted or closed, as a snapshot of it is being taken.
+  meaning: An index cannot be deleted or closed while it is being snapshotted.
   advice: >-
-    Nothing is wrong: delete it again when that snapshot is over (ES_SNAPSHOT_RUNNING tells of one that hangs). Let what
-    cleans up run at another hour than the snapshots.
+    Try again after the snapshot (ES_SNAPSHOT_RUNNING reports one that hangs). Schedule cleanups and snapshots at
+    different times.
 - id: es.concurrent_snapshot_execution
   contains:
   - ConcurrentSnapshotExecutionException
   - concurrent_snapshot_execution_exception
   - because a snapshot is in state
-  meaning: It refuses something with snapshots, as another one is being taken, deleted or restored.
+  meaning: A snapshot operation is rejected because another one is running.
   advice: >-
-    Try again later, and let the schedules not meet. `GET _cluster/state?filter_path=snapshot*,restore` shows what is at
-    work, and since when. Does it hang for hours? See ES_SNAPSHOT_RUNNING.
+    Try again later, and avoid overlapping schedules. `GET _cluster/state?filter_path=snapshot*,restore` shows the
+    operation. If it hangs for hours, see ES_SNAPSHOT_RUNNING.
 - id: es.auto_import_cluster_state
   contains: [auto import to cluster state]
-  meaning: Its disk has an index that the cluster did not know, and the cluster takes it in.
+  meaning: The cluster is importing a dangling index from the node's disk.
   advice: >-
-    Was the index deleted while this node was away? Delete it again. Have the masters lost their disks? Then it may be
-    all that is left of the data: keep it.
+    If the index was deleted while this node was down, delete it again. If the masters lost their disks, keep it,
+    because it may be the only remaining data.
 - id: es.imported_dangling_index
   contains: [be imported as a dangling index, 'dangled index [']
-  meaning: Its disk has an index that the cluster does not know, and another one has its name.
+  meaning: The node has a dangling index whose name is already in use.
   advice: >-
-    Did the masters lose their disks, or were two clusters joined? Then it may be all that is left of the data. {KEEP},
-    and see `GET _dangling` (from 7.9 on). Was it deleted, and made anew? Then it does no harm.
-# 6.8 and 7.6.2 can count scrolls wrongly (`SearchService.openScrollContexts`), and no statistic shows that count.
-- id: es.trying_create_too_many
+    This is harmless if the index was deleted and recreated. If the masters lost their disks or two clusters were
+    merged, it may be the only remaining data. {KEEP}, and see `GET _dangling` (since 7.9).
+# 6.8 and 7.6.2 can miscount scrolls (`SearchService.openScrollContexts`), and no statistic shows that counter.
+- id: es.too_many_scroll_contexts
   contains: ['Trying to create too many ']
   pattern: Trying to create too many (?:scroll|search|PIT)
-  meaning: It keeps as many searches open as it may, and refuses more.
+  meaning: The node has reached its limit of open search contexts.
   advice: >-
-    See ES_SEARCH_CONTEXTS: find the program that opens scrolls and does not close them. Are few open while it still
-    refuses? Before Elasticsearch 7.7 a node can miscount them: restart it, and upgrade.
-- id: es.match_any_locations_specified_path_repo
+    Find the program that does not close its scrolls (ES_SEARCH_CONTEXTS). If few are open, restart the node and
+    upgrade, because versions before 7.7 can miscount them.
+- id: es.path_repo_missing
   contains:
   - match any of the locations specified by path.repo
   - start with a repository path specified by
   - repository paths specified by the path
   - the repository location is missing, it should point to
-  meaning: A folder for snapshots is not allowed in `path.repo`.
-  advice: >-
-    Put it into `path.repo` of all nodes that hold data or may be master, mount the same share there, and `bdops es
-    restart`.
-- id: es.shard_index_security
+  meaning: A snapshot directory is not listed in `path.repo`.
+  advice: Add it to `path.repo` on all data and master nodes, mount the same share there, and run `bdops es restart`.
+- id: es.security_index_unavailable
   contains:
   - shard for the index [.security
   - security index is unavailable
   - failed to retrieve password hash for reserved
   min_count: 3
   needs_peers_up: true
-  meaning: Nobody can log in, as the index with the users has no primary.
+  meaning: Nobody can log in, because the security index has no primary.
   advice: >-
-    Within a minute after a start it passes. Else see ES_STATUS: start the node that has the shard of `.security-7`. To
-    get in meanwhile: `elasticsearch-users useradd NAME -r superuser` on one node, and log in there; `userdel NAME` when
-    it is over. Reset no passwords: they are not wrong.
-- id: es.terminated_realm
+    This is normal for a minute after a start. Otherwise start the node with the shard of `.security-7` (ES_STATUS). For
+    temporary access, run `elasticsearch-users useradd NAME -r superuser` on one node, and `userdel NAME` afterwards. Do
+    not reset passwords, which are not at fault.
+- id: es.wrong_password
   contains:
   - was terminated by realm
   - Authentication finally failed for
@@ -2069,43 +1990,43 @@ running:
   - failed to authenticate user [
   - Password authentication failed for
   min_count: 3
-  meaning: Somebody logs in with a wrong password.
+  meaning: A client uses a wrong password.
   advice: >-
-    The line names the user: correct the password in that program (Kibana, Beats, Logstash). Does nobody know it?
-    Elasticsearch 8 makes a new one: `elasticsearch-reset-password -u USER`. All programs of that user need it then.
+    Correct it in the program that uses the named user. In Elasticsearch 8, `elasticsearch-reset-password -u USER` sets
+    a new one, which all programs of that user then need.
 
-# What does not fail, and takes long.
+# Operations that are slow but do not fail.
 slow:
 - id: es.disk_slow
   contains: [above the warn threshold of]
   pattern: (?:health check of \[[^]]*\]|writing (?:full |incremental )?cluster state) {TOO_LONG}
   min_count: 3
-  meaning: Its disk is slow.
+  meaning: The node's disk is slow.
   advice: >-
-    `iostat -x 5` on its host: what else uses the disk? Masters need a fast disk of their own: with a slow one all
-    changes wait, and the node may leave the cluster.
+    Check `iostat -x 5`. Masters need a fast, dedicated disk, because all cluster changes wait for it and the node may
+    drop out.
 - id: es.now_throttling_indexing
   contains: [now throttling indexing]
   min_count: 3
-  meaning: A shard is written to faster than its disk can merge, so writes are slowed down.
+  meaning: Indexing is throttled because merges cannot keep up.
   advice: >-
-    It passes when there is less to write. Does it last? `iostat -x 5` on its host; then `index.refresh_interval: 30s`,
-    more shards on more nodes in the template, or faster disks.
+    If it persists, check `iostat -x 5`. Set `index.refresh_interval: 30s`, spread more shards over more nodes, or use
+    faster disks.
 - id: es.hung_task_timeout_secs
   contains: [hung_task_timeout_secs, blocked for more than 120 seconds]
-  meaning: Its host waits for a disk that does not answer.
+  meaning: The host is waiting for a disk that does not respond.
   advice: >-
-    `dmesg -T` on its host says which process waited, and since when. Is it a virtual machine, or a disk over the
-    network? Then look at the storage below. Else test the disk (`smartctl -a`).
-- id: es.which_over
+    `dmesg -T` shows which process waited. Check the underlying storage of a virtual or network disk, or run `smartctl
+    -a`.
+- id: es.cluster_state_update_slow
   contains: [above the warn threshold of, '], which is over [', '], which exceeds the warn threshold of [']
   pattern: (?:cluster state (?:applier|update) task .*{TOO_LONG}|{TOO_LONG} .*, to |took \[.*, which exceeds the warn threshold of)
   min_count: 3
-  meaning: It takes long to make, or to take over, a change of the cluster.
+  meaning: Computing or applying a cluster state update is slow.
   advice: >-
-    See ES_PENDING_TASKS and ES_SHARD_LIMIT: very many indices, shards or fields make each change slow. Is it one node
-    alone? See its disk and heap.
-- id: es.still_waiting
+    Very many indices, shards or fields cause this (ES_PENDING_TASKS, ES_SHARD_LIMIT). If only one node is slow, check
+    its disk and heap.
+- id: es.publication_waiting
   contains:
   - is still waiting for {
   - timed out waiting for all nodes to process published state
@@ -2113,20 +2034,18 @@ slow:
   - dropping pending state [
   - error sending cluster state
   pattern: publication of cluster state version .* is still waiting for|process published state|publishing cluster state with version \S+ failed for the following|dropping pending state \[|error sending cluster state
-  meaning: The master waits for a node that takes its changes slowly, or has died.
-  advice: >-
-    The line names the node. Did its host die? The master takes it out after half a minute, and goes on. Else look at
-    its disk, its heap and the network to it.
-- id: es.retention_lease_id
+  meaning: The master is waiting for a node that is slow or dead.
+  advice: A dead node is removed after half a minute. Otherwise check the named node's disk, heap and network.
+- id: es.retention_lease_expired
   contains: ['retention lease with ID [', no longer available for replicating]
   pattern:
   - retention lease with ID \[(?:[^\]]*-following-|replication:)
   - no longer available for replicating
-  meaning: An index that follows one of another cluster was behind too long, and misses what was written.
+  meaning: A follower index lagged for too long, and has missed operations.
   advice: >-
-    See ES_FOLLOWERS: pause it, and resume it. Does it stop again? Then make it anew, as long as the other cluster has
-    the whole index. That one keeps what was not read for 12 hours: `index.soft_deletes.retention_lease.period` there
-    lengthens that, and takes room.
+    Pause and resume it (ES_FOLLOWERS). If it stops again, recreate it while the leader cluster still has the whole
+    index. `index.soft_deletes.retention_lease.period` (12 hours) on the leader extends the window, at the cost of disk
+    space.
 - id: es.failed_connect
   contains:
   - failed to connect to {
@@ -2136,16 +2055,16 @@ slow:
   - connect_transport_exception
   pattern: failed to connect to (?:node )?\{.* \(tried \[|failed to reconnect to node|\] Node not connected|connect_transport_exception
   min_count: 3
-  meaning: It does not reach another node of the cluster.
+  meaning: The node cannot reach another node of the cluster.
   advice: >-
-    The line names it. Was it restarted, perhaps with a new address? Then this passes within minutes. Else `bdops es
-    check` says whether it is up: look at its log, and whether port 9300 is open from this host.
-- id: es.no_activity_after
+    This is transient after that node's restart. Otherwise run `bdops es check`, read that node's log, and test port
+    9300 from this host.
+- id: es.recovery_stalled
   contains: ['no activity after [']
-  meaning: A copy of a shard was being built, and nothing came for half an hour.
+  meaning: A shard recovery made no progress for half an hour.
   advice: >-
-    The line names both nodes: look at the network between them (firewalls that drop idle connections), and at their
-    disks and heap. Then `bdops es reroute retry-failed`.
+    Check both nodes' disks and heap, and look for a firewall that drops idle connections. Then run `bdops es reroute
+    retry-failed`.
 - id: es.cluster_info_update_job
   contains:
   - ClusterInfoUpdateJob
@@ -2157,18 +2076,16 @@ slow:
   - failed to list shard stores on node
   - ': failed to list shard for'
   min_count: 3
-  meaning: The master asks nodes for their disks and shards, and gets no answer in time.
+  meaning: Nodes do not return their disk and shard statistics to the master in time.
   advice: >-
-    `GET _cat/nodes?v`: which has the highest load? See ES_HOT_SPOT, ES_HEAP and ES_SHARD_LIMIT. Right after a restart
-    it passes. As long as it lasts, shards may go to a disk that is full.
-- id: es.active_did_not_make_progress_preceding
+    This is transient after a restart. Otherwise find the busiest node in `GET _cat/nodes?v`, and see ES_HOT_SPOT,
+    ES_HEAP and ES_SHARD_LIMIT. Meanwhile, shards may be allocated to a full disk.
+- id: es.transport_handling_slow
   contains: [above the warn threshold of, active but did not make progress in the preceding]
   pattern: active but did not make progress|(?:handling (?:request|inbound transport message)|sending transport message|execution of) \[.*{TOO_LONG}
   min_count: 3
-  meaning: It is too busy to handle what it is sent.
-  advice: >-
-    `GET _nodes/hot_threads` shows with what. See ES_HOT_SPOT and ES_HEAP, and whether its host has too few processors
-    or swaps (`vmstat 5`).
+  meaning: The node is too busy to handle incoming messages.
+  advice: Check `GET _nodes/hot_threads`, ES_HOT_SPOT and ES_HEAP, and `vmstat 5` for CPU shortage or swapping.
 - id: es.receive_timeout_transport
   contains:
   - ReceiveTimeoutTransportException
@@ -2177,55 +2094,52 @@ slow:
   - Transport response handler not found of id [
   min_count: 3
   meaning: A node answers too slowly.
-  advice: The line names it. Look at its load and disk (ES_HOT_SPOT), its heap (ES_HEAP), and the network to it.
+  advice: Check the named node's load and disk (ES_HOT_SPOT), heap (ES_HEAP) and network.
 - id: es.delaying_initial_state_recovery
   contains: ['delaying initial state recovery for [']
-  meaning: It waits for more nodes before it opens its indices.
+  meaning: The cluster waits for more nodes before it recovers its indices.
   advice: >-
-    Start the other nodes: it goes on as soon as they are there, or when the time in the line is over. Has the cluster
-    fewer now? Correct `gateway.expected_data_nodes` in elasticsearch.yml.
-- id: es.took_millis
+    Start the other nodes, or wait for the time in the line. If the cluster has shrunk, correct
+    `gateway.expected_data_nodes`.
+- id: es.slow_log
   contains: ['took_millis[', elasticsearch.slowlog.took]
   min_count: 3
-  meaning: Searches or writes take longer than its slow log allows.
+  meaning: Searches or writes exceed the slow log threshold.
   advice: >-
-    The line names the index and what was asked. Is it one kind of search? Make that cheaper: a shorter time, no leading
-    `*`, fewer groups. Is it all? See ES_HOT_SPOT and ES_HEAP, and the disks.
+    If it is one kind of search, use a shorter time range, no leading `*` and fewer buckets. If all are slow, see
+    ES_HOT_SPOT and ES_HEAP, and check the disks.
 - id: es.ssl_handshake_timeout
   contains: [SslHandshakeTimeoutException, handshake timed out after]
   min_count: 3
-  meaning: Somebody begins a connection with TLS, and does not finish in time.
+  meaning: A TLS handshake timed out.
   advice: >-
-    Is the address in the line a node's, or do all clients suffer? Then one side is too busy, or the network loses
-    packets: see ES_HOT_SPOT. Is it a load balancer that only tries the port? No harm.
+    This is harmless for a load balancer's port check. If nodes or all clients are affected, one side is overloaded or
+    the network loses packets (ES_HOT_SPOT).
 - id: es.search_timeout
   contains: [SearchTimeoutException, search_timeout_exception]
-  meaning: A search is ended, as it takes longer than it may.
-  advice: >-
-    See which it is, and make it cheaper, or let it take longer: `timeout` in the search, or
-    `search.default_search_timeout` for all.
+  meaning: A search was cancelled because it exceeded its timeout.
+  advice: Make it cheaper, or raise its `timeout` or `search.default_search_timeout`.
 - id: es.reopened_transport_connection_node
   contains: [reopened transport connection to node, '] closed by remote']
   pattern: reopened transport connection to node|transport connection to \[.*\] closed by remote
   min_count: 3
-  meaning: Connections between nodes break, and are made anew.
+  meaning: Connections between nodes break and are reopened.
   advice: >-
-    Was that node restarted then? It passes. Else a firewall drops idle connections: let it keep them, or set
+    This is transient if that node was restarted. Otherwise a firewall drops idle connections; change it, or set
     `net.ipv4.tcp_keepalive_time=300` on the hosts.
-- id: es.then_failed_publish_updated_cluster_state
+- id: es.publication_failed
   contains: [and then failed to publish updated cluster state, failed to publish updated cluster state in]
   min_count: 3
-  meaning: A change of the cluster did not get to enough nodes.
+  meaning: A cluster state update did not reach enough nodes.
   advice: >-
-    The master tries again, or another one is elected (`GET _cat/master`). Again and again? Look at the disks of the
-    masters, and at the network between them.
-- id: es.absolute_clock_which_above_warn_threshold
+    The master retries, or another is elected (`GET _cat/master`). If it repeats, check the masters' disks and network.
+- id: es.clock_jump
   contains: [on absolute clock which is above the warn threshold, absolute clock went backwards]
   min_count: 3
-  meaning: Its whole machine stood still, or its clock jumped.
-  advice: Look at the virtual machine's host (snapshots, moves, too little CPU), at swap, and at `chronyc tracking`.
+  meaning: The whole machine paused, or its clock jumped.
+  advice: Check the hypervisor (snapshots, migrations, CPU contention), swap and `chronyc tracking`.
 
-# What goes wrong with snapshots and where they are kept, the cause before what came of it.
+# Problems of snapshots and repositories. Causes come before their effects.
 snapshots:
 - include: object_store.bucket_missing
   contains:
@@ -2237,9 +2151,9 @@ snapshots:
   - Bucket [
   pattern: NoSuchBucket|specified (?:bucket|container|account) does not exist|ContainerNotFound|Bucket \[[^\]]*\] does not exist
   advice: >-
-    The server makes none. Make it, or correct its name, its region and the client's `endpoint`: `bdops es repository
-    list`, then `register` it again.
-- id: es.authorization_header_malformed
+    Create it, or correct its name, its region and the client's `endpoint`. See `bdops es repository list`, then
+    `register` it again.
+- id: es.bucket_in_other_region
   contains:
   - AuthorizationHeaderMalformed
   - must be addressed using the specified endpoint
@@ -2247,30 +2161,29 @@ snapshots:
   - header is malformed; the region
   - specified temporary endpoint
   - bucket is in this region
-  meaning: The bucket for its snapshots is in another region.
+  meaning: The snapshot bucket is in another region.
   advice: >-
-    Set `s3.client.default.endpoint: s3.REGION.amazonaws.com` in elasticsearch.yml, or `s3.client.default.region`, on
-    all nodes, and `bdops es restart`.
+    Set `s3.client.default.endpoint: s3.REGION.amazonaws.com` or `s3.client.default.region` on all nodes, and run `bdops
+    es restart`.
 - id: es.object_lock_parameters
   contains: [with Object Lock parameters]
-  meaning: The bucket for its snapshots locks what is written to it.
+  meaning: The snapshot bucket has Object Lock enabled.
   advice: >-
-    A repository must replace and delete its own files. Register one in a bucket without Object Lock, and take a
-    snapshot there. To keep backups from being changed, copy the repository to the locked bucket while nothing writes to
-    it.
+    A repository must be able to replace and delete its files. Register one in a bucket without Object Lock, and take a
+    snapshot there. For immutable backups, copy the repository to the locked bucket while nothing writes to it.
 - id: es.error_code_kms
   contains: ['Error Code: KMS.', 'perform: kms:']
-  meaning: It cannot use the key that encrypts the bucket of its snapshots.
+  meaning: The nodes cannot use the KMS key of the snapshot bucket.
   advice: >-
-    The key must be enabled, and the account of the nodes needs `kms:GenerateDataKey` and `kms:Decrypt` for it. Keep
-    that key: no snapshot can be read without it.
+    Enable the key, and grant the nodes `kms:GenerateDataKey` and `kms:Decrypt`. Keep that key, because no snapshot can
+    be read without it.
 - id: es.invalid_object_state
   contains: [InvalidObjectState, Glacier storage class is not supported, for the object's storage class]
-  meaning: Somebody moved files of its snapshots to a store that answers only after hours.
+  meaning: Snapshot files were moved to archive storage.
   advice: >-
-    Take the rule out of the bucket that moves them (Glacier), and bring them back to the standard class. Snapshots need
-    all their files at any time.
-- id: es.specified_key_does_not_exist
+    Remove the bucket's lifecycle rule (Glacier), and restore the files to the standard class. Snapshots need all their
+    files at all times.
+- id: es.repository_files_missing
   contains:
   - specified key does not exist
   - NoSuchKey
@@ -2279,91 +2192,87 @@ snapshots:
   - Blob object [
   - blob object [
   pattern: specified (?:key|blob) does not exist|NoSuchKey|BlobNotFound|[Bb]lob object \[[^\]]*\] not found
-  meaning: Files are missing in a repository of its snapshots.
+  meaning: Files are missing from a snapshot repository.
   advice: >-
-    Does a rule of the bucket, or a clean-up, delete old ones? Switch it off: snapshots share files, so new ones are
-    hurt too. Register a new, empty repository, and take a snapshot there now. Keep the old one: what is whole in it can
-    be restored.
-- id: es.header_provided_implies_functionality
+    Disable any lifecycle rule or cleanup that deletes old files, because new snapshots share them. Register a new,
+    empty repository, and take a snapshot there now. Keep the old one, whose intact snapshots can still be restored.
+- id: es.s3_feature_unsupported
   contains: [A header you provided implies functionality, XAmzContentSHA256Mismatch, MissingContentMD5]
-  meaning: The store of its snapshots does not know all of S3 that this version uses.
+  meaning: The object store lacks an S3 feature that this version uses.
   advice: >-
-    Upgrade the store (MinIO, Ceph). Was the server just upgraded? Its notes on `repository-s3` name settings for older
-    stores. Until then take snapshots into a shared folder.
+    Upgrade the store (MinIO, Ceph), or see the `repository-s3` release notes for compatibility settings. Meanwhile,
+    take snapshots to a shared directory.
 - include: object_store.throttled
   also_contains: [SlowDown, ServerBusy]
   advice: >-
-    It tries again. Does a snapshot fail for it? Let the schedules not meet, and set `max_snapshot_bytes_per_sec` of the
-    repository lower. A store of your own: look at its disks.
+    Requests are retried. If a snapshot fails, avoid overlapping schedules, and lower the repository's
+    `max_snapshot_bytes_per_sec`. For your own store, check its disks.
 - id: es.request_time_too_skewed
   contains: [RequestTimeTooSkewed, difference between the request time and the current time]
-  meaning: Its clock and that of the store of its snapshots differ.
-  advice: '`chronyc tracking` on its host: let it ask a time server.'
-- id: es.does_not_storage
+  meaning: The node's clock differs from the object store's.
+  advice: Check `chronyc tracking`, and configure a time server.
+- id: es.gcs_or_azure_denied
   contains:
   - does not have storage.
   - AuthorizationPermissionMismatch
   - AuthorizationFailure
   - Server failed to authenticate the request
-  meaning: Google or Azure does not let it into the store of its snapshots.
+  meaning: Google Cloud Storage or Azure denies access to the repository.
   advice: >-
-    Google: give the account in `gcs.client.default.credentials_file` the role `Storage Object Admin` for the bucket.
-    Azure: is `azure.client.default.key` of the account in the line, and do its network rules let the nodes in? Put it
-    into the keystore of each node, `POST _nodes/reload_secure_settings`, and `bdops es snapshot verify`.
+    For Google, give the account in `gcs.client.default.credentials_file` the role `Storage Object Admin`. For Azure,
+    check `azure.client.default.key` and the account's network rules. Update each node's keystore, then run `POST
+    _nodes/reload_secure_settings` and `bdops es snapshot verify`.
 - id: es.expired_token
   contains: [ExpiredToken, The provided token has expired]
-  meaning: The credentials for its snapshots have run out.
+  meaning: The repository's credentials have expired.
   advice: >-
-    Are they of a session? Those last for hours: give it a key that stays, or the role of its machine. Then `POST
-    _nodes/reload_secure_settings`.
-- id: es.index_shard_snapshot_failed
+    Replace session credentials with a permanent key or an instance role, then run `POST _nodes/reload_secure_settings`.
+- id: es.repository_not_writable
   contains: [IndexShardSnapshotFailedException, failed to create blob container]
   pattern: (?:IndexShardSnapshotFailedException|failed to create blob container){THROWN}(?:AccessDeniedException|Permission denied)
-  meaning: A node may not write to the folder of its snapshots.
+  meaning: A node may not write to the snapshot directory.
   advice: >-
-    Is the share mounted on that node (`findmnt -T FOLDER`)? If not, mount it, and change no owner. With NFS only the
-    number of the user counts (`id elasticsearch`): it must be the same on all nodes, and own the folder. Does one
-    differ? Stop that node, change the number, and `chown` its data, log and config folders before it starts again. Then
-    `bdops es snapshot verify`.
+    If `findmnt -T FOLDER` shows that the share is not mounted, mount it, and change no owner. With NFS, the UID (`id
+    elasticsearch`) must be the same on all nodes and own the directory. To change it, stop that node, and `chown` its
+    data, log and config directories before it starts. Then run `bdops es snapshot verify`.
 - id: es.primary_shard_not_allocated
   contains: [primary shard is not allocated, primary shard hasn't been started yet]
-  meaning: A snapshot lacks a shard, as that had no primary then.
-  advice: 'See ES_STATUS: mend what is red, and take another one. What there is of the others can be restored.'
-- id: es.which_higher_than_version_node
+  meaning: A snapshot lacks a shard that had no primary at the time.
+  advice: Repair the red indices (ES_STATUS), and take another snapshot. The other shards can be restored.
+- id: es.snapshot_version_incompatible
   contains:
   - which is higher than the version of this node
   - because it cannot be upgraded
   - cannot restore incompatible snapshot
-  meaning: A snapshot is of a newer version, or of one that is too old.
+  meaning: A snapshot's version is newer than the cluster's, or too old.
   advice: >-
-    Newer: restore it into a cluster of that version or a later one. Too old: restore it with a version between,
-    reindex, and take a new one. Elasticsearch 8.3 and later can mount old ones to read them, with an Enterprise
-    licence.
+    Restore a newer snapshot into that version or later. Restore a very old one with an intermediate version, reindex,
+    and snapshot again. With an Enterprise license, Elasticsearch 8.3 and later can mount old snapshots.
 - id: es.readonly_repository
   contains: [in a readonly repository, from a readonly repository, repository is readonly, on readonly repository]
-  meaning: It may only read this repository of snapshots.
+  meaning: The snapshot repository is read-only.
   advice: >-
-    That is right where another cluster writes to it: take and delete snapshots there. Is there none? Register it again
+    This is right if another cluster writes to it, so create and delete snapshots there. Otherwise register it again
     without `readonly`.
-- id: es.trying_modify_unregister_repository
+- id: es.repository_in_use
   contains: [trying to modify or unregister repository]
-  meaning: A repository of snapshots cannot be changed or taken away, as it is in use.
+  meaning: A snapshot repository cannot be changed or unregistered while it is in use.
   advice: >-
-    Wait until its snapshots and restores are over (`GET _snapshot/_status`). Are indices mounted from it (`restored-`
-    or `partial-` in `GET _cat/indices?v`)? It has the only copy of their data: keep it as it is. Does nobody need these
-    indices? Delete them first. Their data go with the repository.
+    Wait for its snapshots and restores (`GET _snapshot/_status`). If indices are mounted from it (`restored-` or
+    `partial-` in `GET _cat/indices?v`), it has their only copy, so leave it. Delete those indices first only if nobody
+    needs them, because their data goes with the repository.
 - id: es.repository_missing
   contains: [repository_missing_exception, RepositoryMissingException]
-  meaning: Somebody asks for a repository of snapshots that is not registered.
+  meaning: The requested snapshot repository is not registered.
   advice: >-
-    `bdops es repository list` shows which are. A new cluster does not know the old ones: `bdops es repository
-    register`, with `readonly=true` as long as another one writes there. Is it listed? Then a node could not set it up
-    at its start: `failed to create repository` in its log says why. Mend that, and restart the node.
+    See `bdops es repository list`. In a new cluster, run `bdops es repository register`, with `readonly=true` while
+    another cluster writes to it. If it is listed, fix the `failed to create repository` error in the node's log, and
+    restart that node.
 - id: es.invalid_snapshot_name
   contains: ['Invalid snapshot name [']
   pattern: Invalid snapshot name \[[^\]]*\], (?:must|cannot)
-  meaning: A snapshot's name is not one that is allowed.
-  advice: 'Use lower-case letters, digits, `-`, `_` and `.`, and no spaces. With a date: `<nightly-{now/d}>`.'
+  meaning: A snapshot name is invalid.
+  advice: Use lowercase letters, digits, `-`, `_` and `.`. For a date, use `<nightly-{now/d}>`.
 - id: es.hdfs_snapshot_restore
   contains:
   - hdfs snapshot/restore
@@ -2371,51 +2280,50 @@ snapshots:
   - Cannot create HDFS repository for uri
   - Could not locate keytab at
   pattern: (?:hdfs snapshot/restore|HDFS Repository does not support|Cannot create HDFS repository for uri|Could not locate keytab at){DEEPEST}
-  meaning: HDFS as a place for snapshots is not set up rightly.
+  meaning: An HDFS snapshot repository is misconfigured.
   advice: >-
-    `uri` is `hdfs://NAMENODE:8020/`, and the folder goes into `path`. With Kerberos: `security.principal` in its
-    settings, and `repository-hdfs/krb5.keytab` and `krb5.conf` in the `config` folder of each node.
+    Set `uri` to `hdfs://NAMENODE:8020/`, and put the directory into `path`. Kerberos needs `security.principal`, and
+    `repository-hdfs/krb5.keytab` and `krb5.conf` in each node's `config`.
 - id: es.error_during_snapshot_retention_task
   contains: [for retention, error during snapshot retention task]
   pattern: (?:failed to delete snapshot \[[^\]]*\] for retention|error during snapshot retention task){DEEPEST}
-  meaning: Old snapshots are not deleted as their policy wants.
+  meaning: Snapshot retention fails to delete old snapshots.
   advice: >-
-    The line names the cause. May it delete there (S3: `s3:DeleteObject`)? `GET _slm/policy` shows the schedules: let it
-    not run while snapshots are taken. By hand: `bdops es snapshot prune`. What only the old ones have is lost with
-    them.
+    Check the delete permission (`s3:DeleteObject`), and in `GET _slm/policy` that retention does not overlap with
+    snapshots. `bdops es snapshot prune` deletes them manually; data that only those snapshots have is lost.
 - id: es.could_not_find_readable_index
   contains: [Could not find a readable index-N]
-  meaning: A repository of snapshots has lost the list of one shard's files.
+  meaning: A repository has lost the file list of one shard.
   advice: >-
-    That index fails there each time. Register a new repository in an empty place, and back up there. Keep the old one,
-    and delete no files in it: `bdops es snapshot drill` shows what it can still restore.
-- id: es.repository_data_snapshots_content
+    That index fails in every snapshot there. Register a new repository in an empty location, and back up to it. Keep
+    the old one, and delete no files in it. `bdops es snapshot drill` shows what it can still restore.
+- id: es.repository_data_corrupt
   contains: [RepositoryData.snapshotsToXContent, Detected a corrupted repository]
   pattern: NullPointerException[^\n]*\n[^\n]*RepositoryData\.snapshotsToXContent|Detected a corrupted repository
-  meaning: The list of snapshots in a repository is damaged, as when two clusters write there.
+  meaning: A repository's list of snapshots is corrupt, as when two clusters write to it.
   advice: >-
-    Another try fails too. Let one cluster write, and all others register it with `readonly=true`. Register a new
-    repository in an empty place, and back up there. Keep the old one, and delete no files in it.
-- id: es.cannot_seek_backwards_pos
+    Retries will fail too. Let one cluster write, and register it with `readonly=true` in all others. Register a new
+    repository in an empty location, and back up to it. Keep the old one, and delete no files in it.
+- id: es.snapshot_file_truncated
   contains: [cannot seek backwards (pos=-]
   pattern: (?:failed to (?:snapshot shard|create snapshot)|IndexShardSnapshotFailedException){THROWN}(?P<cause>cannot seek backwards \(pos=-)
-  meaning: A file of a snapshot is empty, or cut short.
+  meaning: A snapshot file is empty or truncated.
   advice: >-
-    Was the repository's disk full, or its mount broken? Mend that. Then register a new repository in an empty place,
-    and back up there. Keep the old one, and delete no files in it.
+    Fix the repository's full disk or broken mount. Register a new repository in an empty location, and back up to it.
+    Keep the old one, and delete no files in it.
 - id: es.kms_not_configured
   contains: [KMS is not configured, Server side encryption specified]
-  meaning: The store of its snapshots cannot encrypt as the repository asks.
+  meaning: The object store cannot encrypt as the repository requests.
   advice: >-
-    Set up the store's keys, or ask for no encryption by `PUT _snapshot/NAME`: `server_side_encryption: false`. In
-    OpenSearch 3 it is `server_side_encryption_type: bucket_default`; 3.8 asks for encryption unless that is set.
-- id: es.xml_responses_sax_parser_list
+    Configure the store's keys, or set `server_side_encryption: false` with `PUT _snapshot/NAME`. OpenSearch 3 uses
+    `server_side_encryption_type: bucket_default`, and 3.8 requests encryption unless that is set.
+- id: es.bucket_listing_invalid
   contains: [XmlResponsesSaxParser$List]
   pattern: XML document [^\n]*XmlResponsesSaxParser\$List
-  meaning: What the store of its snapshots answers is no list of a bucket.
+  meaning: The object store's response is not a bucket listing.
   advice: >-
-    `GET _snapshot/NAME`: `bucket` must be the bare name, with a folder in `base_path`, and `endpoint` the store's API,
-    without the bucket. Are they right? Then a proxy may cut the answer short.
+    In `GET _snapshot/NAME`, `bucket` must be the bare name, `base_path` the directory, and `endpoint` the API without
+    the bucket. Otherwise a proxy may be truncating the response.
 - id: es.cannot_read_snapshot_file
   contains:
   - cannot read snapshot file
@@ -2423,17 +2331,17 @@ snapshots:
   - could not read repository data from index blob
   - Unexpected exception when loading repository data
   pattern: (?:cannot read snapshot file|failed to read metadata for index|could not read repository data from index blob|Unexpected exception when loading repository data){DEEPEST}
-  meaning: A repository of snapshots cannot be read.
+  meaning: A snapshot repository cannot be read.
   advice: >-
-    The line names the cause. Does each node reach the store, and may it read all files? `bdops es snapshot verify`. Was
-    it written by a newer version? Only such a one reads it. Delete nothing in it.
+    Check each node's access with `bdops es snapshot verify`. A repository that a newer version wrote can be read only
+    by such a version. Delete nothing in it.
 - id: es.repository_verification
   contains: [RepositoryVerificationException, repository_verification_exception]
   pattern: (?:RepositoryVerificationException|repository_verification_exception)(?!.*(?:Access ?Denied|credentials from any|metadata is not found))(?!{THROWN}Connection pool shut down)
-  meaning: Not all nodes can use a snapshot repository.
+  meaning: Some nodes cannot use a snapshot repository.
   advice: >-
-    The line names the nodes and why. A bucket: the same credentials in the keystore of each node, then `POST
-    _nodes/reload_secure_settings`. A folder: the same share on each, owned by the service's user.
+    For a bucket, put the same credentials into each node's keystore, and run `POST _nodes/reload_secure_settings`. For
+    a directory, mount the same share on each node, owned by the service's user.
 - id: es.failed_create_repository
   contains:
   - failed to create repository [
@@ -2444,20 +2352,18 @@ snapshots:
   - repository is not in started state
   - cannot delete test data at
   pattern: failed to (?:create|verify|change) repository{DEEPEST}|cannot create blob store|repository is not in started state|cannot delete test data at
-  meaning: A repository of snapshots cannot be set up on a node.
-  advice: >-
-    The line names the cause: a plugin, credentials or a folder that this node lacks. Each node needs them: `bdops es
-    snapshot verify`.
+  meaning: A node cannot initialize a snapshot repository.
+  advice: It lacks the plugin, credentials or directory that the line names. Check with `bdops es snapshot verify`.
 - id: es.because_red_cluster_health
   contains: [because of red cluster health]
-  meaning: OpenSearch takes no snapshot by its policy now, as an index is red.
-  advice: 'See ES_STATUS: once all primaries are there it goes on by itself.'
-- id: es.read_blob_which_yielded
+  meaning: OpenSearch skips a scheduled snapshot because an index is red.
+  advice: See ES_STATUS. Snapshots resume when all primaries are assigned.
+- id: es.blob_read_interrupted
   contains: [to read this blob which yielded]
-  meaning: The store of its snapshots breaks off while it reads.
+  meaning: The object store interrupts reads.
   advice: >-
-    It tries again by itself. Does it last? Look at the network to the store, and at its own log; a lower
-    `max_restore_bytes_per_sec` of the repository spares it.
+    They are retried. If it persists, check the network and the store's log, and lower the repository's
+    `max_restore_bytes_per_sec`.
 - id: es.failed_finalize_snapshot
   contains:
   - failed to finalize snapshot
@@ -2465,69 +2371,66 @@ snapshots:
   - failed to snapshot shard
   - completed with state FAILED
   pattern: failed to (?:finalize snapshot|create snapshot|snapshot shard){DEEPEST}|completed with state FAILED
-  meaning: A snapshot could not be written.
+  meaning: A snapshot could not be finalized.
   advice: >-
-    The line names the cause. ES_BACKUP_FAILED says what helps, and `bdops es snapshot verify` whether all nodes can
-    write to the repository. Does each try fail, and no cause is named? Try a new repository in an empty place, and keep
-    the old one.
+    See ES_BACKUP_FAILED, and run `bdops es snapshot verify`. If every attempt fails without a cause, try a new
+    repository in an empty location, and keep the old one.
 
-# Why nobody, or one, gets in.
+# Why users cannot authenticate.
 authentication:
 - id: es.expired_license
   contains: [due to expired license, 'license is non-compliant for [', not permitted on the current license]
-  meaning: Its licence has ended, or has not what is asked for.
+  meaning: The license has expired, or does not include the feature.
   advice: >-
-    See ES_LICENSE. Has it ended? Install the new one, or go on with the free one: `POST
-    _license/start_basic?acknowledge=true`. That ends logins by LDAP or SAML, so make users of the server's own first,
-    and what is mounted from snapshots. Is it still valid? Keep it, and leave out what it has not.
-- id: es.retrieving_configuration
+    See ES_LICENSE. If it is valid, do without the feature. Otherwise install a new one, or run `POST
+    _license/start_basic?acknowledge=true`. That disables LDAP and SAML logins and mounted snapshots, so create native
+    users first.
+- id: es.security_config_unavailable
   contains: ['retrieving configuration for [', refresh security configuration but it failed due to]
   pattern: (?:No shard available for|Timeout after \d+SECONDS|Exception while) .*retrieving configuration for \[|configuration but it failed due to
   min_count: 3
   needs_peers_up: true
-  meaning: OpenSearch cannot read its users, as no shard of their index answers.
+  meaning: OpenSearch cannot read its users, because no shard of their index responds.
   advice: >-
-    Within a minute after a start it passes. Else see ES_STATUS: start the node that has the shard of
-    `.opendistro_security`. Is it green? Then that node is overloaded (ES_HEAP, ES_QUEUES). Do not run
-    `securityadmin.sh`: it overwrites the users.
-- id: es.those_ldap_servers
+    This is normal for a minute after a start. Otherwise start the node with the shard of `.opendistro_security`
+    (ES_STATUS), or check whether it is overloaded (ES_HEAP, ES_QUEUES). Do not run `securityadmin.sh`, which overwrites
+    the users.
+- id: es.ldap_unreachable
   contains: [Authentication to realm, LDAPException, of those ldap servers, Unable to connect to ldapserver]
   pattern: '{LDAP}.*(?:resultCode=(?:51|52|81|85|91) |[Tt]imed? ?out|UnknownHost|refused)|any of those ldap servers|Unable to connect to ldapserver'
   min_count: 3
-  meaning: It does not reach the directory in which users are (LDAP, Active Directory).
+  meaning: The node cannot reach the LDAP or Active Directory server.
   advice: >-
-    Try its address and port from this host: `openssl s_client -connect HOST:636`. Does a restart help for some days? A
-    firewall drops idle connections: let these be closed sooner. Meanwhile log in as a user of the server's own.
-- id: es.does_not_trust_certificate_directory
+    Run `openssl s_client -connect HOST:636` from this host. If a restart helps for some days, a firewall drops idle
+    connections, so close them sooner. Meanwhile, log in as a native user.
+- id: es.ldap_certificate_untrusted
   contains: [Authentication to realm, LDAPException]
   pattern: '{LDAP}.*(?:PKIX|SSLHandshake|certificate)'
   min_count: 3
-  meaning: It does not trust the certificate of the directory (LDAP, Active Directory).
+  meaning: The node does not trust the LDAP or Active Directory server's certificate.
   advice: >-
-    Has the directory a new one? Name its CA in `ssl.certificate_authorities` of the realm (OpenSearch:
-    `pemtrustedcas_filepath`), and restart the nodes one after another.
+    Add its CA to the realm's `ssl.certificate_authorities` (OpenSearch: `pemtrustedcas_filepath`), and restart the
+    nodes one at a time.
 - id: es.ldap_bind
   contains: [LDAPException, LDAPBindException]
   pattern: LDAP(?:Bind)?Exception.*(?:resultCode=49 |invalid credentials)
   min_count: 3
-  meaning: The directory (LDAP, Active Directory) refuses a password.
+  meaning: LDAP or Active Directory rejects a password.
   advice: >-
-    Is it one user? It is that user's. Is it all? Then it is the password of the account in `bind_dn`: put the new one
-    into the keystore of each node (`secure_bind_password`). Take `bind_password` out of elasticsearch.yml, as a node
-    with both does not start. Then restart them one after another.
-- id: es.required_audience
+    If all users are affected, it is the password of `bind_dn`. Store the new one as `secure_bind_password` in each
+    node's keystore, remove `bind_password` from elasticsearch.yml (a node with both does not start), and restart the
+    nodes one at a time.
+- id: es.saml_names_differ
   contains: [required audience, 'Cannot find any matching realm for [Saml', Cannot find metadata for entity]
   pattern: do(?:es)? not match required audience|Cannot find any matching realm for \[Saml|Cannot find metadata for entity
-  meaning: The names for logins by SAML are not the same on both sides.
+  meaning: The SAML entity names differ between the two sides.
   advice: >-
-    The line names what differs: to the letter, with each `/`. `sp.entity_id` and `sp.acs` in elasticsearch.yml must be
-    as at the provider, `idp.entity_id` as in its `metadata.xml`, and the realm's name as in kibana.yml.
-- id: es.xml_signature_saml_message_cannot_validated
+    `sp.entity_id` and `sp.acs` must exactly match the provider's settings, `idp.entity_id` its `metadata.xml`, and the
+    realm's name kibana.yml. Mind trailing slashes.
+- id: es.saml_signature_invalid
   contains: [XML Signature of this SAML message cannot be validated]
-  meaning: The provider of logins by SAML signs with another key than is known here.
-  advice: >-
-    Most often it has a new one: fetch its `metadata.xml` from the provider itself, and put it where `idp.metadata.path`
-    says, on each node.
+  meaning: The SAML provider signs with an unknown key.
+  advice: Fetch its current `metadata.xml` from the provider itself, and put it at `idp.metadata.path` on each node.
 - id: es.not_found_saml_attributes
   contains:
   - not found in saml attributes
@@ -2541,23 +2444,21 @@ authentication:
   - in the JWT for subject_key
   - While following roles_key path
   - While following subject_key path
-  meaning: The provider of logins does not send what names the user or his roles.
+  meaning: The identity provider does not send the attribute for the user or the roles.
   advice: >-
-    The line lists what it sends. Set `attributes.principal` of the realm (OpenSearch: `subject_key` and `roles_key` in
-    `config.yml`) to one of these, or let the provider send it.
-- id: es.saml_content_response
+    Set the realm's `attributes.principal` (OpenSearch: `subject_key` and `roles_key` in `config.yml`) to an attribute
+    in the line, or have the provider send it.
+- id: es.saml_request_expired
   contains: [SAML content is in-response-to]
-  meaning: Somebody took too long to log in by SAML, or began in another window.
-  advice: >-
-    Log in again. Is it always so? The browser keeps Kibana's cookie back: `xpack.security.sameSiteCookies: None` in
-    kibana.yml, with https.
+  meaning: A SAML login took too long, or was started in another window.
+  advice: 'Log in again. If it always fails, set `xpack.security.sameSiteCookies: None` in kibana.yml, with HTTPS.'
 - id: es.saml_response_not_success
   contains: [SAML Response is not a 'success' response]
-  meaning: The provider of logins by SAML refuses somebody.
+  meaning: The SAML provider rejects a user.
   advice: >-
-    The end of the line says why. `InvalidNameIDPolicy`: set `nameid_format` of the realm to
-    `urn:oasis:names:tc:SAML:2.0:nameid-format:unspecified`. Else the provider's own log tells.
-- id: es.failure_unspecified_gss_api_level
+    For `InvalidNameIDPolicy`, set the realm's `nameid_format` to
+    `urn:oasis:names:tc:SAML:2.0:nameid-format:unspecified`. Otherwise read the provider's log.
+- id: es.keytab_mismatch
   contains:
   - Failure unspecified at GSS-API level
   - Kerberos authentication will not work
@@ -2567,11 +2468,11 @@ authentication:
   - Got empty or null user from kerberos
   - acceptor_keytab_filepath
   pattern: 'GSS-API level \(Mechanism level: (?:Checksum failed|Cannot find key|Request is a replay|Invalid argument)|Kerberos authentication will not work|Service login not successful|No credential found for: 1\.2|Ticket validation not successful|Got empty or null user from kerberos|you configured ''[\w.]*acceptor_keytab'
-  meaning: It cannot check logins by Kerberos, as its keytab does not fit.
+  meaning: The node cannot verify Kerberos logins, because its keytab does not match.
   advice: >-
-    `klist -kte KEYTAB` on each node must show `HTTP/NAME@REALM`, with the name by which clients call it; `kinit -kt
-    KEYTAB` must get a ticket. Was the account's password changed? Make the keytab anew, and copy it to all nodes: the
-    old ones are void then. Clocks count too.
+    On each node, `klist -kte KEYTAB` must show `HTTP/NAME@REALM` with the name that clients use, and `kinit -kt KEYTAB`
+    must work. After a password change, recreate the keytab and copy it to all nodes, because that invalidates the old
+    ones. Also check the clocks.
 - id: es.unable_initialize_auth_domain
   contains:
   - Unable to initialize auth domain
@@ -2579,8 +2480,8 @@ authentication:
   - SAML authentication will not work
   - JWT authentication will not work
   pattern: (?:Unable to initialize (?:auth domain|AuthorizationBackend)|(?:SAML|JWT) authentication will not work){DEEPEST}
-  meaning: One of OpenSearch's ways to log in does not work, as its settings are wrong.
-  advice: The line names the cause. {LIVE_CONFIG}. The other ways still work.
+  meaning: An OpenSearch authentication domain is misconfigured.
+  advice: The line has the cause, and the other domains still work. {LIVE_CONFIG}.
 - id: es.invalid_role_definition
   contains:
   - invalid role definition [
@@ -2598,10 +2499,10 @@ authentication:
   - failed to parse users file
   - failed to parse users_roles file
   - role retrieval failed from
-  meaning: A role is written wrongly, and was left out.
+  meaning: A role definition is invalid, and was skipped.
   advice: >-
-    The line names it: who has it may do less than he should, or see more. Correct `roles.yml` on each node
-    (Elasticsearch), or the role in Kibana or OpenSearch Dashboards.
+    Its users may have less access than intended, or see more. Correct `roles.yml` on each node, or the role in Kibana
+    or OpenSearch Dashboards.
 - id: es.unable_send_audit_log
   contains:
   - Unable to send audit log
@@ -2615,10 +2516,8 @@ authentication:
   - Failed to log audit event
   - Cannot GET to webhook URL
   min_count: 3
-  meaning: OpenSearch cannot send its record of logins to where it should go.
-  advice: >-
-    What is not sent is lost. Is that place up, and does each node reach it? `plugins.security.audit` in opensearch.yml
-    names it.
+  meaning: OpenSearch cannot send its audit log.
+  advice: Unsent entries are lost. Check that each node can reach the target in `plugins.security.audit`.
 - id: es.audit_logging_unavailable
   contains:
   - Audit logging unavailable
@@ -2628,25 +2527,23 @@ authentication:
   - this endpoint will not work
   - Failed to configure Kafka producer
   pattern: (?:Audit logging unavailable|audit log (?:not available|will not work)|could not be created, check log file|this endpoint will not work|Failed to configure Kafka producer){DEEPEST}
-  meaning: OpenSearch writes no record of logins, as its settings for that are wrong.
+  meaning: OpenSearch writes no audit log, because it is misconfigured.
   advice: >-
-    Correct `plugins.security.audit` in opensearch.yml of each node, and restart them one after another. Certificates
-    named there must be below its `config` folder.
+    Correct `plugins.security.audit` on each node, and restart them one at a time. Its certificates must be in the
+    `config` directory.
 - id: es.unable_parse_admin_dn
   contains: [Unable to parse admin dn, Unable to parse allowedImpersonations dn]
-  meaning: OpenSearch does not know an administrator's certificate, as its name is written wrongly.
+  meaning: OpenSearch cannot parse the admin certificate's DN.
   advice: >-
-    It must be one string in `plugins.security.authcz.admin_dn` of opensearch.yml, such as
-    `CN=admin,OU=it,O=example,C=de`: `openssl x509 -noout -subject -nameopt RFC2253 -in FILE` prints it. Then restart
-    the nodes one after another.
+    `plugins.security.authcz.admin_dn` needs one string such as `CN=admin,OU=it,O=example,C=de`, as printed by `openssl
+    x509 -noout -subject -nameopt RFC2253 -in FILE`. Restart the nodes one at a time.
 - id: es.could_not_upload_default_configuration
   contains: [Couldn't upload default configuration, Unexpected exception while initializing node]
   pattern: (?:Couldn't upload default configuration|exception while initializing node){DEEPEST}
-  meaning: OpenSearch could not load its first users from its files.
+  meaning: OpenSearch could not load its initial security configuration.
   advice: >-
-    The line names the cause: most often one of the files in `config/opensearch-security` is missing, or no valid YAML.
-    Mend it, then load them: `securityadmin.sh -cd CONFIG_FOLDER` with the admin certificate. Had it users before? Do
-    not: that overwrites them.
+    A file in `config/opensearch-security` is usually missing or invalid YAML. Fix it, and only if the cluster never had
+    users, run `securityadmin.sh -cd CONFIG_FOLDER` with the admin certificate, because it overwrites them.
 - id: es.could_not_reload_security_configuration
   contains:
   - Couldn't reload security configuration
@@ -2654,44 +2551,42 @@ authentication:
   - cluster-wide security configuration reload after
   - Cannot parse config for type
   pattern: (?:Couldn't reload security configuration|Failed to reload security configuration on some|cluster-wide security configuration reload|Cannot parse config for type){DEEPEST}
-  meaning: OpenSearch did not take over a change of its users or roles.
-  advice: >-
-    `DELETE _plugins/_security/api/cache` lets all nodes read them anew. Does it stay? Restart the node that says so:
-    `bdops es restart NODE`.
+  meaning: OpenSearch did not reload a change to its users or roles.
+  advice: Run `DELETE _plugins/_security/api/cache`. If it persists, run `bdops es restart NODE`.
 - id: es.error_validating_saml_response
   contains:
   - Error while validating SAML response
   - Error while converting SAML to JWT
   - SAMLResponse is missing from request
   pattern: (?:Error while (?:validating|converting) SAML|SAMLResponse is missing from request){DEEPEST}
-  meaning: A login by SAML is not accepted.
+  meaning: A SAML response is rejected.
   advice: >-
-    The line names the cause. `sp.entity_id` and `idp.entity_id` must be as at the provider, to the letter, `kibana_url`
-    as the browser shows it, and `exchange_key` has 32 characters or more. {LIVE_CONFIG}.
+    `sp.entity_id` and `idp.entity_id` must exactly match the provider, `kibana_url` the browser's address, and
+    `exchange_key` needs at least 32 characters. {LIVE_CONFIG}.
 - id: es.error_parsing_saml_metadata
   contains: [Error while parsing SAML Metadata, Error refreshing metadata from, Unable to resolve metadata]
   pattern: (?:Error while parsing SAML Metadata|Error refreshing metadata from|Unable to resolve metadata){DEEPEST}
-  meaning: The metadata of the provider of logins by SAML cannot be read.
+  meaning: The SAML provider's metadata cannot be read.
   advice: >-
-    Open its address from this host (`curl -v`): it must give XML, not a page to log in. Is it a file? Then each node
-    needs it, readable for the server's user. Logins by other ways still work.
+    `curl -v` on its URL must return XML, not a login page. A file must be readable on each node. Other login methods
+    still work.
 - id: es.could_not_find_role_search_base
   contains: [Could not find roleSearchBaseKeys, Cannot retrieve roles for, Unable to handle role]
   pattern: (?:Could not find roleSearchBaseKeys|Cannot retrieve roles for|Unable to handle role \S+ because){DEEPEST}
-  meaning: OpenSearch finds no roles of a user in the directory (LDAP, Active Directory).
+  meaning: OpenSearch finds no roles for a user in LDAP or Active Directory.
   advice: >-
-    The user gets in, and may do nothing. Try `rolebase`, `rolesearch` and `bind_dn` of `authz` with `ldapsearch`.
-    {LIVE_CONFIG}.
+    The user can log in but has no permissions. Test `rolebase`, `rolesearch` and `bind_dn` of `authz` with
+    `ldapsearch`. {LIVE_CONFIG}.
 - id: es.no_password_given_bind_dn
   contains: [No password given for bind_dn]
-  meaning: OpenSearch has no password for the directory (LDAP), and asks it without one.
-  advice: Set `password` beside `bind_dn`, in both `authc` and `authz`. {LIVE_CONFIG}.
+  meaning: OpenSearch has no LDAP bind password, and binds anonymously.
+  advice: Set `password` beside `bind_dn` in both `authc` and `authz`. {LIVE_CONFIG}.
 - id: es.admin_user_not_permitted_login_via
   contains: [admin user is not permitted to login via]
-  meaning: An administrator's certificate is for `securityadmin.sh`, not for a login with a name.
+  meaning: The admin certificate is for `securityadmin.sh`, and not for a login by name.
   advice: >-
-    Log in as a user from `internal_users.yml`, or send the certificate without a name (`curl --cert FILE --key FILE`).
-    Is a user called as `admin_dn` says? Give him another name.
+    Log in as a user from `internal_users.yml`, or send only the certificate (`curl --cert FILE --key FILE`). Rename a
+    user whose name equals `admin_dn`.
 - id: es.error_evaluating_dls_fls
   contains:
   - Error while evaluating DLS/FLS
@@ -2701,10 +2596,10 @@ authentication:
   - Error while updating DlsFlsProcessedConfig
   - Unable to parse DLS
   pattern: (?:Error while evaluating (?:DLS/FLS|FLS|field masking)|Unable to (?:handle filter level|parse) DLS|updating DlsFlsProcessedConfig){DEEPEST}
-  meaning: A limit on documents or fields of a role cannot be worked out.
+  meaning: A role's document or field level security cannot be evaluated.
   advice: >-
-    Requests of its users fail, or find nothing. The query in `dls` of the role must be valid JSON, one that `GET
-    INDEX/_search` takes, and `${user.name}` and attributes in it must exist for each user.
+    Its users' requests fail or find nothing. The role's `dls` must be a valid query for `GET INDEX/_search`, and
+    `${user.name}` and its attributes must exist for each user.
 - id: es.certificate_revoked_path_invalid
   contains:
   - Certificate is revoked or path invalid
@@ -2712,53 +2607,50 @@ authentication:
   - CRL/OCSP infrastructure unreachable
   - revocation check configuration error
   pattern: (?:Certificate is revoked or path|Certificate revocation check|CRL/OCSP infrastructure unreachable|revocation check configuration){DEEPEST}
-  meaning: A certificate has been revoked, or the list of those that are is missing.
+  meaning: A certificate is revoked, or the revocation list is missing.
   advice: >-
-    Fetch the CA's newest list to where `plugins.security.ssl.http.crl.file_path` says: with an old one all certificates
-    are refused. Does the server ask the CA over the network? Then each node must reach it. Is the certificate truly
-    revoked? The client needs a new one.
+    Put the CA's current list at `plugins.security.ssl.http.crl.file_path`, because an outdated one rejects all
+    certificates. For online checks, each node must reach the CA. A revoked certificate must be replaced.
 - id: es.api_keys_not_enabled
   contains: [api keys are not enabled, security tokens are not enabled]
-  meaning: API keys or tokens are switched off.
+  meaning: API keys or tokens are disabled.
   advice: >-
-    `xpack.security.authc.api_key.enabled: true` (or `token`) in elasticsearch.yml of all nodes, and `bdops es restart`.
-    Before Elasticsearch 8 that needs `xpack.security.http.ssl.enabled: true` and a certificate. Plan that first: it
-    shuts out all clients that use `http://`.
+    Set `xpack.security.authc.api_key.enabled: true` (or `token`) on all nodes, and run `bdops es restart`. Before
+    Elasticsearch 8, this needs `xpack.security.http.ssl.enabled: true`, which locks out all clients that use `http://`.
 - id: es.creating_derived_api_keys_requires
   contains: [creating derived api keys requires]
-  meaning: An API key wants to make another one with rights, which none may.
-  advice: Log in as a user to make it, or give `role_descriptors` with an empty role.
+  meaning: An API key may not create another key with privileges.
+  advice: Create it as a user, or pass `role_descriptors` with an empty role.
 - id: es.not_admin_user
   contains: [is not an admin user, this one is not registered as admin_dn]
-  meaning: '`securityadmin.sh` was given a certificate that is not an administrator''s.'
+  meaning: '`securityadmin.sh` was given a certificate that is not an admin certificate.'
   advice: >-
-    `openssl x509 -noout -subject -nameopt RFC2253 -in FILE` must print what is in `plugins.security.authcz.admin_dn` of
-    opensearch.yml, to the letter. It must not be a node's certificate. Restart the nodes after a change.
-- id: es.seems_there_no_open_search_running
+    `openssl x509 -noout -subject -nameopt RFC2253 -in FILE` must exactly match `plugins.security.authcz.admin_dn`, and
+    it must not be a node certificate. Restart the nodes after a change.
+- id: es.securityadmin_no_server
   contains: [Seems there is no OpenSearch running on, Seems there is no opensearch running on]
-  meaning: '`securityadmin.sh` does not find the server.'
-  advice: '`-h HOST -p 9200` (OpenSearch 1: 9300). Is it up? Its own log says so: `bdops es log FILE`.'
-- id: es.already_changed_cluster
+  meaning: '`securityadmin.sh` cannot find the server.'
+  advice: Pass `-h HOST -p 9200` (9300 for OpenSearch 1). If the server is down, run `bdops es log FILE`.
+- id: es.passwords_already_set
   contains: [has already been changed on this cluster]
-  meaning: The passwords of the built-in users were set before.
+  meaning: The built-in users already have passwords.
   advice: >-
-    Use those. Does nobody know them? `elasticsearch-reset-password -u elastic` makes a new one, which all programs of
-    that user need then. Before Elasticsearch 8: `elasticsearch-users useradd NAME -r superuser` on one node, log in
-    with that, and set it in Kibana.
+    If they are lost, run `elasticsearch-reset-password -u elastic`; all programs of that user then need the new one.
+    Before Elasticsearch 8, run `elasticsearch-users useradd NAME -r superuser` on one node, and set the password in
+    Kibana as that user.
 - id: es.failed_connect_elasticsearch
   contains:
   - Failed to connect to elasticsearch at
   - Failed to establish SSL connection to elasticsearch
   - Cannot connect to elasticsearch node
-  meaning: A tool of the server does not reach it.
-  advice: >-
-    Name it: `--url https://HOST:9200`, with a name of its certificate. `http` will not do where TLS is on. Is it up?
+  meaning: A command-line tool cannot reach the server.
+  advice: Pass `--url https://HOST:9200` with a name from the certificate, and check that the server is up.
 - id: es.unable_create_enrollment_token
   contains: [Unable to create an enrollment token, to create an enrollment token]
-  meaning: Enrolment tokens are only for servers that made their certificates themselves.
+  meaning: Enrollment tokens work only with auto-configured certificates.
   advice: >-
-    Yours were made by hand: then connect Kibana by hand too (`elasticsearch.hosts`, its CA, and
-    `elasticsearch-service-tokens create elastic/kibana NAME`), and give a new node its own certificate.
+    Connect Kibana manually (`elasticsearch.hosts`, the CA, and `elasticsearch-service-tokens create elastic/kibana
+    NAME`), and give a new node its own certificate.
 - id: es.no_cipher_suites_common
   contains:
   - no cipher suites in common
@@ -2767,25 +2659,24 @@ authentication:
   - 'alert: protocol_version'
   - 'alert: insufficient_security'
   - not accepted by server preferences
-  meaning: Somebody calls it with TLS, and both know no kind of encryption in common.
+  meaning: A client and the server have no TLS cipher in common.
   advice: >-
-    Is it an old client? It must know TLS 1.2. Is it every client? Then the server's file has no private key: `keytool
-    -list -keystore FILE` must show a `PrivateKeyEntry`. After an upgrade of Java old keys are refused: make a
-    certificate with RSA 2048 or more, by the same CA.
+    An old client must support TLS 1.2. If all clients fail, `keytool -list -keystore FILE` must show a
+    `PrivateKeyEntry`. Newer Java rejects weak keys, so issue an RSA 2048 certificate from the same CA.
 - include: tls.client_certificate_missing
   also_contains: [Empty server certificate chain, No client certificates found but such are needed]
   advice: >-
-    Is it a node? Give it the settings of `transport.ssl` that the others have. Another cluster with a key? It must call
-    port 9443, not 9300. A client? Give it one. Only if clients were never meant to need one:
+    Give a node the same `transport.ssl` settings as the others, and a client a certificate. A remote cluster with an
+    API key must use port 9443. Only if clients were never meant to need one, set
     `xpack.security.http.ssl.client_authentication: none` (OpenSearch: `plugins.security.ssl.http.clientauth_mode:
     OPTIONAL`).
 - include: kerberos.clock_skew
   contains: [Clock skew too great, NotOnOrAfter]
   pattern: Clock skew too great|(?:[Ss]aml|SAML).*NotOnOrAfter
   min_count: 3
-  advice: '`chronyc tracking` on its host: let all hosts ask one time server.'
+  advice: Check `chronyc tracking`, and use the same time server on all hosts.
 
-# What stands still, or cannot be kept, though the cluster is well.
+# Background work that is stalled although the cluster is healthy.
 stalled:
 - id: es.missing_rollover_alias
   contains:
@@ -2800,50 +2691,47 @@ stalled:
   - source alias does not exist
   - is not the write index
   - to a write index
-  meaning: An index does not follow its policy, as its alias does not point to it.
+  meaning: An index's lifecycle policy is stuck because the rollover alias does not point to it.
   advice: >-
-    Does each day have its own index, with no `-000001` at its end? Give these a policy of their own without `rollover`:
-    it deletes at once those past its age, even one that is written to. Else the newest of the series needs the alias,
-    with `is_write_index: true` (`POST _aliases`), and the setting `index.lifecycle.rollover_alias` (OpenSearch:
-    `plugins.index_state_management.rollover_alias`): set it in the template too. Then `POST INDEX/_ilm/retry`
+    Give daily indices without a `-000001` suffix their own policy without `rollover`; it immediately deletes those past
+    its age, even one that is being written. Otherwise give the newest index the alias with `is_write_index: true`
+    (`POST _aliases`), and set `index.lifecycle.rollover_alias` (OpenSearch:
+    `plugins.index_state_management.rollover_alias`), also in the template. Then run `POST INDEX/_ilm/retry`
     (`_plugins/_ism/retry/INDEX`).
 - id: es.must_read_only_resize_index
   contains: [must be read-only to resize index, to execute a shrink, must have all shards allocated on the same node]
-  meaning: An index cannot be shrunk or split, as it is not ready for that.
+  meaning: An index is not ready to be shrunk or split.
   advice: >-
-    Nobody may write to it any more: see that the alias has a newer one, then set `index.blocks.write: true`. One node
-    must hold a copy of each shard, and have room for as much again. Does a policy do it right after a rollover? Leave a
-    day between the two. Then let it try again: `POST INDEX/_ilm/retry` (OpenSearch: `_plugins/_ism/retry/INDEX`).
+    Make sure that the alias writes to a newer index, then set `index.blocks.write: true`. One node must hold every
+    shard, with as much space again. In a policy, leave a day after the rollover. Then run `POST INDEX/_ilm/retry`
+    (OpenSearch: `_plugins/_ism/retry/INDEX`).
 - id: es.found_duplicated_alias
   contains: ['found duplicated alias [']
-  meaning: A template gives each new index the alias that only the newest may have.
-  advice: >-
-    Take the alias out of `aliases` in the template that the line names: the rollover moves it by itself.
-    `index.lifecycle.rollover_alias` stays.
+  meaning: A template adds the rollover alias to every new index.
+  advice: Remove it from `aliases` in the named template, and keep `index.lifecycle.rollover_alias`.
 - id: es.more_than_one_write_index
   contains: [more than one write index]
-  meaning: Two indices both take what is written to an alias.
-  advice: 'Leave that to the newest: `POST _aliases` with `is_write_index: false` for the others.'
-- id: es.does_not_match_pattern
+  meaning: An alias has more than one write index.
+  advice: 'Run `POST _aliases` with `is_write_index: false` for all but the newest.'
+- id: es.rollover_name_invalid
   contains: [does not match pattern]
   pattern: does not match pattern '\^\.\*-
-  meaning: An index cannot be rolled over, as its name does not end in a number.
+  meaning: An index cannot roll over because its name does not end in a number.
   advice: >-
-    Begin a new series with one such as `NAME-000001`, and move the alias to it. Does each day have its own index? Take
-    `rollover` out of its policy. Change no policy that other indices use. Without `rollover` ages count from creation,
-    so it can delete at once, even an index that is written to.
+    Start a new series such as `NAME-000001`, and move the alias to it. For daily indices, remove `rollover` from their
+    policy, unless other indices share it. Without `rollover`, age counts from creation, so the policy can immediately
+    delete even an index that is being written.
 - id: es.number_target_shards
   contains: [number of target shards, 'the number of source shards [', must be a multiple of the target shards]
   meaning: An index cannot be shrunk or split to that number of shards.
   advice: >-
-    To shrink, its number must be a multiple of the new one (6 to 3, 2 or 1); to split, the other way round. Correct the
-    policy, then `POST INDEX/_ilm/retry` (OpenSearch: `_plugins/_ism/retry/INDEX`).
-- id: es.there_no_indices_alias
+    One count must be a multiple of the other (6 to 3, 2 or 1). Correct the policy, then run `POST INDEX/_ilm/retry`
+    (OpenSearch: `_plugins/_ism/retry/INDEX`).
+- id: es.alias_without_index
   contains: [There are no indices for alias, Concrete write index does not exist for alias]
-  meaning: An alias that a policy or a program writes to has no index.
-  advice: >-
-    Make its first index with the alias: `PUT NAME-000001` with `{"aliases": {"ALIAS": {"is_write_index": true}}}`.
-- id: es.not_able_update_index_meta_data
+  meaning: A write alias has no index.
+  advice: 'Create the first one with `PUT NAME-000001` and `{"aliases": {"ALIAS": {"is_write_index": true}}}`.'
+- id: es.ism_policy_failed
   contains:
   - was not able to update IndexMetaData
   - retry of failed managed index
@@ -2853,83 +2741,82 @@ stalled:
   - Failed to save policy(
   - Failed to save ManagedIndexMetaData
   - Failed to update ManagedIndexConfig
-  meaning: A policy of OpenSearch stopped at an index.
-  advice: '`GET _plugins/_ism/explain/INDEX` names the cause. Mend it, then `POST _plugins/_ism/retry/INDEX`.'
+  meaning: An OpenSearch policy failed for an index.
+  advice: Fix the cause in `GET _plugins/_ism/explain/INDEX`, then run `POST _plugins/_ism/retry/INDEX`.
 - id: es.voting_config_exclusions_request
   contains: [voting config exclusions request for, 'if nodes should not be removed, set waitForRemoval']
-  meaning: Masters that were taken out have no vote any more, and are still on the list for it.
+  meaning: The list of voting exclusions still has removed masters.
   advice: >-
-    Is one of them still to be taken out? Then wait: it would get its vote back. Are they gone for good, or are they to
-    stay? `DELETE _cluster/voting_config_exclusions?wait_for_removal=false` clears the list.
-- id: es.updates_statefulset_spec_fields_other
+    If one of them is still to be removed, wait, because it would get its vote back. Otherwise run `DELETE
+    _cluster/voting_config_exclusions?wait_for_removal=false`.
+- id: es.statefulset_field_immutable
   contains: [updates to statefulset spec for fields other than]
-  meaning: Kubernetes does not change this about a StatefulSet that is there.
+  meaning: Kubernetes cannot change this field of an existing StatefulSet.
   advice: >-
-    Does the change rename a volume claim, or change the selector? Take that back: pods would get empty disks, or be
-    left behind. Else `kubectl delete statefulset NAME --cascade=orphan`, and apply the change again: the pods and their
-    disks stay, and serve. {KEEP_VOLUME}.
-- id: es.only_dynamically_provisioned_pvc_can_resized
+    Revert a change that renames a volume claim or alters the selector, because pods would get empty disks or be
+    orphaned. Otherwise run `kubectl delete statefulset NAME --cascade=orphan`, and apply the change again; the pods
+    keep running. {KEEP_VOLUME}.
+- id: es.volume_not_resizable
   contains: [only dynamically provisioned pvc can be resized, can only have their storage requests increased]
-  meaning: The disks of its pods cannot grow in place.
+  meaning: The pods' volumes cannot be resized in place.
   advice: >-
-    Does the storage class allow it (`allowVolumeExpansion: true`)? Then only to a larger size. Else add a group of
-    nodes (`nodeSets`, `nodePools`) with larger disks, let the shards move there, and take the old one out.
-- id: es.cannot_restart_some_nodes_upgrade_time
+    That needs `allowVolumeExpansion: true`, and a larger size. Otherwise add a node group (`nodeSets`, `nodePools`)
+    with larger disks, let the shards move, and remove the old one.
+- id: es.operator_waits_for_health
   contains:
   - Cannot restart some nodes for upgrade at this time
   - is not ready for next pod to restart
   - Waiting for node to drain
-  meaning: Kubernetes' operator waits with the next restart until the cluster is well.
+  meaning: The Kubernetes operator delays the next restart until the cluster is healthy.
   advice: >-
-    See ES_STATUS: it goes on by itself once all copies are there. Does a node not get empty? See ES_UNASSIGNED_SHARDS
-    and ES_DISK.
+    It continues when all replicas are assigned (ES_STATUS). If a node does not drain, see ES_UNASSIGNED_SHARDS and
+    ES_DISK.
 - id: es.no_longer_plugin_instead_module
   contains: [is no longer a plugin but instead a module, contains X-Pack by default, it is a system module]
-  meaning: A plugin is a part of the server by now.
-  advice: 'Nothing is to be done: take it out of what installs it, so that it does not stop there.'
-- id: es.if_need_update_plugin_uninstall_first
+  meaning: A plugin is now built into the server.
+  advice: Remove it from the installation script.
+- id: es.plugin_already_installed
   contains: ['if you need to update the plugin, uninstall it first']
-  meaning: A plugin is there already.
-  advice: Was the server upgraded? `elasticsearch-plugin remove NAME`, then `install NAME` (`opensearch-plugin`).
+  meaning: A plugin is already installed.
+  advice: After an upgrade, run `elasticsearch-plugin remove NAME` and `install NAME` (`opensearch-plugin`).
 - id: es.artifacts_elastic_co
   contains: [artifacts.elastic.co, artifacts.opensearch.org]
   pattern: (?:UnknownHost|Connect|SocketTimeout|NoRouteToHost|SSLHandshake)Exception.*artifacts\.(?:elastic|opensearch)
-  meaning: Its host does not reach the place that plugins come from.
+  meaning: The host cannot download plugins.
   advice: >-
-    By a proxy: `CLI_JAVA_OPTS="-Dhttps.proxyHost=HOST -Dhttps.proxyPort=PORT"` before the command (before Elasticsearch
-    8, and for OpenSearch, in ES_JAVA_OPTS or OPENSEARCH_JAVA_OPTS). Or download it elsewhere, and `install
-    file:///PATH/FILE.zip`.
-- id: es.d27_d666_cd88_e42_b4
+    For a proxy, set `CLI_JAVA_OPTS="-Dhttps.proxyHost=HOST -Dhttps.proxyPort=PORT"` (ES_JAVA_OPTS before Elasticsearch
+    8, or OPENSEARCH_JAVA_OPTS). Alternatively use `install file:///PATH/FILE.zip`.
+- id: es.package_key_missing
   contains: [D27D666CD88E42B4, key ID d88e42b4]
-  meaning: Its host does not know the key that Elastic's packages are signed with.
+  meaning: The host lacks the signing key of Elastic's packages.
   advice: >-
-    Import https://artifacts.elastic.co/GPG-KEY-elasticsearch: `gpg --dearmor` into
-    /usr/share/keyrings/elasticsearch-keyring.gpg, or `rpm --import`.
+    Import https://artifacts.elastic.co/GPG-KEY-elasticsearch with `rpm --import`, or with `gpg --dearmor` into
+    /usr/share/keyrings/elasticsearch-keyring.gpg.
 - id: es.elasticsearch_still_running
   contains: [is Elasticsearch still running, is OpenSearch still running]
-  meaning: A tool needs the server to be stopped first.
-  advice: '`bdops es stop NODE` asks first whether others have its shards. Start it again when the tool is done.'
-- id: es.does_not_exist
+  meaning: A tool requires the server to be stopped.
+  advice: Run `bdops es stop NODE`, which first checks for other copies. Start the node again afterwards.
+- id: es.lifecycle_policy_missing
   contains: ['] does not exist']
   pattern: policy \[[^\]]*\] does not exist
-  meaning: An index names a policy that is not there.
+  meaning: An index refers to a lifecycle policy that does not exist.
   advice: >-
-    `GET _ilm/policy` (OpenSearch: `_plugins/_ism/policies`) shows which are. Make it, or take `index.lifecycle.name`
-    out of the index and its template.
-- id: es.not_recognized
+    List them with `GET _ilm/policy` (OpenSearch: `_plugins/_ism/policies`). Create it, or remove `index.lifecycle.name`
+    from the index and its template.
+- id: es.lifecycle_step_missing
   contains: [is not recognized]
   pattern: (?:step|policy) .*\] is not recognized
-  meaning: A policy was changed while an index was at a step that is gone.
+  meaning: An index is at a lifecycle step that its policy no longer has.
   advice: >-
-    `GET INDEX/_ilm/explain` shows where it stands. `POST _ilm/move/INDEX` with that as `current_step`, and one that the
-    policy has as `next_step`: not one of the phase `delete`, which deletes the index at once.
-- id: es.timed_out
+    Take `current_step` from `GET INDEX/_ilm/explain`, and run `POST _ilm/move/INDEX` with an existing `next_step`. Do
+    not choose the `delete` phase, which deletes the index immediately.
+- id: es.ism_action_timed_out
   contains: [has timed out]
   pattern: Action=\w+ has timed out
-  meaning: An action of an OpenSearch policy took longer than it may.
+  meaning: An action of an OpenSearch policy timed out.
   advice: >-
-    `GET _plugins/_ism/explain/INDEX`, then `POST _plugins/_ism/retry/INDEX`. Merging takes hours: raise its `timeout`
-    in the policy.
+    See `GET _plugins/_ism/explain/INDEX`, then run `POST _plugins/_ism/retry/INDEX`. A merge can take hours, so raise
+    its `timeout`.
 - id: es.could_not_store_response
   contains:
   - couldn't store response
@@ -2937,23 +2824,22 @@ stalled:
   - failed to store task result
   - failed to create tasks results index
   pattern: (?:couldn't store (?:response|error)|failed to (?:store task result|create tasks results index)){DEEPEST}
-  meaning: The result of a long task could not be kept.
+  meaning: The result of a long task could not be stored.
   advice: >-
-    The task itself (a reindex, a merge) may be done: look at what it made. ES_SHARD_LIMIT and ES_DISK say why `.tasks`
-    takes nothing.
+    The task itself may have finished, so check its output. ES_SHARD_LIMIT and ES_DISK show why `.tasks` rejects writes.
 - id: es.giving_up_search
   contains: [giving up on search because]
-  meaning: A reindex ended early, as its searches were refused.
+  meaning: A reindex stopped because its searches were rejected.
   advice: >-
-    See ES_QUEUES and ES_HEAP: begin it again when there is less to do, with `requests_per_second`, and `"conflicts":
-    "proceed"` with `op_type: create`, so that it only copies what is missing.
+    See ES_QUEUES and ES_HEAP. Restart it at a quiet time with `requests_per_second`, and with `"conflicts": "proceed"`
+    and `op_type: create` to copy only missing documents.
 - id: es.moving_error_step
   contains: [Moving to ERROR step, async action execution failed during, Data stream lifecycle encountered an error]
   pattern: (?:failed on (?:cluster state )?step|async action execution failed during|Data stream lifecycle encountered an error){DEEPEST}
-  meaning: A policy of indices stopped at an error.
+  meaning: A lifecycle policy stopped with an error.
   advice: >-
-    The line names the cause; see ES_LIFECYCLE. Once that is mended, it tries again within ten minutes, or at once by
-    `POST INDEX/_ilm/retry`.
+    Fix the cause in the line (ES_LIFECYCLE). It is retried within ten minutes, or immediately with `POST
+    INDEX/_ilm/retry`.
 - id: es.cannot_start_transform
   contains:
   - Cannot start transform
@@ -2962,46 +2848,43 @@ stalled:
   - Failed to gather field mappings
   - Failed to execute the transform job
   - as it is in a failed state with failure
-  meaning: A transform has failed, and does not go on by itself.
+  meaning: A transform has failed, and does not restart automatically.
   advice: >-
-    `GET _transform/_stats` names it, and the cause: an index that is gone or closed, or a field of another type. Mend
-    that. Then `POST _transform/NAME/_stop?force=true`, and `_start`: it goes on from its last checkpoint.
-- id: es.may_ignored_favor_composable_template
+    Fix the cause in `GET _transform/_stats`. Then run `POST _transform/NAME/_stop?force=true` and `_start`, which
+    resumes from the last checkpoint.
+- id: es.legacy_template_ignored
   contains: [may be ignored in favor of a composable template, will take precedence during new index creation]
-  meaning: A template of the old kind may not be used, as one of the new kind has its pattern.
+  meaning: A legacy template may be ignored, because a composable template has the same pattern.
   advice: >-
-    `POST _index_template/_simulate_index/NAME` shows what a new index gets. Is something missing? Write yours as a new
-    one (`PUT _index_template`), with a higher `priority`.
-- id: es.snapshot_such_name_already_exists
+    Check `POST _index_template/_simulate_index/NAME`. If settings are missing, rewrite yours with `PUT _index_template`
+    and a higher `priority`.
+- id: es.snapshot_name_exists
   contains:
   - snapshot with such name already exists
   - snapshot with the same name already exists
   - snapshot with such name is already in progress
-  meaning: There is a snapshot of that name already.
+  meaning: A snapshot with that name already exists.
   advice: >-
-    `bdops es snapshot list` shows it. Most often a client waited too short, and tried again: the first try went on, and
-    nothing is lost. Let it wait for hours, and give names with date and time.
-- id: es.fully_snapshotted_cannot_restore
+    Usually a client timed out and retried while the first attempt continued (`bdops es snapshot list`). Raise its
+    timeout to hours, and put the time into the names.
+- id: es.partial_snapshot
   contains: [t fully snapshotted - cannot restore]
-  meaning: A snapshot has only a part of an index, and that is not restored.
+  meaning: A snapshot has only part of an index, which is therefore not restored.
   advice: >-
-    Take an older one that has all of it (`bdops es snapshot list`). Is there none? `bdops es snapshot restore SNAPSHOT
-    --index INDEX` puts what there is beside the live ones.
+    Use an older, complete one (`bdops es snapshot list`). Otherwise `bdops es snapshot restore SNAPSHOT --index INDEX`
+    restores the available shards beside the live indices.
 - id: es.snapshot_missing
   contains: [snapshot_missing_exception, SnapshotMissingException]
-  meaning: Somebody asks for a snapshot that is not there.
-  advice: >-
-    `bdops es snapshot list` shows which there are. Was it pruned, or has it only just been asked for? Let the client
-    wait a minute.
-- id: es.nknown_repository_type
+  meaning: The requested snapshot does not exist.
+  advice: See `bdops es snapshot list`. It may have been pruned, or only just requested.
+- id: es.unknown_repository_type
   contains: ['nknown [repository] type [', 'repository type [']
   pattern: nknown \[repository\] type|repository type \[[^\]]*\] (?:does not exist|is unknown)
-  meaning: A node does not know this kind of repository for snapshots.
+  meaning: A node does not know the repository type.
   advice: >-
-    Install its plugin on each node (`elasticsearch-plugin install repository-s3`, `repository-azure`,
-    `repository-gcs`), and `bdops es restart`. From Elasticsearch 8 on these three are built in; `repository-hdfs` is
-    not.
-- id: es.during_cleanup
+    Run `elasticsearch-plugin install` for `repository-s3`, `repository-azure`, `repository-gcs` (all built in since
+    Elasticsearch 8) or `repository-hdfs` on each node, then `bdops es restart`.
+- id: es.repository_cleanup_failed
   contains:
   - Exception during cleanup of
   - no longer part of any snapshot
@@ -3015,15 +2898,15 @@ stalled:
   - some of files might not be deleted
   - Unable to delete global metadata
   pattern: Exception during cleanup of (?:stale|root level|single)|no longer part of any snapshots?.* but failed|nable to delete snapshot file|failed to delete (?:shard data|metadata for index)|Failed to clean up old|Failed to delete some blobs during|failed to delete data blob|failed to delete shard snapshot file|some of files might not be deleted|Unable to delete global metadata
-  meaning: Files of deleted snapshots are left in their repository.
+  meaning: Files of deleted snapshots remain in the repository.
   advice: >-
-    They only take room. May the server delete there (S3: `s3:DeleteObject`)? Then `POST _snapshot/REPOSITORY/_cleanup`,
-    only while no other cluster writes there: it deletes each file that no snapshot of its list needs. Delete nothing
-    there by hand.
-- id: es.repository_metadata_blob
+    They only waste space. Check the permission `s3:DeleteObject`. Run `POST _snapshot/REPOSITORY/_cleanup` only while
+    no other cluster writes there, because it deletes every file that its own snapshots do not need. Delete nothing by
+    hand.
+- id: es.too_many_snapshots
   contains: [repository metadata blob for repository]
-  meaning: A repository has very many snapshots, which makes each new one slow.
-  advice: '`bdops es snapshot prune` deletes old ones. Or begin a new repository, and keep this one for a while.'
+  meaning: A repository has so many snapshots that new ones are slow.
+  advice: Delete old ones with `bdops es snapshot prune`, or start a new repository and keep this one for a while.
 - id: es.unable_find_client_name
   contains:
   - Unable to find client with name [
@@ -3035,12 +2918,12 @@ stalled:
   - shared access token were set
   - Neither a secret key nor a shared access token was set
   - requested metadata is not found at http
-  meaning: The keystores have no credentials for a repository of snapshots.
+  meaning: The keystores have no credentials for a snapshot repository.
   advice: >-
-    On each node: `elasticsearch-keystore add s3.client.default.access_key`, and `secret_key` (Azure:
-    `azure.client.default.account`, and `key`). Then `POST _nodes/reload_secure_settings`, and `bdops es snapshot
+    On each node, run `elasticsearch-keystore add s3.client.default.access_key` and `secret_key` (Azure:
+    `azure.client.default.account` and `key`). Then run `POST _nodes/reload_secure_settings` and `bdops es snapshot
     verify`.
-- id: es.store_snapshots_refuses_server
+- id: es.repository_access_denied
   contains:
   - Access Denied
   - AccessDenied
@@ -3049,16 +2932,16 @@ stalled:
   - Access Key Id you provided
   - request signature we calculated
   pattern: Access Denied \(Service. Amazon S3|(?:S3Exception|Amazon S3|S3).*(?:Access ?Denied|SignatureDoesNotMatch|InvalidAccessKeyId)|Access Key Id you provided|request signature we calculated
-  meaning: The store of the snapshots refuses the server.
+  meaning: The object store denies access to the repository.
   advice: >-
-    Are the credentials right, and alike on all nodes? They need `s3:ListBucket` for the bucket itself, and
-    `s3:GetObject`, `PutObject` and `DeleteObject` for all below it (`BUCKET/*`). Then `bdops es snapshot verify`.
+    All nodes need the same credentials, with `s3:ListBucket` on the bucket, and `s3:GetObject`, `PutObject` and
+    `DeleteObject` on `BUCKET/*`. Then run `bdops es snapshot verify`.
 - id: es.unable_execute_http_request
   contains: [Unable to execute HTTP request]
-  meaning: It does not reach the store of its snapshots, or does not trust its certificate.
+  meaning: The node cannot reach the object store, or does not trust its certificate.
   advice: >-
-    Try `curl -v ENDPOINT` from each node. Has the store a certificate of your own CA (MinIO, Ceph)? Add that with
-    `keytool -importcert -cacerts` of the Java that the server uses, again after each upgrade, and restart the nodes.
+    Run `curl -v ENDPOINT` on each node. Add a private CA with `keytool -importcert -cacerts` of the server's Java,
+    again after each upgrade, and restart the nodes.
 - id: es.failed_flush_export
   contains:
   - failed to flush export
@@ -3069,54 +2952,52 @@ stalled:
   - monitoring execution failed
   - failed to index ILM history
   min_count: 3
-  meaning: It cannot store the data of its own monitoring.
+  meaning: The node cannot store its own monitoring data.
   advice: >-
-    No other data are touched. The causes are below it: see ES_STATUS, ES_DISK and ES_QUEUES. Does nobody look at them?
-    `PUT _cluster/settings` with `xpack.monitoring.collection.enabled: false`.
+    Other data is not affected. See ES_STATUS, ES_DISK and ES_QUEUES. If nobody uses it, set
+    `xpack.monitoring.collection.enabled: false` with `PUT _cluster/settings`.
 - id: es.action_auto_create_index
   contains: ['and [action.auto_create_index]', Unable to index audit log, 'no such index [security-auditlog']
-  meaning: An index may not be made by itself, as `action.auto_create_index` forbids it.
+  meaning: '`action.auto_create_index` forbids the automatic creation of an index.'
   advice: >-
-    The line names it. `GET _cluster/settings?include_defaults=true&filter_path=**.auto_create_index` shows what is
-    allowed: add its pattern there by `PUT _cluster/settings` (`.monitoring*`, `security-auditlog-*`), or make the
-    index.
-- id: es.move_shard_failed_copy_stays
+    Show the patterns with `GET _cluster/settings?include_defaults=true&filter_path=**.auto_create_index`. Add one with
+    `PUT _cluster/settings` (`.monitoring*`, `security-auditlog-*`), or create the index.
+- id: es.relocation_failed
   contains: ['relocating [']
   pattern: '{FAILED_MOVE}{DEEPEST}'
-  meaning: A move of a shard failed, and the copy stays where it was.
+  meaning: A shard relocation failed, and the copy stays on its old node.
   advice: >-
-    The line names the cause: look at the node that was to get it. The cluster stays green, and may try without end.
-    Mend that before the old node stops, then `bdops es reroute retry-failed`.
-- id: es.marking_sending_shard_failed_recovery
+    The cluster stays green and may retry forever. Fix the target node before you stop the old one, then run `bdops es
+    reroute retry-failed`.
+- id: es.peer_recovery_failed
   contains: ['marking and sending shard failed due to [failed recovery]']
   pattern: marking and sending shard failed due to \[failed recovery\](?={THROWN}Recovery failed from){DEEPEST}
-  meaning: A node could not take a copy of a shard from another one.
+  meaning: A node could not recover a shard from another node.
   advice: >-
-    The line names the cause. A move that fails may begin again and again, while the cluster is green. Compare the two
-    nodes: version, plugins, files for analysis, free disk. Is it a mapping? Reindex into a new index. Then `bdops es
-    reroute retry-failed`. Delete nothing.
-- id: es.failing_shard_failed
+    Relocations may repeat forever while the cluster is green. Compare the two nodes' versions, plugins, analysis files
+    and free space. For a mapping error, reindex. Then run `bdops es reroute retry-failed`. Delete nothing.
+- id: es.shard_failed
   contains: ['failing shard [failed shard', marking and sending shard failed due to, 'failed engine [']
   pattern: (?:failing shard \[failed shard|marking and sending shard failed due to|failed engine \[){DEEPEST}
-  meaning: A copy of a shard failed, and is given up.
+  meaning: A shard copy failed, and is discarded.
   advice: >-
-    The line names the cause. The cluster makes a new copy from another one: see ES_STATUS. Does it fail again? `dmesg
-    -T` on its host, for its disk and memory, and ES_UNASSIGNED_SHARDS. Delete nothing.
+    The cluster rebuilds it from another copy (ES_STATUS). If it fails again, check `dmesg -T` on its host, and
+    ES_UNASSIGNED_SHARDS. Delete nothing.
 
-# What the server refuses of programs and people, as they may not do it, or ask in a wrong way.
+# Requests that are invalid or not permitted.
 rejected_requests:
 - id: es.value_elastic_forbidden
   contains: [value of "elastic" is forbidden]
   meaning: Kibana may not log in as `elastic`.
   advice: >-
-    `elasticsearch-reset-password -u kibana_system`, and use that user in kibana.yml of each Kibana. Or a token:
-    `elasticsearch-service-tokens create elastic/kibana NAME`, as `elasticsearch.serviceAccountToken`.
+    Run `elasticsearch-reset-password -u kibana_system`, and use that user in kibana.yml. Alternatively set
+    `elasticsearch.serviceAccountToken` from `elasticsearch-service-tokens create elastic/kibana NAME`.
 - id: es.missing_authentication_credentials_rest
   contains: [missing authentication credentials for REST request, missing authentication token for REST request]
-  meaning: A program sends no user and no password.
+  meaning: A client sends no credentials.
   advice: >-
-    Give it both, or an API key. Kibana: `elasticsearch.username: kibana_system`, and `elasticsearch.password`. Beats
-    and Logstash: `username` and `password` below the output, rightly indented.
+    Configure a user and password, or an API key. Kibana uses `elasticsearch.username: kibana_system` and
+    `elasticsearch.password`. Beats and Logstash need `username` and `password`, correctly indented under the output.
 - id: es.failed_authenticate_service_account
   contains:
   - failed to authenticate service account
@@ -3125,25 +3006,25 @@ rejected_requests:
   - api key has been invalidated
   - invalid credentials for API key [
   - unable to find apikey
-  meaning: A program uses a token or an API key that is not valid, or no longer.
+  meaning: A client uses an invalid or expired token or API key.
   advice: >-
-    Make a new one, and give it to the program: `elasticsearch-service-tokens create elastic/kibana NAME`, or `POST
-    _security/api_key`. Those made by a command are in a file of one node: copy `service_tokens` to all.
-- id: es.no_permissions
+    Create one with `elasticsearch-service-tokens create elastic/kibana NAME` or `POST _security/api_key`. The command
+    writes to one node only, so copy `service_tokens` to all.
+- id: es.restore_not_permitted
   contains:
   - no permissions for []
   - with 'include_global_state' enabled is not allowed
   - as source index is not allowed
-  meaning: OpenSearch restores no snapshot over its own users, nor one that is not there.
+  meaning: OpenSearch refuses to restore over its security index, or from a missing snapshot.
   advice: >-
-    `bdops es snapshot list` shows which there are, and `bdops es snapshot restore` leaves the users out. By hand: name
-    the indices, without `.opendistro_security`, and set `include_global_state` to `false`.
+    Use `bdops es snapshot list` and `bdops es snapshot restore`, which omits the security index. Manually, list the
+    indices without `.opendistro_security`, and set `include_global_state` to `false`.
 - id: es.not_allowed_regular_user
   contains: [is not allowed for a regular user, is not allowed for a non adminDN user]
-  meaning: Somebody wants to read or change an index that belongs to the server itself.
+  meaning: A request accesses a system index.
   advice: >-
-    Not even an administrator may, by design. Leave such indices (`.opendistro*`, `.plugins*`) out of what is asked for.
-    If it must be: with the certificate of `plugins.security.authcz.admin_dn` (`curl --cert FILE --key FILE`).
+    Even administrators may not. Exclude `.opendistro*` and `.plugins*`. If it is necessary, use the certificate in
+    `plugins.security.authcz.admin_dn` (`curl --cert FILE --key FILE`).
 - id: es.authentication_authorization_failure
   contains:
   - authentication/authorization failure
@@ -3151,135 +3032,127 @@ rejected_requests:
   - 'is not authorized to perform: es:'
   - security token included in the request is
   - request signature we calculated does not match
-  meaning: Amazon does not let a program in.
+  meaning: Amazon OpenSearch Service rejects a client.
   advice: >-
-    Under which role does it run (`aws sts get-caller-identity` there)? The domain's access policy must allow that role
-    `es:ESHttp*`. Where OpenSearch has roles of its own, map it there too, its ARN as a backend role
-    (`_plugins/_security/api/rolesmapping`).
+    The domain's access policy must allow `es:ESHttp*` for the role in `aws sts get-caller-identity`. With fine-grained
+    access control, also map its ARN as a backend role (`_plugins/_security/api/rolesmapping`).
 - id: es.optional_data
   contains: [java.io.OptionalDataException]
-  meaning: OpenSearch loses the user of a request between two nodes, so some requests fail.
-  advice: It is a fault of 1.3.13 and of 2.0 and 2.1. Upgrade to the last of that line (1.3, 2.19).
-- id: es.no_index_level_perm_match
+  meaning: OpenSearch loses a request's user between nodes, so some requests fail.
+  advice: This is a bug in 1.3.13, 2.0 and 2.1. Upgrade to the last 1.3 or to 2.19.
+- id: es.unauthorized
   contains: [is unauthorized for, 'o permissions for [', No index-level perm match, No cluster-level perm match]
-  meaning: A user may not do what a program asks for.
+  meaning: A user lacks a privilege.
   advice: >-
-    The line names the user and the action. Give his role that right, for the index that is asked for (`GET
-    _security/user/NAME`); a list of all indices needs it for `*`. OpenSearch: the role must also be mapped to the user,
-    or to his backend role (`_plugins/_security/api/rolesmapping`; a `PUT` replaces all of it: send what `GET` shows
-    too). Snapshots need the role `manage_snapshots`.
+    Grant the named action on that index to the user's role (`GET _security/user/NAME`); listing all indices needs it on
+    `*`. In OpenSearch, also map the role (`_plugins/_security/api/rolesmapping`; `PUT` replaces the whole mapping, so
+    include what `GET` shows). Snapshots need `manage_snapshots`.
 - id: es.token_already_refreshed
   kind: harmless
   contains: [token has already been refreshed, token document is missing, The token has expired, token is expired]
-  meaning: A session of somebody in Kibana has ended.
-  advice: No harm. Log in again; if that fails, delete the browser's cookies for Kibana.
-- id: es.failed_authenticate_user_open_id_connect
+  meaning: A Kibana session has expired.
+  advice: This is harmless. Log in again, and if that fails, delete the browser's Kibana cookies.
+- id: es.openid_login_failed
   contains: [Failed to authenticate user with OpenID Connect, SAML message cannot be]
   min_count: 3
-  meaning: Nobody can log in by OpenID Connect or SAML.
+  meaning: OpenID Connect or SAML logins fail.
   advice: >-
-    The lines below say why: most often the clocks differ (`chronyc tracking`), the client's secret is wrong, or a node
-    does not reach the provider. Does it work at times? Compare the nodes.
+    The following lines usually show clock skew (`chronyc tracking`), a wrong client secret or an unreachable provider.
+    If it is intermittent, compare the nodes.
 - id: es.failed_determine_health_cluster
   contains:
   - Failed to determine the health of the cluster
   - Your cluster health is currently RED
   - Failed to reset password for
-  meaning: Passwords cannot be set, as the cluster is not well.
+  meaning: Passwords cannot be set while the cluster is unhealthy.
   advice: >-
-    `bdops es check`: is there a master, and is ES_STATUS red? Mend that first, then set them. With TLS: `--url
-    https://HOST:9200`, a name of the certificate.
-- id: es.there_no_ingest_nodes_cluster
+    Run `bdops es check`, and fix a missing master or red status first. With TLS, pass `--url https://HOST:9200` with a
+    name from the certificate.
+- id: es.no_ingest_node
   contains: [There are no ingest nodes in this cluster]
   meaning: No node can run ingest pipelines.
-  advice: 'Add `ingest` to `node.roles` of a node (before 7.9 `node.ingest: true`), and `bdops es restart` it.'
-- id: es.not_present_part_path
+  advice: 'Add `ingest` to a node''s `node.roles` (before 7.9, `node.ingest: true`), and run `bdops es restart` for it.'
+- id: es.pipeline_field_missing
   contains: ['not present as part of path [']
-  meaning: A pipeline wants a field that some documents do not have.
-  advice: 'The line names it. Give that step of the pipeline `ignore_missing: true`, or an `if` (`ctx.FIELD != null`).'
+  meaning: A pipeline needs a field that some documents lack.
+  advice: 'Add `ignore_missing: true` or an `if` (`ctx.FIELD != null`) to that processor.'
 - id: es.no_processor_type_exists_name
   contains: ['No processor type exists with name [']
-  meaning: A pipeline has a step that no node knows.
+  meaning: A pipeline uses an unknown processor.
   advice: >-
-    The line names it. `attachment` is the plugin `ingest-attachment`: install it on all nodes, and `bdops es restart`.
-    `enrich`, `inference` and `set_security_user` are Elastic's own, and not in OpenSearch.
+    For `attachment`, install `ingest-attachment` on all nodes, and run `bdops es restart`. OpenSearch has no `enrich`,
+    `inference` or `set_security_user`.
 - id: es.no_enrich_index_exists_policy
   contains: [no enrich index exists for policy]
-  meaning: A pipeline needs an enrich policy that was never run.
-  advice: '`POST _enrich/policy/NAME/_execute`, and again each time that its source has changed.'
+  meaning: A pipeline needs an enrich policy that was never executed.
+  advice: Run `POST _enrich/policy/NAME/_execute`, and again whenever its source changes.
 - id: es.geoip_database_unavailable
   contains: [_geoip_database_unavailable_, _geoip_expired_database, 'database file [']
   pattern: _geoip_database_unavailable_|_geoip_expired_database|database file \[[^\]]*\] doesn't exist
   meaning: IP addresses get no location, as the GeoIP database is missing.
   advice: >-
-    Do the nodes reach `geoip.elastic.co`? It comes by itself then. Else put `GeoLite2-City.mmdb` into
-    `config/ingest-geoip` of each node that runs pipelines, and `ingest.geoip.downloader.enabled: false`.
-- id: es.cannot_execute
+    It is downloaded automatically if the nodes can reach `geoip.elastic.co`. Otherwise put `GeoLite2-City.mmdb` into
+    `config/ingest-geoip` on each ingest node, and set `ingest.geoip.downloader.enabled: false`.
+- id: es.script_type_disabled
   contains: ['cannot execute [', 'scripts of type [inline], operation']
   pattern: cannot execute \[(?:inline|stored)\] scripts|scripts of type \[inline\], operation
-  meaning: Scripts of this kind are switched off.
-  advice: >-
-    Is it a program that you trust? Take `script.allowed_types` out of elasticsearch.yml of all nodes, and `bdops es
-    restart`.
+  meaning: Scripts of this type are disabled.
+  advice: If you trust the client, remove `script.allowed_types` on all nodes, and run `bdops es restart`.
 - id: es.update_non_dynamic_settings
   contains: [update non dynamic settings, 'final index setting [', ', not updateable']
-  meaning: An index setting can never be changed, or only while the index is closed.
+  meaning: An index setting is static, or can be changed only while the index is closed.
   advice: >-
-    Analyzers: `POST INDEX/_close`, change them, `POST INDEX/_open`. It takes no writes and no searches meanwhile. The
-    number of shards never changes: `_split`, `_shrink` or `_reindex` make a new index. For new ones change the
-    template.
-- id: es.outside_ranges_currently_writable_indices
+    For analyzers, run `POST INDEX/_close`, change them, and run `POST INDEX/_open`; the index is unavailable meanwhile.
+    The number of shards needs `_split`, `_shrink` or `_reindex`. Change the template for new indices.
+- id: es.timestamp_out_of_range
   contains: [is outside of ranges of currently writable indices]
   meaning: Metrics are too old or too new for their data stream.
   advice: >-
-    Is the clock of the sender right? The stream takes what is at most two hours old, or half an hour ahead. Old data
-    belong in an ordinary index.
-- id: es.contain_any_routing_fields
+    Check the sender's clock. The stream accepts two hours back and half an hour ahead. Put old data into a regular
+    index.
+- id: es.routing_fields_missing
   contains: [contain any routing fields]
-  meaning: Metrics lack the fields by which their data stream tells them apart.
+  meaning: Metrics lack the routing fields of their data stream.
   advice: >-
-    The template names them in `index.routing_path`: let the sender fill one of them at least. Is it an integration of
-    Elastic? Upgrade its assets in Kibana.
-- id: es.no_matching_index_template_found_data
+    The sender must fill at least one field of the template's `index.routing_path`. For an Elastic integration, upgrade
+    its assets in Kibana.
+- id: es.data_stream_template_missing
   contains: [no matching index template found for data stream]
   meaning: A data stream has no template.
   advice: >-
-    Make it first: `PUT _index_template/NAME` with its pattern, and `"data_stream": {}`. Beats and agents bring theirs:
-    `filebeat setup`.
-- id: es.after_composition_invalid
+    Create it with `PUT _index_template/NAME`, its pattern and `"data_stream": {}`. For Beats, run `filebeat setup`.
+- id: es.template_composition_invalid
   contains:
   - after composition is invalid
   - after composition with component templates
   - invalid composite mappings for
   - component templates [
   pattern: after composition|invalid composite mappings for|component templates \[[^\]]*\] that do not exist
-  meaning: A template does not fit with the parts that it is made of.
+  meaning: An index template conflicts with its component templates.
   advice: >-
-    The end of the line says what. Parts must be there first (`GET _component_template`), and may not give one field two
-    types: `POST _index_template/_simulate/NAME` shows what comes of them.
-- id: es.cannot_removed_they_still_use
+    The components must exist (`GET _component_template`), and must not give one field two types. Check with `POST
+    _index_template/_simulate/NAME`.
+- id: es.template_in_use
   contains: [cannot be removed as they are still in use, as they are in use by a data stream]
-  meaning: A template is still in use, and is not deleted.
+  meaning: A template cannot be deleted because it is in use.
   advice: >-
-    The line says by what. Another template? Change that one first. A data stream? Keep the template, and change it by
-    `PUT _index_template/NAME`: it could only go with the stream and all its data.
+    If another template uses it, change that one first. If a data stream does, update it with `PUT _index_template/NAME`
+    instead, because it can only be deleted together with the stream and all its data.
 - id: es.invalid_index_name
   contains: [invalid_index_name_exception, InvalidIndexNameException, 'Invalid index name [']
-  meaning: An index's name is not one that is allowed.
+  meaning: An index name is invalid.
   advice: >-
-    Use lower-case letters, no spaces, no `:` or `#`, and no `_`, `-` or `+` at the beginning. Is `%{` or `{{` in it?
-    Then the sender had no value to put there: give that field a default.
-- id: es.matches_alias_specify_corresponding_concrete
+    Use lowercase, without spaces, `:` or `#`, and do not start with `_`, `-` or `+`. If the name contains `%{` or `{{`,
+    give the sender's field a default.
+- id: es.alias_instead_of_index
   contains: ['matches an alias, specify the corresponding concrete indices']
-  meaning: Somebody names an alias where only an index will do.
-  advice: '`GET _cat/aliases?v` shows which indices it stands for. Are those really meant? Then name them.'
+  meaning: A request names an alias where it needs an index.
+  advice: Check `GET _cat/aliases?v`, and name those indices if you really mean them.
 - id: es.wildcard_expressions_all_indices_not_allowed
   contains: [Wildcard expressions or all indices are not allowed]
-  meaning: Indices may only be deleted or closed by their full names.
-  advice: >-
-    That guards against deleting too much: list the names (`GET _cat/indices/PATTERN?h=index`), look at them, and name
-    them.
-- id: es.must_terminated_newline
+  meaning: Indices can be deleted or closed only by their full names.
+  advice: This prevents accidents. Review `GET _cat/indices/PATTERN?h=index`, and list the names.
+- id: es.invalid_json
   contains:
   - must be terminated by a newline
   - Compressor detection can only be called
@@ -3288,60 +3161,56 @@ rejected_requests:
   - request body is required
   - found extra data after parsing
   - no requests added
-  meaning: A program sends something that is not valid JSON.
+  meaning: A client sends invalid JSON.
   advice: >-
-    Each line of a `_bulk` ends with a newline, the last one too, and is whole JSON. `curl` needs `--data-binary`, and
-    `-H 'Content-Type: application/json'` (`x-ndjson`).
+    Each `_bulk` line, including the last, must be complete JSON and end with a newline. `curl` needs `--data-binary`
+    and `-H 'Content-Type: application/json'` (or `x-ndjson`).
 - id: es.search_allow_expensive_queries
   contains: [search.allow_expensive_queries]
-  meaning: Searches that cost much are switched off.
+  meaning: Expensive queries are disabled.
   advice: >-
-    Somebody did so by `PUT _cluster/settings`: ask why. `search.allow_expensive_queries: null` there allows them again.
-    Without a leading `*` many are not needed.
-- id: es.shards_which_over_limit
+    Find out why, before you set `search.allow_expensive_queries: null` with `PUT _cluster/settings`. Many queries work
+    without a leading `*`.
+- id: es.search_shard_limit
   contains: ['shards, which is over the limit of']
   meaning: A search covers more shards than is allowed.
-  advice: 'Ask for a shorter time, or fewer indices. See ES_SHARD_LIMIT: many small shards make each search expensive.'
-- id: es.between_max_gram_min
+  advice: Use a shorter time range or fewer indices. Many small shards make every search expensive (ES_SHARD_LIMIT).
+- id: es.ngram_diff_too_large
   contains: [between max_gram and min_gram, between max_shingle_size and min_shingle_size]
-  meaning: An index cuts words into more pieces than is allowed.
+  meaning: An analyzer's n-gram or shingle range exceeds the limit.
   advice: >-
-    Set `index.max_ngram_diff` (`index.max_shingle_diff`) of the index, and in its template, to the number that the line
-    asks for. From version 7 on it is 1. More pieces take much room.
+    Set `index.max_ngram_diff` or `index.max_shingle_diff` (1 since version 7) to the value in the line, also in the
+    template. A wide range takes much space.
 - id: es.http_header_larger
   contains: [HTTP header is larger than, TooLongHttpHeaderException, too_long_http_header_exception]
-  meaning: A program sends longer headers than is allowed.
+  meaning: A client sends HTTP headers that are too large.
   advice: >-
-    Most often cookies, or a long token, that a proxy hands on: let it leave them out. Else set `http.max_header_size`
-    in elasticsearch.yml of all nodes to twice what the line names, and `bdops es restart`.
-- id: es.makes_object_resolution_ambiguous
+    Make the proxy drop cookies or long tokens. Otherwise double `http.max_header_size` on all nodes, and run `bdops es
+    restart`.
+- id: es.invalid_field_name
   contains: [makes object resolution ambiguous, cannot contain only whitespace, field name cannot be an empty string]
-  meaning: A field's name has a dot, or nothing, where none may be.
+  meaning: A field name is empty or has a misplaced dot.
   advice: >-
-    The sender makes names of data. Let it, or a pipeline, rename or drop that field: no dot first or last, no two in a
-    row.
-- id: es.not_configured_mappings
+    Rename or drop the field in the sender or a pipeline. A name must not start or end with a dot, or have two in a row.
+- id: es.analyzer_not_defined
   contains: [has not been configured in mappings]
   meaning: A mapping names an analyzer that its index does not have.
-  advice: Write it into `settings.analysis` of the same index or template.
+  advice: Define it in `settings.analysis` of the same index or template.
 - id: es.no_such_remote_cluster
   contains: ['no such remote cluster: [', no_such_remote_cluster_exception, NoSuchRemoteClusterException]
-  meaning: Somebody asks another cluster by a name that is not known here.
+  meaning: A request names an unknown remote cluster.
   advice: >-
-    `GET _remote/info` shows the names. Set it up by `PUT _cluster/settings` with `cluster.remote.NAME.seeds`. Is there
-    a `:` in the name of an index by mistake?
+    See `GET _remote/info`, and add `cluster.remote.NAME.seeds` with `PUT _cluster/settings`. Check for an accidental
+    `:` in an index name.
 - id: es.trying_create_too_many_buckets
   contains: [Trying to create too many buckets]
-  meaning: A search makes more groups than is allowed.
+  meaning: A search creates too many buckets.
   advice: >-
-    In Kibana or Grafana: a shorter time, a longer interval, or fewer groups within groups. A higher
-    `search.max_buckets` takes heap from all.
+    Use a shorter time range, a longer interval or fewer nested aggregations. A higher `search.max_buckets` costs heap.
 - id: es.result_window_too_large
   contains: [Result window is too large, Batch size is too large]
-  meaning: A program wants more hits at once, or pages further, than is allowed.
-  advice: >-
-    Let it use `search_after`, or a scroll. A higher `index.max_result_window` (`PUT INDEX/_settings`) costs heap with
-    each page.
+  meaning: A client requests too many hits, or pages too deep.
+  advice: Use `search_after` or a scroll. A higher `index.max_result_window` costs heap for every page.
 - id: es.too_many_clauses
   contains:
   - TooManyClauses
@@ -3353,34 +3222,31 @@ rejected_requests:
   - used in the Terms Query request has exceeded
   - matches too many fields, limit
   - used in the Regexp Query request has exceeded
-  meaning: A search has more conditions, or covers more fields, than is allowed.
+  meaning: A search has too many clauses or fields.
   advice: >-
-    A long list of values belongs in one `terms` query. A search over all fields needs fewer: name them in it, or in
-    `index.query.default_field`. See ES_FIELDS. Before 8.1 `indices.query.bool.max_clause_count` in elasticsearch.yml
-    raises the limit, at the cost of heap.
+    Put long value lists into one `terms` query. Name the fields in the query or in `index.query.default_field`
+    (ES_FIELDS). Before 8.1, `indices.query.bool.max_clause_count` raises the limit, at the cost of heap.
 - id: es.trying_retrieve_too_many_docvalue_fields
   contains: [Trying to retrieve too many docvalue_fields]
-  meaning: An index has more fields with dates than Kibana may ask for at once.
+  meaning: An index has more date fields than Kibana may request at once.
   advice: >-
-    `PUT INDEX/_settings` with `index.max_docvalue_fields_search: 200`, and the same in the template. Kibana 7.11 and
-    later do not need it.
+    Set `index.max_docvalue_fields_search: 200` with `PUT INDEX/_settings` and in the template. Kibana 7.11 and later do
+    not need it.
 - id: es.maximum_allowed_analyzed_highlighting
   contains: [maximum allowed to be analyzed for highlighting]
-  meaning: A text is too long for its hits to be marked.
-  advice: >-
-    Switch `doc_table:highlight` off in Kibana's advanced settings. Or `PUT INDEX/_settings` with a higher
-    `index.highlight.max_analyzed_offset`.
-- id: es.cannot_store_async_search_response_larger
+  meaning: A field is too long to be highlighted.
+  advice: Disable `doc_table:highlight` in Kibana's advanced settings, or raise `index.highlight.max_analyzed_offset`.
+- id: es.async_response_too_large
   contains: [Can't store an async search response larger, is bigger than the maximum allowed]
-  meaning: The answer to a search is too large.
-  advice: Ask for a shorter time, fewer fields or fewer rows.
+  meaning: A search response is too large.
+  advice: Request a shorter time range, fewer fields or fewer rows.
 - id: es.http_line_larger
   contains: [An HTTP line is larger than, too_long_http_line]
-  meaning: A program puts too much into one address, such as the names of many indices.
+  meaning: A request URL is too long, often because it lists many indices.
   advice: >-
-    Let it name them by a pattern (`logs-*`), fewer at once, or in the body. Else `http.max_initial_line_length: 16kb`
-    in elasticsearch.yml of all nodes, and `bdops es restart`.
-- id: es.code_413
+    Use a pattern (`logs-*`) or the request body. Otherwise set `http.max_initial_line_length: 16kb` on all nodes, and
+    run `bdops es restart`.
+- id: es.request_too_large
   contains:
   - '[413]'
   - code=>413
@@ -3399,16 +3265,16 @@ rejected_requests:
   - Payload content length greater
   - 413 Payload
   - with a chunk that was too large
-  meaning: A program sends, or gets, more at once than is allowed.
+  meaning: A request or response exceeds a size limit.
   advice: >-
-    Let it send at most 10 MB at once (Beats: `bulk_max_size`; Fluentd: `bulk_message_request_threshold`). Is there a
-    proxy between? nginx takes 1 MB (`client_max_body_size`), Kibana too (`server.maxPayload`). The server takes 100 MB.
+    Send at most 10 MB per request (Beats: `bulk_max_size`; Fluentd: `bulk_message_request_threshold`). The server
+    accepts 100 MB, but nginx (`client_max_body_size`) and Kibana (`server.maxPayload`) only 1 MB.
 - id: es.immense_term
   contains: [immense term]
-  meaning: A value is too long for a `keyword` field, so its document is refused.
+  meaning: A document is rejected because a value is too long for a `keyword` field.
   advice: >-
-    The line names the field. Set `ignore_above: 8191` for it in the template, which keeps such documents, or make it
-    `text`; then write to a new index (`POST ALIAS/_rollover`).
+    Set `ignore_above: 8191` in the template, or map the field as `text`. Then write to a new index (`POST
+    ALIAS/_rollover`).
 - id: es.no_handler_type
   contains:
   - No handler for type [
@@ -3417,18 +3283,17 @@ rejected_requests:
   - Failed to parse mapping [
   - The mapper type [
   pattern: (?:No handler for type \[|[Tt]he mapper type \[|Wrong value for index \[|unsupported parameters:|Could not convert \[)
-  meaning: A program's mapping has something that this server does not know.
+  meaning: A client's mapping uses a type that this server does not know.
   advice: >-
-    `GET /` shows its version: take the program's that fits it, and let that make its template anew. Some types need a
-    plugin (`murmur3`, `annotated_text`), or are there in one of Elasticsearch and OpenSearch alone (`flattened`,
-    `knn_vector`).
-- id: es.handler_found_uri
+    Use a client version that matches `GET /`, and let it recreate its template. Some types need a plugin (`murmur3`,
+    `annotated_text`), or exist in only one of Elasticsearch and OpenSearch (`flattened`, `knn_vector`).
+- id: es.unknown_endpoint
   contains: [o handler found for uri, 'Content-Type header [', Unable to parse response body for Response]
-  meaning: A program asks for something that this server does not have.
+  meaning: A client calls an API that this server does not have.
   advice: >-
-    It is made for another version, or for the other of Elasticsearch and OpenSearch (`_ilm`, `_license`, `_xpack`):
-    `GET /` shows which this is. Take the program's version that fits it.
-- id: es.would_more_than_type
+    It was built for another version or for the other product (`_ilm`, `_license`, `_xpack`). Use a client that matches
+    `GET /`.
+- id: es.mapping_types
   contains:
   - would have more than 1 type
   - '1: type is missing'
@@ -3440,39 +3305,38 @@ rejected_requests:
   - unknown query [filtered]
   - no [query] registered for
   - '] for create index'
-  meaning: A program is made for another version of the server.
+  meaning: A client was built for another server version.
   advice: >-
-    Upgrade it. Is it the type of the documents? Set that to `_doc`, for Elasticsearch 8 and OpenSearch 2 to none
-    (Fluentd: `suppress_type_name true`; Fluent Bit: `Suppress_Type_Name On`; Logstash: without `document_type`).
+    Upgrade it, or set its document type to `_doc`, or to none for Elasticsearch 8 and OpenSearch 2 (Fluentd:
+    `suppress_type_name true`; Fluent Bit: `Suppress_Type_Name On`; Logstash: no `document_type`).
 - id: es.kubernetes_labels
   contains: [kubernetes.labels]
   pattern: kubernetes\.labels\.[^\]]*\].*(?:of type object|as object, but found|cannot be changed|object mapping)
-  meaning: Labels of Kubernetes do not fit the mapping of their index, and logs are refused.
+  meaning: Logs are rejected because Kubernetes labels conflict in the mapping.
   advice: >-
-    `app` and `app.kubernetes.io/name` cannot both be there. Let the dots be replaced (Fluent Bit: `Replace_Dots On`;
-    Fluentd: the filter `dedot`; Filebeat: `labels.dedot: true`), and write to a new index.
-- id: es.index_server_itself_gets_mapping
+    `app` and `app.kubernetes.io/name` cannot coexist. Replace the dots (Fluent Bit: `Replace_Dots On`; Fluentd:
+    `dedot`; Filebeat: `labels.dedot: true`), and write to a new index.
+- id: es.template_matches_system_index
   contains: [strict_dynamic_mapping_exception]
   pattern: '"index" ?: ?"\.[^"]*".*strict_dynamic_mapping_exception'
-  meaning: An index of the server itself gets a mapping that is not its own, from a template for all names.
+  meaning: A catch-all template applies a foreign mapping to a system index.
   advice: >-
-    `GET _template` and `GET _index_template`: a pattern such as `*` or `.security-*` reaches it. Narrow that, or delete
-    the template when it is of an older version. Save it first (`GET`): new indices lose its settings. Delete only the
-    half-made copy (`...-reindexed-for-8`), while the index that it was made of is there and has the alias, and try
-    again.
+    Find a pattern such as `*` or `.security-*` in `GET _template` and `GET _index_template`. Narrow it, or save and
+    delete an outdated template, whose settings new indices then lose. Delete only the unfinished copy
+    (`...-reindexed-for-8`), and only while its source index exists and has the alias. Then try again.
 - id: es.strict_dynamic_mapping
   contains: [strict_dynamic_mapping_exception, StrictDynamicMappingException, 'dynamic introduction of [']
-  meaning: An index takes no fields that its mapping does not name.
+  meaning: An index rejects fields that are not in its mapping.
   advice: >-
-    The line names the field. Add it (`PUT INDEX/_mapping`), in the template too, or set `dynamic: false` there, which
-    keeps it without a search on it. Was a program upgraded? Let it load its new template.
-- id: es.nested_documents_exceeded_allowed_limit
+    Add the field with `PUT INDEX/_mapping` and in the template, or set `dynamic: false` to store it unsearchable. After
+    a client upgrade, load its new template.
+- id: es.nested_limit
   contains: [nested documents has exceeded the allowed limit, 'Limit of nested fields [', 'Limit of mapping depth [']
-  meaning: Documents are nested deeper, or more often, than is allowed.
+  meaning: Documents are nested too deeply or too often.
   advice: >-
-    Each nested part is a document of its own. Map the part as `flattened` (OpenSearch: `flat_object`), or split the
-    document. Raise the limit that the line names only a little.
-- id: es.provided_grok_expressions_do_not_match
+    Map the object as `flattened` (OpenSearch: `flat_object`), or split the document. Raise the named limit only
+    slightly.
+- id: es.grok_mismatch
   contains:
   - Provided Grok expressions do not match
   - failed to execute pipeline [
@@ -3480,83 +3344,75 @@ rejected_requests:
   - Unable to find match for dissect pattern
   - Unable to convert [
   min_count: 3
-  meaning: A pipeline cannot read documents, and they are refused.
+  meaning: Documents are rejected because a pipeline's Grok pattern does not match.
   advice: >-
-    The line shows one. Was Filebeat or an integration upgraded? Load its pipelines again: `filebeat setup --pipelines`.
-    Else correct the pattern: `POST _ingest/pipeline/NAME/_simulate`; `ignore_failure: true` keeps such documents as
-    they are.
-- id: es.template_refused_another_one_pattern
+    After a Filebeat or integration upgrade, run `filebeat setup --pipelines`. Otherwise test the pattern with `POST
+    _ingest/pipeline/NAME/_simulate`. `ignore_failure: true` keeps such documents unparsed.
+- id: es.template_priority_conflict
   contains: [multiple index templates may not match]
-  meaning: A template is refused, as another one has its pattern and its priority.
-  advice: >-
-    The line names the other one. Give yours another `priority`: above 200 if it is to win over Elastic's own ones,
-    which have `logs-*-*` and `metrics-*-*`. Or give its indices another name.
+  meaning: A template is rejected because another has the same pattern and priority.
+  advice: Change its `priority` (above 200 to override Elastic's `logs-*-*` and `metrics-*-*`), or rename its indices.
 - id: es.whitelisted_reindex_remote
   contains: [whitelisted in reindex.remote, allowlisted in reindex.remote]
-  meaning: It may not copy from that cluster.
+  meaning: Reindexing from that remote cluster is not allowed.
   advice: >-
-    Put its `HOST:PORT` into `reindex.remote.whitelist` (OpenSearch: `reindex.remote.allowlist`) in elasticsearch.yml of
-    all nodes, with `reindex.ssl.certificate_authorities` for `https`, and `bdops es restart`.
+    Add `HOST:PORT` to `reindex.remote.whitelist` (OpenSearch: `reindex.remote.allowlist`) on all nodes, with
+    `reindex.ssl.certificate_authorities` for `https`, and run `bdops es restart`.
 - id: es.no_write_index_defined_alias
   contains: [no write index is defined for alias, can't execute a single index op]
-  meaning: A program writes to an alias that does not say which of its indices takes writes.
+  meaning: A client writes to an alias that has no write index.
   advice: >-
-    `GET _alias/ALIAS` shows them. `POST _aliases`, with `add` for the newest and `is_write_index: true`. Let no other
-    program add the alias to more.
+    Check `GET _alias/ALIAS`, and run `POST _aliases` with `add` and `is_write_index: true` for the newest index. Stop
+    other programs from adding the alias.
 - id: es.write_index_data_stream
   contains: [is the write index for data stream]
-  meaning: The newest index of a data stream cannot be deleted.
+  meaning: A data stream's write index cannot be deleted.
   advice: >-
-    Does nobody need its documents? `POST STREAM/_rollover` first, then delete it. {LOST}. `DELETE _data_stream/STREAM`
+    If nobody needs its documents, run `POST STREAM/_rollover`, then delete it. {LOST}. `DELETE _data_stream/STREAM`
     would delete all data of the stream.
 - id: es.forbidden_index_closed
   contains: [FORBIDDEN/4/index closed, index_closed_exception, IndexClosedException]
   meaning: An index is closed.
   advice: >-
-    `POST INDEX/_open`, if it is still needed: nothing is lost. Does a program write to an old one of a series? Write to
-    the newest, by its alias. Else take it out of what asks for it (`ignore_unavailable`).
+    If it is still needed, run `POST INDEX/_open`; no data is lost. Write to the newest index of a series through its
+    alias, and use `ignore_unavailable` in searches.
 - id: es.forbidden_index_preparing_close
   contains: [FORBIDDEN/4/index preparing to close]
-  meaning: An index takes no writes, as it is being closed or was left half closed.
+  meaning: An index rejects writes because it is closing, or was left half closed.
   advice: >-
-    Does it last? `GET _cluster/state/blocks` names the index, under block 4; its settings do not show it. `POST
-    INDEX/_open` lets writes in again, and `POST INDEX/_close` finishes the closing. Nothing in it is lost.
+    Find it under block 4 in `GET _cluster/state/blocks`. `POST INDEX/_open` allows writes again, and `POST
+    INDEX/_close` finishes closing. No data is lost.
 - id: es.forbidden_cluster_read_only
   contains: [FORBIDDEN/6/cluster read-only, FORBIDDEN/13/cluster read-only]
-  meaning: The whole cluster can only be read, as somebody set it so.
+  meaning: The whole cluster has been set to read-only.
   advice: >-
-    `GET _cluster/settings` shows `cluster.blocks.read_only`, or `read_only_allow_delete`. Ask who set it, then set it
-    to `null` by `PUT _cluster/settings`.
-- id: es.setting_not_known_here_refused
+    Find out who set `cluster.blocks.read_only` or `read_only_allow_delete` (`GET _cluster/settings`), then set it to
+    `null`.
+- id: es.unknown_setting
   contains: ['unknown setting [']
   pattern: unknown setting \[(?!archived\.)
-  meaning: A setting is not known here, and is refused.
-  advice: >-
-    Is it written rightly? The line may say what was meant. Is it a plugin's, or of another version? Take it out of the
-    template or the request.
-- id: es.script
+  meaning: A request has an unknown setting.
+  advice: Check its spelling. Remove a setting of another version or a missing plugin from the template or request.
+- id: es.script_failed
   contains: [script_exception, ScriptException]
   meaning: A script in a search or a pipeline fails.
   advice: >-
-    `caused_by` names the reason, and `script_stack` the place. Most often a document lacks the field: ask first
-    (`doc['F'].size() != 0`, in pipelines `ctx.F != null`).
+    `caused_by` has the reason, and `script_stack` the position. Usually a document lacks the field, so test
+    `doc['F'].size() != 0`, or in pipelines `ctx.F != null`.
 - id: es.failed_find_nested_object_under_path
   contains: [failed to find nested object under path]
-  meaning: A search looks inside parts that the index does not have as `nested`.
-  advice: >-
-    The program's index is of an older form: let the program make it anew, and fill it again (shops: rebuild the search
-    index).
-- id: es.running_not_stored_results
+  meaning: A search uses a nested query on a field that is not `nested`.
+  advice: The application's index has an outdated mapping. Let the application rebuild its search index.
+- id: es.task_result_missing
   contains: [running and hasn't stored its results]
-  meaning: Somebody asks for a task whose result was not kept.
-  advice: 'Was its node restarted? Then the task is gone: begin it again. `GET _tasks?detailed` shows what runs.'
+  meaning: A client requests a task whose result was not stored.
+  advice: If its node was restarted, the task is gone, so start it again. `GET _tasks?detailed` shows running tasks.
 - id: es.document_missing
   contains: [document_missing_exception, DocumentMissingException]
-  meaning: A document is to be changed that is not there.
+  meaning: A client updates a document that does not exist.
   advice: >-
-    Let the program send `doc_as_upsert: true`, or make it first. Was it deleted, or is it in an older index of the
-    series? Then nothing is wrong with the server. After a delete or a rollover, use no upsert: it makes a new document
-    with only the changed fields.
+    Create it first, or send `doc_as_upsert: true`. Do not upsert after a delete or a rollover, because that creates a
+    document with only the changed fields.
 - id: es.search_parse
   contains:
   - SearchParseException
@@ -3567,87 +3423,79 @@ rejected_requests:
   - ParsingException[
   pattern: (?i)(?:search_?|x_content_)parse_?exception|Failed to parse query \[|(?<![a-z_])parsing_?exception
   min_count: 3
-  meaning: A search is written wrongly, or for another version.
+  meaning: A search is malformed, or written for another version.
   advice: >-
-    The line shows where. Somebody typed it? Signs such as `/ : ( ) [ ]` need a `\` before them, or quotes around the
-    text. Does a program write it? Take its version for this server.
-- id: es.cannot_cast_bytes_ref
+    The line gives the position. Escape `/ : ( ) [ ]` with `\`, or quote the text. Use a client version that matches the
+    server.
+- id: es.field_type_conflict
   contains: [cannot be cast to org.apache.lucene.util.BytesRef, educing the aggregations failed]
-  meaning: A field has one type in some indices, and another in others, so they cannot be searched together.
+  meaning: A field has different types in different indices, so they cannot be searched together.
   advice: >-
-    `GET PATTERN/_field_caps?fields=FIELD` shows which type it has where. Correct the template, and search the older
-    indices apart until they are gone, or copy them into new ones (`POST _reindex`).
+    See `GET PATTERN/_field_caps?fields=FIELD`. Correct the template, and search the older indices separately or `POST
+    _reindex` them.
 - id: es.opendistro_ism_config
   kind: harmless
   contains: ['[.opendistro-ism-config]', ISM config index not exist]
   pattern: no such index \[\.opendistro-ism-config\]|ISM config index not exist
-  meaning: OpenSearch looks for its policies, and there are none yet.
+  meaning: OpenSearch has no ISM policies yet.
   advice: >-
-    No harm. Had it policies? Then the index `.opendistro-ism-config` was deleted: restore it from a snapshot, or make
-    the policies anew.
-- id: es.input_string
+    This is harmless, unless it had policies. In that case, restore `.opendistro-ism-config` from a snapshot, or
+    recreate them.
+- id: es.number_format
   contains: ['For input string:']
   pattern: 'failed to create query: For input string:'
-  meaning: A search compares numbers with text.
-  advice: >-
-    The field is a number, and the program or the user looks for words in it, as a search over all fields does.
-    `lenient: true` in the query leaves such fields out.
-- id: es.since_not_indexed
+  meaning: A search looks for text in a numeric field.
+  advice: 'This is typical of a search over all fields. `lenient: true` in the query skips such fields.'
+- id: es.field_not_indexed
   contains: [since it is not indexed]
-  meaning: A search looks for a field that is kept without being searchable.
-  advice: >-
-    Its mapping has `index: false`. Set that right in the template for new indices; copy the old ones if they need it
-    (`POST _reindex`).
+  meaning: A search uses a field that is not indexed.
+  advice: 'Its mapping has `index: false`. Correct the template, and `POST _reindex` old indices if they need it.'
 - id: es.different_number_dimensions
   contains:
   - has a different number of dimensions
   - query vector has a different dimension
   - Query vector has invalid dimension
   - than defined in the mapping [
-  meaning: A search by vectors has another length than the documents.
-  advice: >-
-    The program makes its vectors with another model than the one that the documents were written with. One model for
-    both: then write the documents anew into a new index.
+  meaning: A query vector has other dimensions than the documents.
+  advice: Use the same model for queries and documents, and write the documents to a new index.
 - id: es.no_field_found
   contains: ['No field found for [']
   pattern: No field found for \[[^\]]*\] in mapping
-  meaning: A script asks for a field that some documents, or an index, do not have.
+  meaning: A script reads a field that some documents or indices lack.
   advice: >-
-    The line names it. Let the script ask first: `doc.containsKey('FIELD') && doc['FIELD'].size() > 0`. Does the pattern
-    of the search cover indices of others? Leave them out.
+    Test `doc.containsKey('FIELD') && doc['FIELD'].size() > 0` first, and exclude unrelated indices from the pattern.
 - id: es.search_max_keep_alive
   contains: [search.max_keep_alive]
-  meaning: A search is to be kept open longer than is allowed.
+  meaning: A search requests a longer keep-alive than is allowed.
   advice: >-
-    Let the program ask for less time per page (`scroll=5m`): it counts anew with each. Open searches keep deleted data
-    on the disk.
-- id: es.use_one_more_indices
+    Use less time per page (`scroll=5m`), because it restarts with each page. Open searches keep deleted data on disk.
+- id: es.policy_in_use
   contains: [It is in use by one or more indices]
-  meaning: A policy is still in use, and is not deleted.
+  meaning: A lifecycle policy cannot be deleted because it is in use.
   advice: >-
-    The line names the indices. Give them another one (`PUT INDEX/_settings` with `index.lifecycle.name`), and take it
-    out of the templates first. Read the other one before: it may delete at once those that are past its age.
+    Remove it from the templates, and assign another `index.lifecycle.name` with `PUT INDEX/_settings`. Read that policy
+    first, because it may immediately delete indices past its age.
 - id: es.num_hits
   contains: [numHits must be > 0]
-  meaning: A search asks for no hits in a way that this version refuses.
-  advice: 'Let the program send `size: 0` without `sort` or `collapse`, or a size of 1 or more.'
+  meaning: A search requests zero hits in an unsupported way.
+  advice: 'Send `size: 0` without `sort` or `collapse`, or a size of at least 1.'
 - id: es.exceeded_max_allowed_inline_script_size
   contains: [exceeded max allowed inline script size]
   meaning: A script is longer than is allowed.
   advice: >-
-    Values belong in its `params`, not in its text: then it is compiled once, too. `script.max_size_in_bytes` raises the
-    limit.
+    Pass values in `params` instead of the script's text, which also avoids recompilation. `script.max_size_in_bytes`
+    raises the limit.
 - id: es.index_not_found
   contains: [index_not_found_exception, IndexNotFoundException, 'no such index [']
   min_count: 3
-  meaning: Somebody asks for an index that is not there.
+  meaning: The requested index does not exist.
   advice: >-
-    The line names it. `GET _cat/indices?v&s=index` and `GET _cat/aliases`: was it deleted, or not made yet? The
-    program's own set-up makes it. Are its data missed? `bdops es snapshot list`.
+    Check `GET _cat/indices?v&s=index` and `GET _cat/aliases`. The application's setup usually creates it. If data is
+    missing, see `bdops es snapshot list`.
 
-# What clients write, or a server of them, when the cluster is the cause.
+# Messages of clients whose cause is the cluster.
 clients:
-- id: es.exists_same_name_alias
+- id: es.index_named_like_alias
   contains:
   - exists with the same name as the alias
   - Deflector exists as an index
@@ -3656,53 +3504,48 @@ clients:
   pattern: exists with the same name as the alias|Deflector exists as an index|names need to be unique|newest index number for
   meaning: An index has the name that an alias should have.
   advice: >-
-    A program wrote to the name while the alias was missing, and the index was made for it. Stop the writers, and `POST
-    _reindex` what it holds into the newest index of the series. Only when all its documents are there, delete it, and
-    make the alias again. `action.auto_create_index` (`-NAME,+*`) by `PUT _cluster/settings` prevents it.
+    A client wrote to the name while the alias was missing. Stop the writers, and `POST _reindex` it into the newest
+    index of the series. Only when all documents have arrived, delete it and recreate the alias.
+    `action.auto_create_index` (`-NAME,+*`) prevents this.
 - id: es.cluster_state_red
   contains: [cluster state is RED, cluster is unreachable or unhealthy, 'cluster not available, skipping']
-  meaning: Graylog waits, as the cluster is red or does not answer.
-  advice: >-
-    See ES_STATUS: `bdops es check` says what is missing. Graylog keeps the messages meanwhile, and goes on by itself:
-    see that its disk has room for them.
-- id: es.too_many_dynamic_script_compilations_within
+  meaning: Graylog is waiting because the cluster is red or does not answer.
+  advice: Run `bdops es check` (ES_STATUS). Graylog buffers messages and resumes automatically, so watch its disk space.
+- id: es.script_compilation_rate
   contains: [Too many dynamic script compilations within]
-  meaning: Programs send more new scripts than it may compile in 5 minutes.
+  meaning: Clients send more new scripts than may be compiled in 5 minutes.
   advice: >-
-    After a start, or when pipelines of Beats are loaded, it passes. Does it last? Values belong in the `params` of a
-    script, not in its text. Else raise the limit that the line names by `PUT _cluster/settings`
-    (`script.max_compilations_rate: 300/5m`).
-- id: es.et_fielddata_true
+    This is transient after a start or while Beats pipelines load. Otherwise pass values in `params`, or raise the named
+    limit (`script.max_compilations_rate: 300/5m`).
+- id: es.fielddata_disabled
   contains: ['et fielddata=true on [', 'Field data loading is forbidden on [', 'Fielddata is disabled on [']
-  meaning: Somebody sorts, groups or counts by a field that is text.
+  meaning: A request sorts or aggregates on a text field.
   advice: >-
-    The line names the field. Use its part for whole values (`NAME.keyword`). Has it none? Its template does not reach
-    the index, as another with the same pattern (`*`) comes first: `POST _index_template/_simulate_index/INDEX` shows
-    which. Correct that, and write to a new index. Do not set `fielddata=true`: it fills the heap.
+    Use `NAME.keyword`. If it is missing, another template takes precedence (`POST
+    _index_template/_simulate_index/INDEX`); correct that, and write to a new index. Do not set `fielddata=true`, which
+    fills the heap.
 - id: es.cannot_restore_index
   contains: ['cannot restore index [']
   pattern: cannot restore index \[.*already exists
-  meaning: A restore finds that an index is there already.
+  meaning: A restore fails because the index already exists.
   advice: >-
-    `bdops es snapshot restore` puts it beside that one under another name. `GET _cat/indices/NAME` shows what is there,
-    which may be one that a program made anew when the old one was deleted. Is it of no use? `--into-place` replaces it,
-    and what was written to it is lost.
-- id: es.cannot_changed_type
+    `bdops es snapshot restore` restores it under another name. Check `GET _cat/indices/NAME`, because a client may have
+    recreated it. `--into-place` replaces it, and what was written to it is lost.
+- id: es.field_type_change
   contains:
   - cannot be changed from type
   - of different type, current_type [
   - conflicts with existing mapp
   - but this name is already used for a
   pattern: cannot be changed from type|of different type, current_type \[|[Mm]apper for \[.*conflicts with existing mapp|but this name is already used for a
-  meaning: Documents, or a template, want another type of field than their index has, and are refused.
+  meaning: Documents or a template are rejected because they need another field type than the index has.
   advice: >-
-    The line names the field. The type of a field never changes in an index: correct the template (`GET
-    _index_template`, `GET _template`), or the program that sends its own, then write to a new index (`POST
-    ALIAS/_rollover`; daily ones do so tomorrow). Clients do not send again what was refused.
+    A field's type cannot change. Correct the template (`GET _index_template`, `GET _template`) or the client, then
+    write to a new index (`POST ALIAS/_rollover`). Clients do not resend rejected documents.
 - id: es.cannot_override_settings_system_indices
   contains: [Cannot override settings on system indices]
-  meaning: Settings are sent to all indices, and those of the server itself do not take them.
-  advice: 'Leave these out: `PUT *,-.*/_settings`. Was it to end the block of a full disk? That ends by itself.'
+  meaning: A settings request includes system indices.
+  advice: Exclude them with `PUT *,-.*/_settings`. The block of a full disk is removed automatically.
 - id: es.mapper_parsing
   contains:
   - mapper_parsing_exception
@@ -3715,101 +3558,98 @@ clients:
   - object mapping [
   - but found a concrete value
   min_count: 3
-  meaning: Documents do not fit the mapping of their index, and are refused.
+  meaning: Documents are rejected because they do not match the index's mapping.
   advice: >-
-    The line names the field: two programs write different things into it. Give one of them another name or index.
+    Two clients write different types to the named field, so give one another field or index.
     `index.mapping.ignore_malformed: true` in the template keeps the rest of the document.
-- id: es.pipeline_id
+- id: es.pipeline_missing
   contains: ['pipeline with id [']
   pattern: pipeline with id \[[^\]]*\] does not exist
-  meaning: Documents name an ingest pipeline that is not there, and are refused.
+  meaning: Documents are rejected because their ingest pipeline does not exist.
   advice: >-
-    Let the program that sends them make it: `filebeat setup --pipelines`, after each upgrade again. Does `GET
-    _ingest/pipeline/NAME` show it? Then a node could not load it: send it again by `PUT`, and the answer says why.
-    Clients do not send again what was refused.
-- id: es.only_write_ops_op_type_create
+    Run `filebeat setup --pipelines`, again after each upgrade. If `GET _ingest/pipeline/NAME` shows it, `PUT` it again
+    to see why a node cannot load it. Clients do not resend rejected documents.
+- id: es.data_stream_needs_create
   contains:
   - only write ops with an op_type of create are allowed in data streams
   - timestamp field [@timestamp] is missing
   meaning: A program writes to a data stream as if it were an index.
   advice: >-
-    Let it only create documents (Logstash: `data_stream => true` or `action => create`; Fluentd: `write_operation
+    Make it only create documents (Logstash: `data_stream => true` or `action => create`; Fluentd: `write_operation
     create`).
 - id: es.unknown_setting_archived
   contains: ['unknown setting [archived.']
-  meaning: No cluster setting can be changed, as one of an older version is in the way.
-  advice: '`bdops doctor --fix`, or `PUT _cluster/settings` with `null` for `archived.*`. ES_VERSIONS shows them.'
+  meaning: Archived settings of an older version block all changes to cluster settings.
+  advice: Run `bdops doctor --fix`, or set `archived.*` to `null` with `PUT _cluster/settings`. ES_VERSIONS shows them.
 - id: es.forbidden_index_read_only
   contains: [FORBIDDEN/5/index read-only]
-  meaning: An index takes no changes, as `index.blocks.read_only` is set on it.
+  meaning: An index rejects changes because it has `index.blocks.read_only`.
   advice: >-
-    Somebody set it, or a policy: ask why. `PUT INDEX/_settings` with `{"index.blocks.read_only": null}` ends it, with
-    no other setting in the request, and with `index.` before the name. Other blocks go after it.
+    Find out who or which policy set it. Remove it with `PUT INDEX/_settings` and only `{"index.blocks.read_only":
+    null}` in the request, before any other block.
 - id: es.forbidden_index_write
   contains: [FORBIDDEN/8/index write]
-  meaning: An index takes no writes, as `index.blocks.write` is set on it.
+  meaning: An index rejects writes because it has `index.blocks.write`.
   advice: >-
-    A lifecycle policy sets it before it shrinks or merges an index: write to the newest one, by its alias. Amazon sets
-    it while disks are nearly full: make room first. Then set it to `null`.
+    A lifecycle policy sets this before a shrink or merge, so write to the newest index through its alias. Amazon sets
+    it when disks are nearly full, so free space first. Then set it to `null`.
 - id: es.forbidden_index_metadata
   contains: [FORBIDDEN/9/index metadata]
-  meaning: An index hides its settings and takes no new ones, as `index.blocks.metadata` is set on it.
+  meaning: An index hides its settings and rejects new ones because it has `index.blocks.metadata`.
   advice: >-
-    Somebody set it: ask why. `PUT INDEX/_settings` with `{"index.blocks.metadata": null}` ends it, with no other
-    setting in the request. Other blocks go after it.
+    Find out who set it. Remove it with `PUT INDEX/_settings` and only `{"index.blocks.metadata": null}` in the request,
+    before any other block.
 - id: es.forbidden_index_read
   contains: [FORBIDDEN/7/index read]
-  meaning: An index cannot be searched, as `index.blocks.read` is set on it.
-  advice: 'Somebody set it: ask why. `PUT INDEX/_settings` with `{"index.blocks.read": null}` ends it.'
+  meaning: An index cannot be searched because it has `index.blocks.read`.
+  advice: 'Find out who set it. Remove it with `PUT INDEX/_settings` and `{"index.blocks.read": null}`.'
 - id: es.forbidden_cluster_create_index_blocked
   contains: [FORBIDDEN/10/cluster create-index blocked, Putting index create block on cluster]
-  meaning: OpenSearch makes no new index, as all its disks are nearly full.
-  advice: 'See ES_DISK: make room, or add nodes. The block ends by itself.'
+  meaning: OpenSearch creates no indices because all its disks are nearly full.
+  advice: Free space or add nodes (ES_DISK). The block is removed automatically.
 - id: es.not_enough_active_copies_meet
   contains: [Not enough active copies to meet]
-  meaning: Writes wait for more copies than there are.
+  meaning: Writes wait for more active shard copies than exist.
   advice: >-
-    `bdops es check` says which nodes are away: start them. `index.write.wait_for_active_shards: 1` by `PUT
-    INDEX/_settings` lets writes through (the client may ask for more itself).
-- id: es.cluster_not_yet_ready_request_params
+    Start the nodes that `bdops es check` reports as down. `index.write.wait_for_active_shards: 1` lets writes through,
+    unless the client requests more.
+- id: es.kubernetes_waits_for_green
   contains: [Cluster is not yet ready (request params, Waiting for elasticsearch cluster to become ready]
   meaning: Kubernetes waits until the cluster is green.
   advice: >-
-    See ES_STATUS for what keeps it yellow or red. Replicas that can have no node keep it so for ever: set
-    `number_of_replicas` to what the nodes can hold, or `wait_for_status=yellow` in the chart's
-    `clusterHealthCheckParams`.
+    See ES_STATUS. Replicas without a node keep it yellow forever, so lower `number_of_replicas`, or set
+    `wait_for_status=yellow` in the chart's `clusterHealthCheckParams`.
 - id: es.incompatible_cluster_routing_allocation
   contains: [incompatible_cluster_routing_allocation]
-  meaning: Kibana does not start, as shards may not be allocated.
+  meaning: Kibana does not start because shard allocation is disabled.
   advice: >-
-    See ES_ALLOCATION_SETTINGS: once no restart is under way, set `cluster.routing.allocation.enable` to `null`. Kibana
-    goes on by itself.
-- id: es.another_kibana_instance_appears_migrating
+    When no restart is in progress, set `cluster.routing.allocation.enable` to `null` (ES_ALLOCATION_SETTINGS). Kibana
+    then continues.
+- id: es.kibana_migration_locked
   contains: [Another Kibana instance appears to be migrating, Another instance of OpenSearch Dashboards appears]
-  meaning: Kibana waits for another one, which may have ended half way.
+  meaning: Kibana waits for a migration by another Kibana, which may have been interrupted.
   advice: >-
-    Does another Kibana run? Wait for it. If not: is the cluster well (`bdops es check`)? Mend that first. Then `GET
-    _cat/aliases/.kibana*`: if no alias points to the index that the line names, delete that one, and restart Kibana.
-    With an alias it has the dashboards: keep it.
+    Wait if another Kibana is running. Otherwise make sure that `bdops es check` is OK. Only if `GET
+    _cat/aliases/.kibana*` shows no alias for the named index, delete it and restart Kibana. An index with an alias
+    holds the dashboards, so keep it.
 - id: es.unable_complete_saved_object_migrations
   contains: [Unable to complete saved object migrations for, index_not_green_timeout, index_not_yellow_timeout]
-  meaning: Kibana does not start, as it cannot bring its own index up to date.
+  meaning: Kibana does not start because it cannot migrate its index.
   advice: >-
-    The end of the line says why. Most often the cluster is: `bdops es check` (ES_STATUS, ES_DISK, ES_SHARD_LIMIT). Then
-    restart Kibana. Delete no `.kibana` index: the dashboards are in it.
+    Run `bdops es check` (ES_STATUS, ES_DISK, ES_SHARD_LIMIT), fix the cause, and restart Kibana. Do not delete a
+    `.kibana` index, which holds the dashboards.
 - id: es.primary_shard_not_active
   contains: [primary shard is not active]
   min_count: 3
   needs_peers_up: true
-  meaning: Writes find no primary.
-  advice: >-
-    See ES_STATUS: `bdops es check` says which nodes are away, and why a shard has none. Right after a start it passes.
-- id: es.index_read_only_allow_delete_api
+  meaning: Writes find no active primary.
+  advice: This is transient after a start. Otherwise `bdops es check` (ES_STATUS) shows the missing nodes and shards.
+- id: es.read_only_allow_delete
   contains: [read-only-allow-delete block, index read-only / allow delete (api)]
-  meaning: An index takes no writes, as a disk is or was nearly full.
+  meaning: An index rejects writes because a disk is or was nearly full.
   advice: >-
-    See ES_DISK and ES_READ_ONLY_BLOCK: make room first, then the block ends by itself (before Elasticsearch 7.4 by
-    hand).
+    Free space first (ES_DISK, ES_READ_ONLY_BLOCK). The block is then removed automatically, except before Elasticsearch
+    7.4.
 - id: es.service_unavailable
   contains:
   - SERVICE_UNAVAILABLE/
@@ -3822,18 +3662,18 @@ clients:
   needs_peers_up: true
   meaning: The cluster has no master, or has just started.
   advice: >-
-    `bdops es check` says which masters are missing, or that `gateway.*` settings wait for more nodes. Within a minute
-    after a start it passes.
+    This is normal for a minute after a start. Otherwise `bdops es check` shows the missing masters, or that `gateway.*`
+    settings wait for more nodes.
 - id: es.incompatible_nodes_cluster
   contains: [incompatible nodes in your cluster, is incompatible with the following]
-  meaning: Kibana is of another version than the server.
-  advice: 'Give it the very version of the nodes. To upgrade: the nodes first, all of them, then Kibana.'
+  meaning: Kibana's version differs from the server's.
+  advice: Install exactly the nodes' version. Upgrade all nodes first, and Kibana last.
 - id: es.belongs_more_recent_version_kibana
   contains: [belongs to a more recent version of Kibana]
-  meaning: Kibana's own index was written by a newer Kibana.
+  meaning: Kibana's index was written by a newer Kibana.
   advice: >-
-    Start the newer version again, on all its hosts. To go back for good, restore `.kibana*` from a snapshot of before
-    the upgrade. Dashboards that were made or changed since are lost: export them first.
+    Start the newer version again on all hosts. To downgrade permanently, restore `.kibana*` from a snapshot before the
+    upgrade. Later changes to dashboards are lost, so export them first.
 - id: es.does_not_match_certificate_altnames
   contains:
   - does not match certificate's altnames
@@ -3843,9 +3683,9 @@ clients:
   - 'x509: cannot validate certificate for'
   meaning: A client calls the server by a name that its certificate does not have.
   advice: >-
-    Use a name that it has: `openssl s_client -connect HOST:9200 </dev/null | openssl x509 -noout -ext subjectAltName`.
-    Or make one with this name, by the same CA. Until then let it verify the CA alone (`verification_mode: certificate`;
-    Kibana: `elasticsearch.ssl.verificationMode`).
+    Use a name from `openssl s_client -connect HOST:9200 </dev/null | openssl x509 -noout -ext subjectAltName`, or
+    reissue the certificate from the same CA. Meanwhile, verify only the CA (`verification_mode: certificate`; Kibana:
+    `elasticsearch.ssl.verificationMode`).
 - id: es.certificate_signed_unknown_authority
   contains:
   - certificate signed by unknown authority
@@ -3856,74 +3696,72 @@ clients:
   - PKIX path building failed
   meaning: A client does not trust the server's certificate.
   advice: >-
-    Give it the CA: Elasticsearch 8 has it in `certs/http_ca.crt` (Beats: `ssl.certificate_authorities`; Kibana:
-    `elasticsearch.ssl.certificateAuthorities`; Elastic Agent: `--certificate-authorities`, and `--fleet-server-es-ca`).
+    Give it the CA, which Elasticsearch 8 keeps in `certs/http_ca.crt` (Beats: `ssl.certificate_authorities`; Kibana:
+    `elasticsearch.ssl.certificateAuthorities`; Elastic Agent: `--certificate-authorities` and `--fleet-server-es-ca`).
 - id: es.gave_http_response_https_client
   contains: [gave HTTP response to HTTPS client, 'SSL routines:ssl3_get_record:wrong version number']
-  meaning: A client speaks https, and the server http.
-  advice: Let it use `http://`. Better, switch TLS on for the server (`xpack.security.http.ssl`).
+  meaning: A client uses HTTPS, and the server HTTP.
+  advice: Enable TLS on the server (`xpack.security.http.ssl`), or use `http://`.
 - id: es.socket_hang_up
   contains:
   - socket hang up
   - Empty reply from server
   - Remote end closed connection without response
   - NoHttpResponseException
-  meaning: A client gets no answer, most often as it speaks http, and the server https.
+  meaning: A client gets no response, usually because it uses HTTP and the server HTTPS.
   advice: >-
-    Let it use `https://`, with the CA of the cluster. Does it do so already? Then something between them closes
-    connections (a proxy, a firewall), or the node has just ended: `bdops es check`.
+    Use `https://` with the cluster's CA. Otherwise a proxy or firewall closes connections, or the node has just exited
+    (`bdops es check`).
 - id: es.response_error
   contains: ['[ResponseError]: Response Error']
   min_count: 3
-  meaning: OpenSearch Dashboards gets an error from OpenSearch, and does not say which.
+  meaning: OpenSearch Dashboards receives an unspecified error from OpenSearch.
   advice: >-
-    Within minutes after a start it passes. Else the log of OpenSearch says why: most often the password in
-    `opensearch.password` is wrong, or there are no users yet.
+    This is normal for some minutes after a start. Otherwise read OpenSearch's log. Usually `opensearch.password` is
+    wrong, or security is not initialized.
 - id: es.connect_callback_failed
   contains: [the onConnect callback failed]
   pattern: the onConnect callback failed(?!.*(?:is too old|default distribution))
-  meaning: A Beat reaches the server, and cannot set itself up there.
+  meaning: A Beat reaches the server but cannot set itself up.
   advice: >-
-    The end of the line says why. Most often its user lacks rights: let an administrator run `filebeat setup` once, and
-    set `setup.template.enabled` and `setup.ilm.enabled` to `false` in its own settings.
+    Its user usually lacks privileges. Have an administrator run `filebeat setup` once, and set `setup.template.enabled`
+    and `setup.ilm.enabled` to `false`.
 - id: es.reactor_status_stopped
   contains: ['I/O reactor status: STOPPED']
-  meaning: A Java program's client of the server has stopped, and does not start again by itself.
+  meaning: A Java application's REST client has stopped, and does not restart.
   advice: >-
-    Restart the program. What ended it is in its log before the first such line, most often an OutOfMemoryError: give it
-    more heap, or let it ask for less at once.
-- id: es.elasticsearch_output_not_configured_enabled
+    Restart the application. The cause precedes the first such line, and is often an OutOfMemoryError; raise its heap,
+    or request less at once.
+- id: es.beat_setup_needs_output
   contains: [but the Elasticsearch output is not configured/enabled]
-  meaning: A Beat can set itself up only where the server is its output.
+  meaning: A Beat can run its setup only with the Elasticsearch output.
   advice: >-
-    Once: `filebeat setup -E output.logstash.enabled=false -E 'output.elasticsearch.hosts=["HOST:9200"]'`. Then let it
-    send to Logstash again.
-- id: es.definition_key_missing
+    Run `filebeat setup -E output.logstash.enabled=false -E 'output.elasticsearch.hosts=["HOST:9200"]'` once, then send
+    to Logstash again.
+- id: es.kibana_unknown_setting
   contains: [definition for this key is missing]
   meaning: Kibana does not know one of its settings.
-  advice: >-
-    The line names it. Was it upgraded? Some have new names (`elasticsearch.url` is `elasticsearch.hosts`), others are
-    gone: take those out of kibana.yml.
+  advice: After an upgrade, rename it (`elasticsearch.url` is now `elasticsearch.hosts`) or remove it from kibana.yml.
 - id: es.unable_write_kibana_uuid_file
   contains: [Unable to write Kibana UUID file, Unable to write to UUID file]
-  meaning: Kibana may not write to its own folder.
-  advice: Give `path.data` of kibana.yml to its user (`chown -R kibana`). Somebody may have started it as root.
-- id: es.script_heap_out_memory
+  meaning: Kibana may not write to its data directory.
+  advice: Run `chown -R kibana` on the `path.data` of kibana.yml.
+- id: es.kibana_out_of_memory
   contains: [JavaScript heap out of memory]
-  meaning: Kibana has too little memory.
+  meaning: Kibana ran out of memory.
   advice: >-
-    Put `--max-old-space-size=2048` into `node.options` beside kibana.yml (a container: NODE_OPTIONS), and give its host
-    or container as much more.
-- id: es.another_instance_kibana_may_running
+    Add `--max-old-space-size=2048` to `node.options` (NODE_OPTIONS in a container), and give the host or container that
+    much more.
+- id: es.kibana_port_in_use
   contains: [Another instance of Kibana may be running]
-  meaning: Another Kibana still runs on its host.
-  advice: '`ss -ltnp` on its host shows who has the port 5601. Stop that one by its service, then start this one.'
-- id: es.server_not_ready_yet
+  meaning: Another Kibana is still running on the host.
+  advice: Find it on port 5601 with `ss -ltnp`, and stop its service.
+- id: es.kibana_not_ready
   contains: [server is not ready yet, Kibana is not ready]
-  meaning: Kibana waits for the server, or for its own index.
+  meaning: Kibana is waiting for the cluster or for its own index.
   advice: >-
-    Its log says for what (`journalctl -u kibana`, `docker logs`): `bdops es log FILE` explains it. Most often the nodes
-    are down, its password is wrong, or the disks are full: `bdops es check`.
+    Run `bdops es log FILE` on its log (`journalctl -u kibana`, `docker logs`), and `bdops es check`. Usually nodes are
+    down, its password is wrong, or disks are full.
 - id: es.listener_timeout_after_waiting
   contains:
   - listener timeout after waiting for
@@ -3936,11 +3774,11 @@ clients:
   - 'TimeoutError: Request timed out'
   - Client.Timeout exceeded while awaiting
   min_count: 3
-  meaning: A client waits longer for an answer than it may.
+  meaning: A client timed out waiting for a response.
   advice: >-
-    See what keeps the server: ES_HEAP, ES_QUEUES, ES_HOT_SPOT, ES_PENDING_TASKS. Is it always the same large request?
-    Let it ask for less, or start it with `wait_for_completion=false`. Clients that write need a minute at least.
-- id: es.buffer_space_too_many_data
+    See ES_HEAP, ES_QUEUES, ES_HOT_SPOT and ES_PENDING_TASKS. Make a large request smaller, or use
+    `wait_for_completion=false`. Writers need a timeout of at least a minute.
+- id: es.shipper_buffer_full
   contains:
   - buffer space has too many data
   - by buffer overflow
@@ -3950,23 +3788,23 @@ clients:
   - Encountered a retryable error
   - could not pack/validate JSON response
   min_count: 3
-  meaning: A shipper of logs cannot send them, and keeps them.
+  meaning: A log shipper cannot send its data, and is buffering it.
   advice: >-
-    A status in the line says why: 400 a program for another version, 401 and 403 its rights, 413 too much at once, 429
-    an overloaded server. Fluent Bit shows the answer with `Trace_Error On`. Is there none? `bdops es check`: ES_QUEUES,
-    ES_DISK, ES_READ_ONLY_BLOCK. See that its buffer has room meanwhile.
+    Status 400 means a version mismatch, 401 and 403 permissions, 413 a large request, and 429 overload (Fluent Bit
+    shows it with `Trace_Error On`). Otherwise run `bdops es check` (ES_QUEUES, ES_DISK, ES_READ_ONLY_BLOCK). Watch the
+    buffer's free space.
 - id: es.failed_calling_webhook
   contains: [failed calling webhook]
-  meaning: Kubernetes asks an operator about each change, and gets no answer.
+  meaning: Kubernetes gets no response from an operator's webhook.
   advice: >-
-    Does the operator run (`kubectl get pods -A`)? Start it. Was it removed? Its `validatingwebhookconfiguration` was
-    left: delete that, which ends these checks and loses no data.
+    Start the operator (`kubectl get pods -A`). If it was removed, delete its `validatingwebhookconfiguration`, which
+    loses no data.
 - id: es.got_response_code_401
   contains: [Got response code '401', 401 Unauthorized, status=401, status code 401]
-  meaning: A client logs in with a wrong password, or with none.
+  meaning: A client sends a wrong password, or none.
   advice: >-
-    `curl -u USER https://HOST:9200` shows whether a password is right. `elasticsearch-reset-password -u USER` makes a
-    new one (Elasticsearch 8), which all programs of that user need then.
+    Test it with `curl -u USER https://HOST:9200`. `elasticsearch-reset-password -u USER` (Elasticsearch 8) sets a new
+    one, which all programs of that user then need.
 - id: es.getaddrinfo_enotfound
   contains:
   - getaddrinfo ENOTFOUND
@@ -3975,10 +3813,10 @@ clients:
   - Name or service not known
   - ResolutionFailure
   - Temporary failure in name resolution
-  meaning: A client does not find the server's name.
+  meaning: A client cannot resolve the server's name.
   advice: >-
-    Correct the address, or the DNS: `getent hosts NAME` on its host. Docker: both containers need one network, and the
-    name is that of the service. Kubernetes: `SERVICE.NAMESPACE`.
+    Check `getent hosts NAME` on its host. In Docker, both containers need the same network and the service's name. In
+    Kubernetes, use `SERVICE.NAMESPACE`.
 - id: es.none_configured_nodes_available
   contains:
   - None of the configured nodes are available
@@ -4016,31 +3854,31 @@ clients:
   - failed to connect to node \[\{#transport#
   - are you sure elasticsearch is running/reachable
   - IndexerConnector initialization failed
-  meaning: A client reaches no node.
+  meaning: A client cannot reach any node.
   advice: >-
-    `bdops es check` says whether they are up. If so, compare the client's address, port (9200; the old transport client
-    9300), `cluster.name` and TLS.
+    Run `bdops es check`. If the nodes are up, check the client's address, port (9200; 9300 for the old transport
+    client), `cluster.name` and TLS.
 - id: es.errors_bad_gateway
   contains: ['Errors::BadGateway', 'Errors::GatewayTimeout', 502 Bad Gateway, 504 Gateway Time]
   min_count: 3
-  meaning: A proxy between a client and the server gets no answer from it.
+  meaning: A proxy gets no response from the server.
   advice: >-
-    `bdops es check` says whether the nodes are up. If so, compare the address and `https` that the proxy, load balancer
-    or ingress sends to. With 504 it waits too short a time.
+    Run `bdops es check`. If the nodes are up, check the proxy's target address and `https`. Status 504 means that its
+    timeout is too short.
 - id: es.server_not_elasticsearch
   contains:
   - server is not Elasticsearch
   - Accept version must be either version
   - Elasticsearch is too old
   - requires the default distribution of Elasticsearch
-  meaning: A client is too new for the server, or made for the other product.
-  advice: Use a client of the server's major version. For OpenSearch use its own clients, or Elasticsearch's up to 7.13.
+  meaning: A client is too new for the server, or was built for the other product.
+  advice: >-
+    Use a client of the server's major version. For OpenSearch, use its own clients, or Elasticsearch's up to 7.13.
 - id: es.could_not_index_event_elasticsearch
   contains: [Could not index event to Elasticsearch, 'failed action with response of 400, dropping']
-  meaning: Logstash has documents that the server refuses, and drops them.
+  meaning: Logstash drops documents that the server rejects.
   advice: >-
-    The end of the line says why. `dead_letter_queue.enable: true` in logstash.yml keeps them, to be sent again once
-    that is mended.
+    The end of the line has the reason. `dead_letter_queue.enable: true` in logstash.yml keeps them for resending.
 - id: es.could_not_process_bulk_request
   contains:
   - could not process bulk request
@@ -4051,28 +3889,27 @@ clients:
   - Unknown 400 error from Elasticsearch
   - Failed to perform any bulk index operations
   min_count: 3
-  meaning: A program's writes are refused, and it does not say why.
+  meaning: A client's bulk writes are rejected without a reason.
   advice: >-
-    `bdops es check` does, most often: ES_DISK, ES_READ_ONLY_BLOCK, ES_SHARD_LIMIT, ES_FIELDS, ES_QUEUES. Is all well?
-    Then compare the program's version with the server's.
+    Run `bdops es check` (ES_DISK, ES_READ_ONLY_BLOCK, ES_SHARD_LIMIT, ES_FIELDS, ES_QUEUES). If it is OK, compare the
+    client's version with the server's.
 - id: es.eisdir_illegal_operation_directory
   contains: ['EISDIR: illegal operation on a directory', trying to mount a directory onto a file]
-  meaning: A container got a folder where a file should be.
+  meaning: A container has a directory where a file should be.
   advice: >-
-    Docker makes an empty folder where the file to mount is missing on the host, as a certificate. `rmdir` that folder,
-    put the file there, and make the container anew.
+    Docker creates one if the file to mount is missing on the host. `rmdir` it, put the file there, and recreate the
+    container.
 - id: es.no_mapping_found
   contains: ['No mapping found for [']
   pattern: No mapping found for \[[^\]]*\] in order to sort on
-  meaning: A search sorts by a field that one of its indices does not have.
+  meaning: A search sorts on a field that one of its indices lacks.
   advice: >-
-    The line names both. Does that index belong to the others? If not, its name only fits the pattern of the search:
-    exclude it there (`logs-*,-logs-old`), or rename it. A new one without documents is well after its first.
+    Exclude an unrelated index from the pattern (`logs-*,-logs-old`), or rename it. A new, empty index works after its
+    first document.
 - id: es.not_master
   contains: [not_master_exception, NotMasterException, not_cluster_manager_exception]
-  meaning: The master changed while it was asked for something.
-  advice: >-
-    Ask once more, any node will do. Does it come back? `bdops es check` says whether there is a master (ES_MASTER).
+  meaning: The master changed during a request.
+  advice: Retry on any node. If it recurs, run `bdops es check` (ES_MASTER).
 - id: es.all_shards_failed
   contains:
   - all shards failed
@@ -4082,32 +3919,30 @@ clients:
   - Search rejected due to missing shards
   min_count: 3
   needs_peers_up: true
-  meaning: A search found no shard that answers.
-  advice: 'The causes are below that line. `bdops es check`: is ES_STATUS red? Right after a start it passes.'
+  meaning: No shard answered a search.
+  advice: The causes follow this line. It is transient after a start; otherwise run `bdops es check` (ES_STATUS).
 
-# What people ask about most, and what is no trouble.
+# Frequent messages that need no action.
 harmless:
 - id: es.received_plaintext_http_traffic_https
   contains: [received plaintext http traffic on an https channel, not an SSL/TLS record]
   pattern: received plaintext http traffic on an https channel|{OF_HTTP}{THROWN}not an SSL/TLS record
-  meaning: A client speaks http, and the server https.
-  advice: No harm to the server. Let the client use `https://`, with the CA of the cluster.
-- id: es.client_does_not_know_cluster
+  meaning: A client uses HTTP, and the server HTTPS.
+  advice: This is harmless to the server. Make the client use `https://` with the cluster's CA.
+- id: es.client_distrusts_ca
   contains: [did not trust this server's certificate, Exception during establishing a SSL connection, SSL Problem]
   pattern:
   - did not trust this server's certificate.*Netty4HttpChannel
   - '{OF_HTTP}{THROWN}(?:bad_certificate|certificate_unknown|unknown_ca)'
-  meaning: A client does not know the cluster's CA.
-  advice: 'No harm to the server. Give the client the CA: Elasticsearch 8 has it in `certs/http_ca.crt`.'
+  meaning: A client does not trust the cluster's CA.
+  advice: This is harmless to the server. Give the client the CA, which Elasticsearch 8 keeps in `certs/http_ca.crt`.
 - id: es.content_type_header
   contains: [aught exception while handling client http traffic, content_type_header_exception]
   pattern:
   - '{OF_HTTP}{THROWN}only one Content-Type'
   - content_type_header_exception
-  meaning: A client sends its kind of content twice.
-  advice: >-
-    No harm to the server. Let the program, or the proxy before it, send one `Content-Type`: old client libraries set a
-    second one.
+  meaning: A client sends two `Content-Type` headers.
+  advice: This is harmless to the server. Make the client library or its proxy send only one.
 - id: es.client_closed_connection
   contains:
   - aught exception while handling client http traffic
@@ -4118,7 +3953,8 @@ harmless:
   - '{OF_HTTP}{THROWN}(?:Connection reset|[Cc]onnection closed|ClosedChannel|close_notify|Broken pipe)'
   meaning: A client closed its connection.
   advice: >-
-    No harm: load balancers and monitoring do so all the time. Does a program fail too? It waits too short a time.
+    This is harmless, and usual for load balancers and monitoring. If an application also fails, its timeout is too
+    short.
 - id: es.send_message_failed_channel
   contains:
   - send message failed [channel
@@ -4129,49 +3965,44 @@ harmless:
   - ailed to send bad request response
   - could not send error response
   pattern: (?:send message failed \[channel|exception caught on transport layer){THROWN}(?:ClosedChannel|Connection reset|Broken pipe)|ailed to send (?:response|error|failure|bad request response)|could not send error response
-  meaning: Somebody closed a connection before the answer was there.
+  meaning: A peer closed its connection before the response was sent.
   advice: >-
-    No harm. Is it all the time? Clients, or nodes, wait a shorter time than it needs: see ES_HOT_SPOT. Is it another
-    node? See whether that one leaves the cluster.
-- id: es.built_security_features_not_enabled
+    This is harmless. If it is constant, the peer's timeout is shorter than the response time (ES_HOT_SPOT). If the peer
+    is a node, check whether it leaves the cluster.
+- id: es.security_disabled
   contains: [built-in security features are not enabled, OpenSearch Security plugin installed but disabled]
-  meaning: It asks nobody for a password, and tells that to each client.
+  meaning: Security is disabled, and the server warns each client.
   advice: >-
-    No harm as long as only its own programs reach port 9200. Do others? Close the port to them now. Logins
-    (`xpack.security.enabled: true`) need TLS between the nodes, and a restart of all at once: plan that. With `false`
-    in elasticsearch.yml Elasticsearch no longer says so.
-- id: es.node_fully_formed_single_cluster
+    This is harmless only while nobody else can reach port 9200; otherwise close the port now. `xpack.security.enabled:
+    true` needs transport TLS and a full cluster restart. An explicit `false` silences the warning.
+- id: es.single_node_with_seed_hosts
   contains: [This node is a fully-formed single-node cluster]
-  meaning: It is a cluster of its own, and has settings to find others.
+  meaning: The node forms its own cluster, but has discovery settings.
   advice: >-
-    Is it to be alone? Take `discovery.seed_hosts` out. Is it to join others? It never will as it is: see whether it
-    holds data that nobody else has (`GET _cat/indices`). Only if not, stop it, move its `path.data` away, and start it.
-- id: es.archiving
+    To keep it alone, remove `discovery.seed_hosts`. It can never join another cluster as it is. Only if `GET
+    _cat/indices` shows no data that exists nowhere else, stop it, move `path.data` away, and start it.
+- id: es.settings_archived
   contains: [; archiving]
-  meaning: Settings that this version does not know were set aside.
+  meaning: Settings that this version does not know were archived.
   advice: >-
-    No harm yet. Later they keep the cluster's settings from being changed: `PUT _cluster/settings` with `"archived.*":
-    null` in `persistent`; for an index `PUT INDEX/_settings`.
+    They will block later changes to settings. Set `"archived.*": null` in `persistent` with `PUT _cluster/settings`, or
+    with `PUT INDEX/_settings` for an index.
 - id: es.not_their_desired_nodes
   contains: [are not on their desired nodes]
-  meaning: Many shards are still on their way to the node where they should be.
-  advice: >-
-    No harm: it takes hours after a node came or left. Does it last for days? See ES_ALLOCATION_SETTINGS and ES_DISK.
+  meaning: Many shards are still moving to their desired nodes.
+  advice: This is normal for hours after a node joins or leaves. After days, see ES_ALLOCATION_SETTINGS and ES_DISK.
 - id: es.task_cancelled
   contains:
   - TaskCancelledException
   - task_cancelled_exception
   - parent task was cancelled
   - Task cancelled before it started
-  meaning: A client gave up a search, which was then ended.
-  advice: >-
-    No harm: browsers and dashboards do so. Does it happen all the time? The searches take longer than clients wait.
+  meaning: A client cancelled a search.
+  advice: This is harmless, and usual for dashboards. If it is constant, searches take longer than clients wait.
 - id: es.coordination_state_rejected
   contains: [CoordinationStateRejectedException]
-  meaning: One election of a master was overtaken by another.
-  advice: >-
-    No harm where one is elected (`GET _cat/master`). Is it again and again? Look at the network between the masters,
-    and at their disks.
+  meaning: One master election was superseded by another.
+  advice: This is harmless if `GET _cat/master` shows a master. If it repeats, check the masters' network and disks.
 - id: es.delay_recovery
   contains:
   - DelayRecoveryException
@@ -4179,33 +4010,32 @@ harmless:
   - limit of outgoing shard recoveries
   - shard data is still being retrieved
   - primary shard for this replica is not yet active
-  meaning: A copy of a shard waits for its turn, and is tried again.
+  meaning: A shard recovery is waiting for its turn.
   advice: >-
-    No harm: they come one after another. Does one wait for hours? `GET _cat/recovery?v&active_only=true` shows what is
-    being copied; see ES_UNASSIGNED_SHARDS for its primary.
-- id: es.allowed_shard_state_one
+    This is harmless. After hours, check `GET _cat/recovery?v&active_only=true`, and ES_UNASSIGNED_SHARDS for its
+    primary.
+- id: es.shard_not_started
   contains:
   - allowed when shard state is one of
   - IllegalIndexShardStateException
   - ShardNotFoundException
   - IndexShardClosedException
-  meaning: Something is asked of a shard that is just starting, moving or closing.
-  advice: 'No harm right after a start or a move: it is asked again. Does it last? See ES_STATUS.'
-- id: es.auto_configuration_not_generate_password
+  meaning: A request reached a shard that is starting, relocating or closing.
+  advice: This is harmless, and it is retried. If it persists, see ES_STATUS.
+- id: es.no_password_generated
   contains: [Auto-configuration will not generate a password]
-  meaning: It made no password for `elastic` at this start.
+  meaning: The node generated no password for `elastic` at this start.
   advice: >-
-    `elasticsearch-reset-password -u elastic` on one node makes one. Do that only if nobody has one: the line can come
-    at each start, and a reset locks out programs with the old password.
+    Run `elasticsearch-reset-password -u elastic` only if nobody has one. The line can appear at every start, and a
+    reset locks out programs with the old password.
 - id: es.dropping_warning_header
   contains: [Dropping a warning header]
-  meaning: It has more warnings for a client than fit into an answer.
-  advice: No harm. Its log of deprecations has them all.
+  meaning: A response has more warnings than fit into its headers.
+  advice: This is harmless. The deprecation log has all of them.
 - id: es.readiness_probe_failed
   contains: [Readiness probe failed]
-  meaning: Kubernetes finds its pod not ready yet.
-  advice: >-
-    No harm within the first minutes. Does it last? Its own log says why: `kubectl logs POD`, and `bdops es log FILE`.
+  meaning: The pod is not ready yet.
+  advice: This is harmless in the first minutes. Otherwise run `bdops es log FILE` on the output of `kubectl logs POD`.
 - id: es.node_closed_execution_action
   contains:
   - node closed while execution action
@@ -4228,18 +4058,18 @@ harmless:
   - Not all shards are closed yet, waited
   - failed to handle transport disconnect for node
   - error while sending ping response
-  meaning: A node was just stopping or leaving while others spoke with it.
-  advice: 'No harm: it is asked again, or another node is. Does it last? `bdops es check` says which nodes are missing.'
+  meaning: A node stopped or left during a request.
+  advice: This is harmless, and the request is retried. If it persists, run `bdops es check`.
 - id: es.failed_delete_temp_file
   contains: [failed to delete temp file]
-  meaning: It wants to delete a temporary file that is gone already.
-  advice: No harm.
+  meaning: A temporary file was already deleted.
+  advice: This is harmless.
 - id: es.license_expire
   contains: ['License [will expire] on']
-  meaning: Its licence ends soon.
+  meaning: The license expires soon.
   advice: >-
-    See ES_LICENSE. Is it the trial? `POST _license/start_basic?acknowledge=true` goes on with the free one, without
-    machine learning, and without logins by LDAP or SAML: make users of the server's own first.
+    See ES_LICENSE. After a trial, `POST _license/start_basic?acknowledge=true` continues without machine learning, LDAP
+    or SAML, so create native users first.
 - id: es.failing_shard
   contains:
   - while failing shard
@@ -4252,8 +4082,8 @@ harmless:
   - resend shard started
   - failed to schedule/execute reroute post
   - schedule/execute reroute post unassigned
-  meaning: The master is told again that a shard failed or has started.
-  advice: It passes as soon as there is a master. Does it last? See ES_MASTER and ES_PENDING_TASKS.
+  meaning: A shard's failure or start is being resent to the master.
+  advice: This ends when there is a master. If it persists, see ES_MASTER and ES_PENDING_TASKS.
 - id: es.failed_delete_index
   contains:
   - failed to delete index
@@ -4261,45 +4091,43 @@ harmless:
   - failed to remove index
   - folders will be left on disk
   - with a different index UUID
-  meaning: What is left of a deleted index takes room on its disk.
-  advice: The server tries again, at its next start at the latest. See ES_DISK. Delete no folder by hand while it runs.
+  meaning: Remains of a deleted index occupy disk space.
+  advice: The server retries, at the latest at its next start (ES_DISK). Do not delete directories while it is running.
 - id: es.status_not_updated
   contains: [status is not updated, failed to reassign persistent tasks, persistent task]
   pattern: status is not updated|failed to reassign persistent tasks|[Pp]ersistent task .*failed
-  meaning: A background task was moved to another node.
-  advice: 'No harm: it is begun again there. Does it fail again and again? The lines below name the cause.'
+  meaning: A persistent task was moved to another node.
+  advice: This is harmless, and it restarts there. If it keeps failing, the following lines have the cause.
 - id: es.no_search_context_found_id
   contains: [No search context found for id]
-  meaning: A client asks for the next page of a search that is over.
+  meaning: A client requests the next page of an expired search.
   advice: >-
-    No harm to the server. The client takes longer for a page than its `scroll` or `keep_alive` allows, or a node was
-    restarted: let it take smaller pages, and begin anew.
+    This is harmless to the server. The client exceeded its `scroll` or `keep_alive`, or a node was restarted. Use
+    smaller pages, and start again.
 - id: es.low_disk_watermark
   contains: ['low disk watermark [', would have less than the required, would have more than the allowed]
-  meaning: A disk is so full that it gets no new copies.
-  advice: No harm yet. See ES_DISK.
-- id: es.cluster_initial
+  meaning: A disk is above the low watermark, and receives no new replicas.
+  advice: This is not harmful yet. See ES_DISK.
+- id: es.initial_master_nodes_still_set
   contains: ['but [cluster.initial_']
-  meaning: It still has the setting that founds a cluster.
+  meaning: The node still has the setting that bootstraps a cluster.
   advice: >-
-    No harm while its disk is there: with an empty one it may found a second cluster. Take
-    `cluster.initial_master_nodes` (`initial_cluster_manager_nodes`) out of the configuration of all nodes; the next
-    restart is soon enough.
-- id: es.during_geoip_databases_update
+    With an empty disk, it could form a second cluster. Remove `cluster.initial_master_nodes`
+    (`initial_cluster_manager_nodes`) on all nodes before their next restart.
+- id: es.geoip_download_failed
   contains: [exception during geoip databases update, error updating geoip database]
   pattern: exception during geoip databases update{THROWN}|error updating geoip database
-  meaning: It cannot download the GeoIP database, as it does not reach the internet.
+  meaning: The node cannot download the GeoIP database.
   advice: >-
-    No harm where no pipeline uses `geoip`: `ingest.geoip.downloader.enabled: false` by `PUT _cluster/settings` ends the
-    message. Does one? That setting would delete the databases that there are: let the nodes reach `geoip.elastic.co`
-    instead.
+    If no pipeline uses `geoip`, set `ingest.geoip.downloader.enabled: false`. Otherwise let the nodes reach
+    `geoip.elastic.co`, because that setting deletes the existing databases.
 - id: es.failed_retrieve_database
   contains: ['failed to retrieve database [', 'failed to download database [']
-  meaning: A node does not get the GeoIP database that the cluster has stored.
+  meaning: A node cannot retrieve the GeoIP database that the cluster has stored.
   advice: >-
-    No harm: it tries again. Does it last, and do the nodes reach `geoip.elastic.co`? `PUT _cluster/settings` with
-    `ingest.geoip.downloader.enabled: false`, and a minute later `null`, has them downloaded anew.
-- id: es.types_removal
+    It is retried. If it persists and the nodes can reach `geoip.elastic.co`, set `ingest.geoip.downloader.enabled:
+    false`, and a minute later `null`, to download it again.
+- id: es.deprecation
   contains:
   - '[types removal]'
   - setting was deprecated in
@@ -4310,10 +4138,10 @@ harmless:
   - is deprecated.
   - this request accesses system indices
   - direct access to system indices
-  meaning: Clients or settings use what a later version no longer has.
+  meaning: Clients or settings use deprecated features.
   advice: >-
-    No harm yet. Mend it before the next major upgrade: `GET _migration/deprecations` lists more. Does it fill the disk?
-    `PUT _cluster/settings` with `logger.org.elasticsearch.deprecation: ERROR` (`org.opensearch`).
+    Fix them before the next major upgrade (`GET _migration/deprecations`). If the log fills the disk, set
+    `logger.org.elasticsearch.deprecation: ERROR` (`org.opensearch`) with `PUT _cluster/settings`.
 - id: es.terminally_deprecated_method
   contains:
   - terminally deprecated method
@@ -4327,9 +4155,9 @@ harmless:
   - sun.reflect.Reflection.getCallerClass is not
   - StaticLoggerBinder
   - was deprecated in version
-  meaning: Its Java warns the makers of the server.
-  advice: No harm.
-- id: es.transport_ssl_must_enabled_if_security
+  meaning: Java warns the server's developers about a deprecated method.
+  advice: This is harmless.
+- id: es.bootstrap_check_warning
   contains:
   - vm.max_map_count [
   - max file descriptors [
@@ -4344,34 +4172,31 @@ harmless:
   - Unable to lock JVM Memory
   - Unable to lock JVM memory
   pattern: \bWARN.*(?:vm\.max_map_count \[|max (?:file descriptors|number of threads) \[|not locked|are unsuitable|initial heap size \[|filters failed|Transport SSL must be enabled)|\bWARN.*(?:RLIMIT_MEMLOCK|JVM being swapped out|lock JVM [Mm]emory)
-  meaning: Its host or its settings are not fit for a cluster, and it starts as it is alone.
-  advice: 'No harm yet. Mend what the line names before it is to join others: it does not start then.'
+  meaning: A bootstrap check fails, which is tolerated because the node is alone.
+  advice: Fix it before the node joins a cluster, or it will not start.
 - id: es.block_until_refresh_ran_out_slots
   contains: [block until refresh ran out of slots]
-  meaning: Very many programs wait until what they wrote can be searched.
-  advice: >-
-    No harm: the shard is refreshed at once then, which costs more. Let programs write without `refresh=wait_for`, or
-    many documents at a time.
+  meaning: Very many writes are waiting for a refresh.
+  advice: The shard is refreshed early, which costs more. Write without `refresh=wait_for`, or in larger batches.
 - id: es.timed_out_waiting_relocation_hand_off
   contains: [timed out waiting for relocation hand-off to complete]
-  meaning: A shard is not moved yet, as writes to it do not end.
-  advice: 'No harm: the cluster tries again. Does it last? See ES_QUEUES and ES_HOT_SPOT.'
+  meaning: A shard relocation is waiting for writes to finish.
+  advice: This is harmless, and it is retried. If it persists, see ES_QUEUES and ES_HOT_SPOT.
 - id: es.monitor_only_mode
   contains: ['[monitor_only mode]']
-  meaning: OpenSearch says which searches it would end if it were told to.
+  meaning: OpenSearch reports searches that backpressure would cancel if it were enforced.
   advice: >-
-    No harm: it ends none. See ES_HEAP, and what the search is: `GET _tasks?detailed`. `PUT _cluster/settings` with
-    `search_backpressure.mode: enforced` lets it end them.
+    No search is cancelled. See ES_HEAP and `GET _tasks?detailed`. `search_backpressure.mode: enforced` enables
+    cancellation.
 - id: es.read_metadata_store
   contains: ['''t read metadata from store']
-  meaning: A shard is copied in full, as the files that a node has cannot be used.
-  advice: No harm. It only takes longer.
-- id: es.unable_find_any_unassigned_shards_explain
+  meaning: A shard is copied in full, because the node's existing files are unusable.
+  advice: This is harmless, and only takes longer.
+- id: es.no_unassigned_shards
   contains: [unable to find any unassigned shards to explain, there are no unassigned shards in this cluster]
-  meaning: Somebody asks why a shard has no node, and all have one.
+  meaning: An allocation explanation was requested, but all shards are assigned.
   advice: >-
-    No harm: it is good news. To ask about one shard name it: `GET _cluster/allocation/explain` with `index`, `shard`
-    and `primary`.
+    This is harmless. To explain one shard, pass `index`, `shard` and `primary` to `GET _cluster/allocation/explain`.
 - id: es.gateway_auto_import_dangling_indices
   contains:
   - gateway.auto_import_dangling_indices is disabled
@@ -4406,83 +4231,80 @@ harmless:
   - Error in loading metadata for folderLocation
   - performance_analyzer_enabled.conf
   - will not attempt further cluster bootstrapping
-  meaning: It says so at each start.
-  advice: No harm.
+  meaning: The node logs this setting at every start.
+  advice: This is harmless.
 - id: es.no_endpoint_configured_categories
   contains: [No endpoint configured for categories, Default endpoint could not be created, No default storage available]
-  meaning: OpenSearch writes no record of who logs in, as it has no place for it.
-  advice: >-
-    No harm, if nobody wants one. `plugins.security.audit.type: internal_opensearch` in opensearch.yml writes it into an
-    index.
+  meaning: OpenSearch writes no audit log, because no target is configured.
+  advice: 'If you need one, set `plugins.security.audit.type: internal_opensearch`.'
 - id: es.insecure_file_permissions
   contains: [has insecure file permissions]
-  meaning: Other users of its host can read its settings or keys.
+  meaning: Other users on the host can read the node's settings or keys.
   advice: >-
-    The line names what. Does it belong to the server's user (`ls -l`)? Then `chmod 700` for a folder, `chmod 600` for a
-    file. If not, `chown` it first: else the server can no longer read it.
+    Make sure with `ls -l` and `chown` that the service's user owns the path, or the server loses access. Then run
+    `chmod 700` on a directory or `chmod 600` on a file.
 - id: es.version_conflict_engine
   contains: [version_conflict_engine_exception, VersionConflictEngineException]
-  meaning: Two programs write one document at once, or one comes twice.
-  advice: 'No harm: what was there stays. Does a program need its update? Let it try again (`retry_on_conflict`).'
+  meaning: Two clients wrote the same document at once, or one sent it twice.
+  advice: This is harmless, and the existing document stays. If the update is needed, use `retry_on_conflict`.
 - id: es.resource_already_exists
   contains: [resource_already_exists_exception, ResourceAlreadyExistsException, IndexAlreadyExistsException]
-  meaning: A program makes an index that is there already.
-  advice: No harm. Two of its processes may have started at once. Did it end for that? Start it again.
+  meaning: A client tried to create an index that already exists.
+  advice: This is harmless, and typical of two processes that start together. Restart the client if it exited.
 - id: es.mark_copy_stale
   contains: [mark copy as stale, marking unavailable shards as stale]
-  meaning: A copy that missed writes while its node was away is left out.
-  advice: No harm. The cluster makes a new one. Does it come again and again? See why that node leaves.
+  meaning: A replica that missed writes while its node was away is marked stale.
+  advice: This is harmless, and a new one is created. If it repeats, find out why that node leaves.
 - id: es.cluster_routing_allocation_allow_rebalance
   contains: ['cluster.routing.allocation.allow_rebalance] is set to']
-  meaning: Shards are not moved to balance the nodes as long as some have no node.
-  advice: No harm. See ES_UNASSIGNED_SHARDS for those.
+  meaning: Shards are not rebalanced while some are unassigned.
+  advice: This is harmless. See ES_UNASSIGNED_SHARDS.
 - id: es.unable_install_syscall_filter
   contains: [unable to install syscall filter, seccomp unavailable]
-  meaning: Its kernel or container does not let it give up rights.
-  advice: No harm. It runs without that guard, which keeps it from starting other programs.
-- id: es.no_bind_variables_provided_single_statement
+  meaning: The kernel or container does not allow the system call filter.
+  advice: The node runs without this protection, which would prevent it from starting other programs.
+- id: es.performance_analyzer_noise
   contains: [No bind variables have been provided with a single statement]
   meaning: OpenSearch's Performance Analyzer fills a log.
-  advice: No harm. Set DISABLE_PERFORMANCE_ANALYZER_AGENT_CLI=true in the container's environment.
+  advice: This is harmless. Set DISABLE_PERFORMANCE_ANALYZER_AGENT_CLI=true in the container's environment.
 - id: es.plugin_requires_additional_permissions
   contains: [plugin requires additional permissions]
-  meaning: A plugin tells which rights it has.
-  advice: No harm. `install --batch` does not ask.
+  meaning: A plugin lists the permissions that it needs.
+  advice: This is harmless. `install --batch` skips the prompt.
 - id: es.no_actionable_items_list
   contains: [No actionable items in list]
-  meaning: Curator finds no index that its filters fit.
+  meaning: Curator finds no index that matches its filters.
   advice: >-
-    No harm, if none is due: `ignore_empty_list: true` in its action says so. Else compare its patterns with `GET
-    _cat/indices`.
+    If none is due, set `ignore_empty_list: true` in the action. Otherwise compare its patterns with `GET _cat/indices`.
 - id: es.restored_connection_es_instance
   contains:
   - Restored connection to ES instance
   - event field won't be used to determine
   - unable to load the Ingest Node pipelines
   - unable to load the ingest pipelines for the configured
-  meaning: Logstash or a Beat tells how it goes on.
+  meaning: Logstash or a Beat reports its status.
   advice: >-
-    No harm. Does Filebeat send to Logstash, and use modules? Then load their pipelines once by `filebeat setup
-    --pipelines`, with the server as its output.
+    This is harmless. If Filebeat uses modules and sends to Logstash, run `filebeat setup --pipelines` once with the
+    Elasticsearch output.
 - id: es.generating_random_key_xpack
   contains: [Generating a random key for xpack]
-  meaning: Kibana makes new keys at each start.
+  meaning: Kibana generates new keys at every start.
   advice: >-
-    No harm, but everybody must log in again, and alerts stop working. `kibana-encryption-keys generate` makes lasting
-    ones: put them into kibana.yml, alike on all its hosts.
+    Users must log in again, and alerts stop working. Put the output of `kibana-encryption-keys generate` into
+    kibana.yml on all its hosts.
 - id: es.could_not_register_mbeans
   contains: [Could not register mbeans]
-  meaning: Its logging is not shown to Java's own monitoring.
-  advice: No harm.
+  meaning: The logging MBeans could not be registered.
+  advice: This is harmless.
 
-# What says no more than that something went wrong: told where nothing above is.
+# Unspecific errors, which are reported only if no rule above matches.
 fallback:
 - id: es.reconciler_error
   contains: [Reconciler error]
-  meaning: Kubernetes' operator cannot do what the cluster's description wants.
+  meaning: The Kubernetes operator cannot reconcile the cluster.
   advice: >-
-    The line ends with the cause. Is a field or a volume named wrongly? Correct the description (`kubectl edit`), and
-    the operator tries again by itself. Does it wait for the server? See that one's log: `kubectl logs POD`.
+    The line ends with the cause. Correct the resource with `kubectl edit`, and the operator retries. If it waits for
+    the server, read `kubectl logs POD`.
 - id: es.null_pointer
   contains:
   - null_pointer_exception
@@ -4490,13 +4312,13 @@ fallback:
   - array_index_out_of_bounds_exception
   - r.suppressed
   pattern: (?:null_pointer|concurrent_modification|array_index_out_of_bounds)_exception|r\.suppressed{THROWN}(?:NullPointer|ConcurrentModification|ArrayIndexOutOfBounds)Exception
-  meaning: A request meets a fault of the server itself.
+  meaning: A request hit a bug in the server.
   advice: >-
-    Upgrade to the last patch release of its version, and its plugins with it. Does it stay? The first lines of the
-    stack below it name the place: look for them among the reported issues.
+    Upgrade the server and its plugins to the latest patch release. If it persists, search the issue tracker for the top
+    of the stack.
 - id: es.class_not_found
   contains: [NoClassDefFoundError, NoSuchMethodError, ClassNotFoundException, IncompatibleClassChangeError]
-  meaning: A Java program has parts of versions that do not fit each other.
+  meaning: A Java program has libraries of incompatible versions.
   advice: >-
-    Is it a client? Give all its Elasticsearch, OpenSearch and Lucene libraries one version: that of the server. Is it
-    the server? Install the same version again, and its plugins.
+    For a client, use the server's version for all Elasticsearch, OpenSearch and Lucene libraries. For the server,
+    reinstall the same version and its plugins.
