@@ -1,6 +1,7 @@
 zk.server.down:
   text: Find out from the log why the server stopped, then start it.
   command: [bdops, logs, "{instance}"]
+  warning: Do not stop another server.
 zk.server.hung:
   text: "Check the host of {server} for swapping, a stopped process or a dead disk. Then kill the process and start it again."
   command: [bdops, logs, "{instance}"]

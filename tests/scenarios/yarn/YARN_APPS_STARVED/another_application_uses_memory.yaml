@@ -1,0 +1,14 @@
+description: Another application uses the memory.
+state: healthy
+changes:
+  apps:
+    0:
+      age_s: 7200.0
+      containers: 1
+      wants:
+      - {count: 3, mb: 2048, cores: 1}
+checks:
+  YARN_APPS_STARVED:
+    severity: warning
+    objects: [application_1798253865690_0001]
+    causes: [yarn.pending.no_memory, yarn.pending.largest_app]

@@ -1,0 +1,17 @@
+description: A standby cannot recover its state.
+state: healthy
+changes:
+  managers:
+    1: {ha_state: standby}
+  logs:
+  - name: prod/yarn/node1/resourcemanager
+    lines: [ERROR Failed to load/recover state, java.lang.NullPointerException]
+checks:
+  YARN_RM_ACTIVE:
+    severity: critical
+    objects: [prod/yarn]
+    causes: [yarn.failed_load_recover_state]
+  YARN_SERVER_LOG:
+    severity: warning
+    objects: [node1/resourcemanager]
+    causes: [yarn.failed_load_recover_state]
