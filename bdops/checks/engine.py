@@ -22,6 +22,7 @@ from bdops.checks.model import (
     State,
     Threshold,
     Verdict,
+    general_cause,
     worst,
 )
 from bdops.core.model import CheckOverride, Mute
@@ -114,12 +115,12 @@ def _run_check(
         severity = verdict.severity or worst(finding.severity for finding in verdict.findings)
         advice = () if severity is Severity.OK else render_all(verdict.advice)
         if verdict.hint and severity is not Severity.OK:
-            advice = (*advice, Hint(_default_cause(check), verdict.hint))
+            advice = (*advice, Hint(general_cause(check.code), verdict.hint))
         if not advice and severity is Severity.UNKNOWN:
             specific = advise_unknown(state, check.code, missing) if advise_unknown else None
             advice = render_all([specific or _advise_unknown(state, component, missing)])
         elif not advice and severity is not Severity.OK:
-            advice = (Hint(_default_cause(check), first_advice(check.text().remedy)),)
+            advice = (Hint(general_cause(check.code), first_advice(check.text().remedy)),)
         notices = render_all(verdict.notices)
     except Exception as error:
         summary = f"the check failed: {type(error).__name__}: {error}"
@@ -135,11 +136,6 @@ def _run_check(
         notices=notices,
     )
     return result.with_advice(advice)
-
-
-def _default_cause(check: Check[Any]) -> str:
-    """Return the cause ID of a result without specific advice: `es.heap` for ES_HEAP."""
-    return check.code.lower().replace("_", ".", 1)
 
 
 def _describe_missing(missing: Iterable[str], errors: Mapping[str, str]) -> str:

@@ -197,7 +197,16 @@ class CheckResult:
         """The IDs of all advice and notices."""
         return tuple(dict.fromkeys(hint.id for hint in (*self.advice, *self.notices)))
 
+    @property
+    def has_specific_cause(self) -> bool:
+        return self.cause not in (None, general_cause(self.code))
+
     def with_advice(self, advice: Sequence[Hint]) -> CheckResult:
         """Return this result with other advice, and the matching cause and hint."""
         cause = advice[0].id if advice else None
         return replace(self, advice=tuple(advice), cause=cause, hint="\n".join(map(str, advice)) or None)
+
+
+def general_cause(code: str) -> str:
+    """Return the cause ID of a result without specific advice: `es.heap` for ES_HEAP."""
+    return code.lower().replace("_", ".", 1)

@@ -1,8 +1,8 @@
-"""What checks mean and what to do about them: Markdown in the components' folders, read when a text is shown.
+"""The pages of checks, in Markdown. They are read only when they are shown.
 
-`checks.md` of a component has a section for each of its checks, under its code. `bdops/components/checks.md` has the
-sections that several components share, under the code without the component's name. In a text, `{name}` stands for one
-of the check's `words`, for the component's name (`{component}`), or for the section `name`.
+A component's `data/checks.md` has a section for each check code. This package's `data/checks.md` has the shared
+sections, under the code without the component's name. The placeholder `{name}` stands for one of the check's `words`,
+for the component's name (`{component}`), or for the section `name`.
 """
 
 from __future__ import annotations
@@ -20,12 +20,12 @@ REMEDY = "\n\nWhat to do: "
 
 
 def with_texts(checks: Iterable[Check[Any]]) -> tuple[Check[Any], ...]:
-    """The checks, each with the way to its text. Nothing is read yet."""
+    """Return the checks with a loader for their pages."""
     return tuple(replace(check, text=partial(check_text, check.code, check.words)) for check in checks)
 
 
 def check_text(code: str, words: Mapping[str, object]) -> CheckText:
-    """The text of one check, with its words filled in. KeyError: there is no such section or word."""
+    """Return a check's page. Raises KeyError for a missing section or placeholder."""
     prefix, _, shared = code.partition("_")
     component = prefix.lower()
     sections = read_sections(component)
@@ -37,7 +37,7 @@ def check_text(code: str, words: Mapping[str, object]) -> CheckText:
 
 @cache
 def read_sections(component: str) -> Mapping[str, str]:
-    """The sections of a component's texts and the shared ones, by their headings."""
+    """Return the shared sections and a component's own, by heading."""
     sections = {}
     for package in ("bdops.checks", f"bdops.components.{component}"):
         page = (get_data(package, "data/checks.md") or b"").decode()

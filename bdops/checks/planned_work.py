@@ -1,4 +1,4 @@
-"""What a running job has in hand on purpose: what that explains is no alarm, until its time is over."""
+"""Suppresses the alerts that a running job is expected to cause, until its deadline."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from bdops.checks.model import CheckResult, Finding, MutedFinding
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlannedWork:
-    """Instances that a job has taken down or is bringing back, and settings that it has borrowed.
+    """The instances that a job is restarting, and the names of the settings that it has overridden.
 
-    `settings` are their names. `until`: when the job should have finished with all of it at the latest.
-    `removed` is an instance that the job has drained and stopped. It explains its own absence, but no consequences.
+    `until` is the job's deadline for them. `removed` is an instance that the job has drained and stopped: it explains
+    its own absence, but no consequences.
     """
 
     job: str
@@ -26,11 +26,11 @@ class PlannedWork:
     removed: str | None = None
 
     @property
-    def words(self) -> str:
+    def reason(self) -> str:
         return f"planned: job {self.job} by {self.by}"
 
     def explains(self, finding: Finding) -> bool:
-        """Whether a finding is only about what is in hand. One that blames anything else too is not."""
+        """Whether a finding concerns only this work."""
         if self.removed:
             return finding.blames == (self.removed,) and finding.object in (self.removed, self.removed.split("/")[-1])
         if finding.blames and self.instances.issuperset(finding.blames):
@@ -41,11 +41,11 @@ class PlannedWork:
 def mute_planned_work(
     results: Iterable[CheckResult], jobs: Iterable[PlannedWork], now: datetime
 ) -> tuple[CheckResult, ...]:
-    """Set aside what running jobs explain, as a mute of the inventory would."""
+    """Mute the findings that running jobs explain, as a mute in the inventory would."""
     current = [job for job in jobs if now < job.until]
 
     def planned(finding: Finding) -> MutedFinding | None:
         job = next((j for j in current if j.explains(finding)), None)
-        return MutedFinding(finding=finding, reason=job.words, until=job.until) if job else None
+        return MutedFinding(finding=finding, reason=job.reason, until=job.until) if job else None
 
     return tuple(mute_findings(result, planned) for result in results) if current else tuple(results)

@@ -1,10 +1,10 @@
-"""`bdops check --record` and `--since`: the run is kept, and held against those that were."""
+"""`check --record`, `--since` and `--notify`: records a run, compares it with earlier runs, and sends the changes."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
 
 from bdops.checks.model import Severity
@@ -13,18 +13,19 @@ from bdops.core.times import ACCEPTED, parse_moment
 from bdops.errors import BdopsError, OperationFailed, UsageError
 
 if TYPE_CHECKING:
-    from bdops.checks.survey import Survey
+    from bdops.diagnosis.changes import Series
     from bdops.diagnosis.history_summary import HistorySummary
+    from bdops.diagnosis.survey import Survey
     from bdops.history.store import History
     from bdops.plugin.component import Observation
 
 TREND_WINDOW = timedelta(days=7)
-"""A trend is made of at least so much of the past, where there is so much, whatever `--since` says."""
+"""The minimum history for a trend, whatever `--since` says."""
 
 
 @dataclass(frozen=True, slots=True)
 class Recording:
-    """What is to be done with the past: `record` this run, look back to `since`, tell `only_changes`, and `notify`."""
+    """The options of `check` that concern the history."""
 
     record: bool = False
     since: str | None = None
@@ -32,73 +33,88 @@ class Recording:
     notify: tuple[str, ...] = ()
 
 
-def opened_history() -> History:
-    """The history of this user; its folder is made, and nobody else's."""
+def open_history() -> History:
+    """Open this user's check history, in a private directory."""
     from bdops.history.store import History
     from bdops.storage.directories import private_folder, state_dir
 
     return History(private_folder(state_dir() / "history") / "checks.sqlite3")
 
 
-def require_whole(whole: Collection[str]) -> None:
-    """Raise UsageError when no subject is checked whole.
+def recent_series(subjects: Collection[str]) -> Sequence[Series]:
+    """Return the results that were recorded during the last day. They show when each finding began."""
+    from bdops.storage.directories import state_dir
 
-    Only those have a history: findings about some instances alone would read as if the others had got well.
+    try:
+        is_recorded = (state_dir() / "history").is_dir()
+        return open_history().series(subjects, datetime.now(UTC) - timedelta(days=1)) if is_recorded else ()
+    except (BdopsError, OSError):  # A diagnosis is most needed when a disk is full or a file is damaged.
+        return ()
+
+
+def require_whole(whole: Collection[str]) -> None:
+    """Raise UsageError unless at least one subject is checked with all of its instances.
+
+    A partial run has no history, because the instances that it omits would seem to have recovered.
     """
     if not whole:
         raise UsageError(
-            "only whole components have a history, and the selector names some instances of each",
-            hint="leave the instances out of the selector: CLUSTER/COMPONENT",
+            "the selector names single instances, but only whole components have a history",
+            hint="Use CLUSTER/COMPONENT as the selector.",
         )
 
 
-def past_of(survey: Survey, whole: Collection[str], since: datetime) -> HistorySummary:
-    """Look back from a run, at the subjects that were checked whole."""
+def compare_with_history(survey: Survey, whole: Collection[str], since: datetime) -> HistorySummary:
+    """Compare a run with the history, for the subjects that were checked whole."""
     from bdops.diagnosis.history_summary import summarize_history
 
-    history = opened_history()
+    history = open_history()
     samples = history.series(whole, since)
     metrics = history.metrics(whole, min(since, survey.taken_at - TREND_WINDOW))
-    results = tuple(r for r in survey.results if r.subject in whole)
+    results = tuple(result for result in survey.results if result.subject in whole)
     return summarize_history(samples, metrics, replace(survey, results=results), since)
 
 
-def news_of(survey: Survey, whole: Collection[str]) -> HistorySummary | None:
-    """What is new since the last recorded run; None when nothing is. Without such a run all that is not ok is new."""
+def changes_since_last_run(survey: Survey, whole: Collection[str]) -> HistorySummary | None:
+    """Return the changes since the last recorded run, or None. Without a recorded run, every problem is new."""
     from bdops.diagnosis.changes import is_news
     from bdops.diagnosis.history_summary import first_occurrences, summarize_history
 
-    series = opened_history().series(whole, survey.taken_at)
-    mine = replace(survey, results=tuple(r for r in survey.results if r.subject in whole))
-    past = summarize_history(series, (), mine, survey.taken_at)
+    series = open_history().series(whole, survey.taken_at)
+    recorded = replace(survey, results=tuple(result for result in survey.results if result.subject in whole))
+    past = summarize_history(series, (), recorded, survey.taken_at)
     if past.first_at is None:
         return past if survey.severity is not Severity.OK else None
-    found = (*first_occurrences(series, mine), *(c for c in past.changes if is_news(c)))
-    return replace(past, changes=found) if found else None
+    changes = (*first_occurrences(series, recorded), *(change for change in past.changes if is_news(change)))
+    return replace(past, changes=changes) if changes else None
 
 
-def keep(seen: Observation, whole: Collection[str]) -> None:
-    """Record a run: the subjects that were checked whole, and their traits for `bdops changes`."""
-    traits = {name: c.changes.traits(state) for name, (c, state) in seen.states.items() if name in whole}
-    opened_history().record([r for r in seen.survey.results if r.subject in whole], seen.survey.taken_at, traits)
+def record_run(observation: Observation, whole: Collection[str]) -> None:
+    """Record the subjects that were checked whole, with their traits for `bdops changes`."""
+    traits = {name: c.changes.traits(state) for name, (c, state) in observation.states.items() if name in whole}
+    open_history().record(
+        [result for result in observation.survey.results if result.subject in whole],
+        observation.survey.taken_at,
+        traits,
+    )
 
 
 def parse_reference(text: str) -> SecretRef:
-    """Where the URL of a notification is to be had: `file:PATH`, `env:NAME`, `keyring:SERVICE/USER`.
+    """Parse the reference to a notification URL: `file:PATH`, `env:NAME` or `keyring:SERVICE/USER`.
 
-    Raises UsageError for anything else, above all for a URL itself: its password would be for everyone to see in `ps`.
+    The URL itself is refused with UsageError, because `ps` would show its password.
     """
     kind, colon, value = text.partition(":")
     if not (colon and value) or kind not in ("file", "env", "keyring"):
         raise UsageError(
-            "--notify takes where the URL is to be had, and not the URL",
-            hint="file:PATH (of mode 0600), env:NAME or keyring:SERVICE/USER",
+            "--notify takes a reference to the URL, not the URL itself",
+            hint="Use file:PATH (with mode 0600), env:NAME or keyring:SERVICE/USER.",
         )
     return replace(SecretRef(), **{kind: value})  # type: ignore[arg-type]
 
 
 def notify(references: Sequence[SecretRef], survey: Survey, news: HistorySummary) -> list[BdopsError]:
-    """Send what is new to each of the URLs, whatever becomes of the others. Returns why those that failed did."""
+    """Send the changes to every URL, and return the errors."""
     from bdops.render.notification import news_text, send
     from bdops.transport.secrets import reveal
 
@@ -113,14 +129,14 @@ def notify(references: Sequence[SecretRef], survey: Survey, news: HistorySummary
     return failed
 
 
-def require_taken(failed: Sequence[BdopsError], receivers: int) -> None:
-    """Raises the error of the only receiver, or OperationFailed that names each of several that failed."""
+def require_delivered(failed: Sequence[BdopsError], receivers: int) -> None:
+    """Raise the error of the only receiver, or OperationFailed with each receiver that failed."""
     if failed and receivers == 1:
         raise failed[0]
     if failed:
-        again = "the others have it" if len(failed) < receivers else "the next recorded run sends it again"
+        again = "the others received it" if len(failed) < receivers else "the next recorded run sends it again"
         raise OperationFailed(
-            f"{len(failed)} of {receivers} receivers did not take the notification, {again}: "
+            f"{len(failed)} of {receivers} receivers rejected the notification ({again}): "
             + "; ".join(f"{e.where}: {e.message}" for e in failed),
             hint=next((e.hint for e in failed if e.hint), None),
             code="NOTIFY_FAILED",
@@ -128,11 +144,13 @@ def require_taken(failed: Sequence[BdopsError], receivers: int) -> None:
 
 
 def parse_since(text: str, now: datetime) -> datetime:
-    """The moment that `--since` names. Raises UsageError for what is no time, and for one to come."""
+    """Parse `--since`. Raises UsageError for an invalid or future time."""
     try:
         since = parse_moment(text, now)
     except ValueError as e:
         raise UsageError(f"--since {e}", hint=ACCEPTED) from None
     if since >= now:
-        raise UsageError(f"--since {text!r} is not in the past", hint=f"now is {now.astimezone():%Y-%m-%dT%H:%M}")
+        raise UsageError(
+            f"--since {text!r} is not in the past", hint=f"The current time is {now.astimezone():%Y-%m-%dT%H:%M}"
+        )
     return since

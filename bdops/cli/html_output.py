@@ -16,11 +16,11 @@ from bdops.render.html.page import page
 from bdops.storage.atomic import write_output_file
 
 if TYPE_CHECKING:
-    from bdops.checks.survey import Survey
     from bdops.cli.session import Session
     from bdops.core.plan import Plan
     from bdops.core.report import Report
     from bdops.diagnosis.causes import Explanation
+    from bdops.diagnosis.survey import Survey
     from bdops.jobs.store import Job
     from bdops.logs.evidence import LogEvidence
 
@@ -39,18 +39,15 @@ def write_check_page(
 
     The subjects in `whole` are held against the last recorded run, or that before `since`.
     """
-    from bdops.cli.check_history import past_of
-    from bdops.diagnosis.causes import CauseGraph
-    from bdops.registry import causation
+    from bdops.cli.check_history import compare_with_history
     from bdops.render.html.checks import check_view
 
     title = "Check" if explained is None else "First look"
     if explained is None:
-        causes = CauseGraph.in_survey(survey, causation({r.subject for r in survey.results}))
-        explained = causes.explain(causes.symptoms())
+        explained = survey.graph.explain(survey.graph.symptoms())
     past, no_past = None, "Only whole components have a history, and some instances were selected."
     try:
-        past = past_of(survey, whole, since or survey.taken_at) if whole else None
+        past = compare_with_history(survey, whole, since or survey.taken_at) if whole else None
     except BdopsError as e:
         no_past = f"Not known: {e.message}."
     _write(

@@ -1,4 +1,4 @@
-"""`bdops changes`: every source of the time line is asked, and each says what it could not tell."""
+"""`bdops changes`: collects the timeline from the history, the journals and the servers, and notes its gaps."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from bdops.cli.check_history import opened_history
-from bdops.cli.checking import in_hand, subjects_of
+from bdops.cli.check_history import open_history
+from bdops.cli.checking import running_work, subjects_of
 from bdops.cli.session import Session
 from bdops.collect.survey import Subject, observe
 from bdops.core.model import Cluster, Deployment, Instance
@@ -17,8 +17,8 @@ from bdops.diagnosis.timeline import (
     Timeline,
     TimelineEvent,
     check_events,
-    dated_events,
-    difference_events,
+    dated_event,
+    difference_event,
     longest_gap,
     merge_events,
 )
@@ -35,96 +35,96 @@ from bdops.transport.services.actions import read_all_processes, service_of
 from bdops.transport.ssh.pool import SshPool
 
 Unknown = dict[str, list[str]]
-"""Sentences about what is not known, each with the subjects or instances that it is true of."""
+"""Descriptions of gaps, each with the subjects or instances that it applies to."""
 
 ALWAYS_UNKNOWN = (
-    "Jobs of other users or other machines are not here: bdops reads the journals in {folder}",
-    "The servers do not tell who changed something without bdops",
+    "Jobs of other users and machines are missing. Only the journals in {folder} were read",
+    "The servers do not report who made a change outside of bdops",
 )
 NOT_RECORDED = (
-    "no run was recorded, so changes of checks, topics and settings are not known, and of restarts only the last. "
+    "no run is recorded, so only the last restart is known, and no changes of checks, topics or settings. "
     "`bdops cron install` records a run every five minutes"
 )
 
 
 def timeline(session: Session, selector: str | None, since: datetime, now: datetime) -> Timeline:
-    """What changed in the components that a selector touches. Nothing is recorded. Raises what `subjects_of` does."""
-    # Whole components: findings about some instances alone would read as if the others had got well.
+    """Return the changes in the selected components. Nothing is recorded."""
+    # Check whole components, or the omitted instances would seem to have recovered.
     subjects = [replace(s, names=frozenset()) for s in subjects_of(session, None, selector)]
     labels = {s.label for s in subjects}
-    seen = observe(subjects, timeout_s=session.timeout_s, now=now, in_hand=in_hand)
+    observation = observe(subjects, timeout_s=session.timeout_s, now=now, planned_work=running_work)
     unknown: Unknown = {}
     noticed: list[TimelineEvent] = []
     try:
-        history = opened_history()
+        history = open_history()
         for subject in subjects:
-            noticed += _recorded(history, subject.label, seen, since, unknown)
+            noticed += _recorded(history, subject.label, observation, since, unknown)
     except BdopsError as e:
         unknown[e.message + (f"; {e.hint}" if e.hint else "")] = []
-    dated = [dated_events(label, d) for label, (c, state) in seen.states.items() for d in c.changes.dated(state)]
-    told = {h.objects[0]: h for h in dated if h.kind == PROCESS}
-    dated = [h for h in dated if h.kind != PROCESS]
+    dated = [dated_event(label, d) for label, (c, state) in observation.states.items() for d in c.changes.dated(state)]
+    reported_starts = {event.objects[0]: event for event in dated if event.kind == PROCESS}
+    dated = [event for event in dated if event.kind != PROCESS]
     for cluster in session.inventory().clusters:
-        mine = [s.target for s in subjects if s.cluster == cluster.name and isinstance(s.target, Deployment)]
-        dated += _starts(cluster, mine, told, unknown)
-    by_jobs = _of_jobs(JobStore(state_dir()).jobs(), labels, since, unknown)
-    found = merge_events(by_jobs, dated, (h for h in noticed if h.subject in labels))
+        deployments = [s.target for s in subjects if s.cluster == cluster.name and isinstance(s.target, Deployment)]
+        dated += _starts(cluster, deployments, reported_starts, unknown)
+    by_jobs = _job_events(JobStore(state_dir()).jobs(), labels, since, unknown)
+    events = merge_events(by_jobs, dated, (event for event in noticed if event.subject in labels))
     for subject in subjects:
-        _add_limits(subject, seen, unknown)
-    sentences = [f"{format_list(dict.fromkeys(of))}: {text}" if of else text for text, of in unknown.items()]
+        _add_limits(subject, observation, unknown)
+    sentences = [f"{format_list(dict.fromkeys(names))}: {text}" if names else text for text, names in unknown.items()]
     sentences += [text.format(folder=state_dir()) for text in ALWAYS_UNKNOWN]
-    return Timeline(since=since, happenings=tuple(h for h in found if h.at >= since), unknown=tuple(sentences))
+    return Timeline(since=since, events=tuple(event for event in events if event.at >= since), unknown=tuple(sentences))
 
 
 def _recorded(
-    history: History, label: str, seen: Observation, since: datetime, unknown: Unknown
+    history: History, label: str, observation: Observation, since: datetime, unknown: Unknown
 ) -> list[TimelineEvent]:
-    """What recorded runs noticed, with this run as the last of them."""
-    now = seen.survey.taken_at
+    """Return the changes that the recorded runs and this run noticed."""
+    now = observation.survey.taken_at
     series = history.series({label}, since)
     runs = sorted({sample.at for s in series for sample in s.samples})
     if not runs:
         unknown.setdefault(NOT_RECORDED, []).append(label)
         return []
     if runs[0] > since:
-        text = f"recorded runs begin at {_time(runs[0])}. Earlier changes of checks, topics and settings are not known"
+        text = f"recorded runs begin at {_time(runs[0])}. Earlier changes of checks, topics and settings are unknown"
         unknown.setdefault(text, []).append(label)
     if gap := longest_gap([*runs, now]):
-        text = f"no run was recorded from {_time(gap[0])} to {_time(gap[1])}. What came and went then is not known"
+        text = f"no run was recorded from {_time(gap[0])} to {_time(gap[1])}. Changes in that period are unknown"
         unknown.setdefault(text, []).append(label)
-    results = {r.code: sample_of(r, now) for r in seen.survey.results if r.subject == label}
+    results = {r.code: sample_of(r, now) for r in observation.survey.results if r.subject == label}
     whole = [Series(label, s.code, (*s.samples, results[s.code])) if s.code in results else s for s in series]
-    found = list(history.differences(label, since))
-    if label in seen.states:
-        component, state = seen.states[label]
+    changed = list(history.differences(label, since))
+    if label in observation.states:
+        component, state = observation.states[label]
         before, traits = history.seen(label), tuple(component.changes.traits(state))
-        found += differences(before, traits, now)
+        changed += differences(before, traits, now)
         first_at = min((s.first_at for s in before), default=now)
         if traits and first_at > max(since, runs[0]):
             unknown.setdefault(f"only checks were recorded before {_time(first_at)}", []).append(label)
-    return [*check_events(whole), *(difference_events(label, d) for d in found)]
+    return [*check_events(whole), *(difference_event(label, d) for d in changed)]
 
 
 def _starts(
-    cluster: Cluster, deployments: Sequence[Deployment], told: Mapping[str, TimelineEvent], unknown: Unknown
+    cluster: Cluster, deployments: Sequence[Deployment], reported: Mapping[str, TimelineEvent], unknown: Unknown
 ) -> Iterator[TimelineEvent]:
-    """When each process began, by its host. Where that does not tell, by what the server has `told`."""
+    """Yield each process's start time from its host, or else from the server's own report."""
     instances = [i for d in deployments for i in d.instances]
     with SshPool(cluster.hosts) as pool:
-        found = read_all_processes(pool, [i for i in instances if _has_service(i)])
+        processes = read_all_processes(pool, [i for i in instances if _has_service(i)])
     for instance in instances:
-        answer, subject = found.get(instance.name), f"{instance.cluster}/{instance.component}"
-        if isinstance(answer, ServiceProcess) and answer.process:
-            at = answer.process.started_at.replace(microsecond=0)
-            yield dated_events(subject, StartTime(PROCESS, instance.name, at))
-        elif instance.name in told:
-            yield told[instance.name]
-        elif answer is None:
-            text = "restarts are not known: the inventory has no login or no `service` for its hosts"
+        process, subject = processes.get(instance.name), f"{instance.cluster}/{instance.component}"
+        if isinstance(process, ServiceProcess) and process.process:
+            at = process.process.started_at.replace(microsecond=0)
+            yield dated_event(subject, StartTime(PROCESS, instance.name, at))
+        elif instance.name in reported:
+            yield reported[instance.name]
+        elif process is None:
+            text = "restarts are unknown: the inventory has no login or no `service` for its hosts"
             unknown.setdefault(text, []).append(subject)
         else:
-            why = answer.message if isinstance(answer, BdopsError) else f"its service is {answer.status.detail}"
-            unknown.setdefault(f"the last start is not known: {why}", []).append(instance.name)
+            reason = process.message if isinstance(process, BdopsError) else f"its service is {process.status.detail}"
+            unknown.setdefault(f"the last start is unknown: {reason}", []).append(instance.name)
 
 
 def _has_service(instance: Instance) -> bool:
@@ -135,9 +135,9 @@ def _has_service(instance: Instance) -> bool:
     return True
 
 
-def _of_jobs(jobs: Sequence[Job], labels: Collection[str], since: datetime, unknown: Unknown) -> list[TimelineEvent]:
-    """Of the jobs on these subjects, and of the jobs that are steps of them. A playbook's may be about any."""
-    found: list[TimelineEvent] = []
+def _job_events(jobs: Sequence[Job], labels: Collection[str], since: datetime, unknown: Unknown) -> list[TimelineEvent]:
+    """Return the events of the jobs on these subjects, and of their child jobs."""
+    timeline_events: list[TimelineEvent] = []
     for job in jobs:
         try:
             if job.journal_path.stat().st_mtime < since.timestamp():
@@ -150,18 +150,18 @@ def _of_jobs(jobs: Sequence[Job], labels: Collection[str], since: datetime, unkn
             continue
         about = {f"{plan.cluster}/{'host' if name == 'playbook' else name}" for name in plan.components}
         if not about.isdisjoint(labels):
-            # Whether it runs is told by taking its lock: only where the journal has no end.
+            # Testing the lock takes it, so do that only if the journal has no end.
             is_running = bool(events) and events[-1]["event"] not in ("done", "paused", "aborted") and job.is_running()
-            mine = job_events(job.id, plan, events, is_running=is_running)
-            found += [h for h in mine if h.subject in labels or h.subject == plan.cluster]
-            found += _of_jobs(job.children(), labels, since, unknown)
-    return found
+            own = job_events(job.id, plan, events, is_running=is_running)
+            timeline_events += [event for event in own if event.subject in labels or event.subject == plan.cluster]
+            timeline_events += _job_events(job.children(), labels, since, unknown)
+    return timeline_events
 
 
 def _add_limits(subject: Subject, seen: Observation, unknown: Unknown) -> None:
-    """What could not be read now, and what of the system bdops never sees."""
+    """Note the data that could not be collected, and the changes that bdops cannot see in this system."""
     if subject.label not in seen.states or seen.states[subject.label][1].unread:
-        text = "not all could be read now, so the newest changes may be missing. `bdops check` says why"
+        text = "some data could not be collected, so the newest changes may be missing. `bdops check` shows why"
         unknown.setdefault(text, []).append(subject.label)
     if blind := subject.component.changes.blind:
         unknown.setdefault(blind, []).append(subject.label)

@@ -1,4 +1,4 @@
-"""One run of checks over everything: read all components at once, judge each, and name the common cause."""
+"""Collects the states of several components concurrently, and runs their checks."""
 
 from __future__ import annotations
 
@@ -13,23 +13,20 @@ from bdops.checks.common_cause import Place
 from bdops.checks.engine import enabled_checks, required_fields, run_checks
 from bdops.checks.model import CheckResult, Severity, worst
 from bdops.checks.planned_work import PlannedWork, mute_planned_work
-from bdops.checks.survey import Outage, Survey, summarize_results
+from bdops.checks.survey import Outage
 from bdops.collect.parallel import read_all
 from bdops.core.model import CheckOverride, Cluster, Deployment, Mute
-from bdops.diagnosis.causes import CauseGraph, merge_causation
-from bdops.diagnosis.dependencies import causes_elsewhere
+from bdops.diagnosis.causes import Tier, merge_causation
+from bdops.diagnosis.survey import ReadHistory, Survey
 from bdops.plugin.component import Component, Observation
 
 GRACE_S = 2.0
-"""Readers keep their own deadline; this much later one that does not is given up."""
+"""Collectors keep their own deadline. One that overruns it by this much is abandoned."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Subject:
-    """What to check: a deployment (or, for host checks, a cluster), and the instances or hosts that are asked about.
-
-    `names` empty means all of them.
-    """
+    """A deployment to check, or a cluster for the host checks. `names` selects instances or hosts; empty means all."""
 
     component: Component[Any]
     target: Deployment | Cluster
@@ -44,18 +41,9 @@ class Subject:
         return self.target.cluster if isinstance(self.target, Deployment) else self.target.name
 
 
-def survey(
-    subjects: Sequence[Subject],
-    *,
-    timeout_s: float,
-    now: datetime,
-    in_hand: Callable[[], Sequence[PlannedWork]] = tuple,
-) -> Survey:
-    """Read every subject's state concurrently and run its checks. A reader that hangs costs its own checks only.
-
-    `in_hand` tells, once all is read, what running jobs have in hand: that is no alarm.
-    """
-    return observe(subjects, timeout_s=timeout_s, now=now, in_hand=in_hand).survey
+def survey(subjects: Sequence[Subject], *, timeout_s: float, now: datetime) -> Survey:
+    """Check the subjects, for callers that do not need the states."""
+    return observe(subjects, timeout_s=timeout_s, now=now).survey
 
 
 def observe(
@@ -63,39 +51,61 @@ def observe(
     *,
     timeout_s: float,
     now: datetime,
-    in_hand: Callable[[], Sequence[PlannedWork]] = tuple,
+    planned_work: Callable[[], Sequence[PlannedWork]] = tuple,
+    read_history: ReadHistory | None = None,
 ) -> Observation:
-    """As `survey`, with the states that were judged."""
-    tasks: dict[str, Callable[[], Any]] = {s.label: partial(_read, s, timeout_s) for s in subjects}
-    longest_s = max((_deadline_s(s, timeout_s) for s in subjects), default=timeout_s)
-    readings = read_all(tasks, timeout_s=longest_s + GRACE_S)
-    states = _with_serving(subjects, dict(readings.values))
+    """Collect every subject's state concurrently and run its checks. A collector that hangs fails only its own checks.
+
+    `planned_work` is called after the collection. Findings that a running job explains are muted.
+    """
+    tasks: dict[str, Callable[[], Any]] = {subject.label: partial(_read, subject, timeout_s) for subject in subjects}
+    longest_s = max((_deadline_s(subject, timeout_s) for subject in subjects), default=timeout_s)
+    collected = read_all(tasks, timeout_s=longest_s + GRACE_S)
+    states = _with_serving(subjects, dict(collected.values))
     results: list[CheckResult] = []
     for subject in subjects:
-        label = subject.label
-        if label in states:
-            found = _judge(subject, states[label], now)
+        if subject.label in states:
+            unfiltered = _run_checks(subject, states[subject.label], now)
         else:
-            found = _all_unknown(subject, readings.unread[label])
-        results += [_only(result, subject.names) for result in found]
-    whole = summarize_results(mute_planned_work(results, in_hand(), now), instance_locations(subjects), now)
-    asked = {
-        name: at for s in subjects for name, at in instance_locations([s]).items() if not s.names or name in s.names
+            unfiltered = _all_unknown(subject, collected.unread[subject.label])
+        results += [_only(result, subject.names) for result in unfiltered]
+    observed = {
+        subject.label: (subject.component, states[subject.label]) for subject in subjects if subject.label in states
     }
-    read = {s.label: (s.component, states[s.label]) for s in subjects if s.label in states}
-    uses = {s.cluster: s.target.uses for s in subjects if isinstance(s.target, Cluster) and s.target.uses}
-    whole = replace(whole, places=asked, uses=uses, silent=_silent(read.values()))
-    if uses:
-        causation = merge_causation(s.component.causation for s in subjects)
-        whole = replace(whole, causes_elsewhere=causes_elsewhere(CauseGraph.in_survey(whole, causation)))
-    return Observation(whole, read)
+    survey = Survey(
+        results=mute_planned_work(results, planned_work(), now),
+        taken_at=now,
+        places=_selected_locations(subjects),
+        causation=merge_causation(subject.component.causation for subject in subjects),
+        uses={
+            subject.cluster: subject.target.uses
+            for subject in subjects
+            if isinstance(subject.target, Cluster) and subject.target.uses
+        },
+        outages=_outages(observed.values()),
+        read_history=read_history,
+    )
+    return Observation(survey, observed)
+
+
+def _selected_locations(subjects: Sequence[Subject]) -> dict[str, Place]:
+    return {
+        name: place
+        for subject in subjects
+        for name, place in instance_locations([subject]).items()
+        if not subject.names or name in subject.names
+    }
 
 
 def check_states(saved: Sequence[tuple[Component[Any], Any]]) -> Survey:
     """Run the checks on saved states with their default thresholds, as `--state FILE` does."""
-    results = [result for component, state in saved for result in _check_saved_state(component, state)]
-    where = {name: place for _, state in saved for name, place in state_locations(state).items()}
-    return replace(summarize_results(results, where, max(state.taken_at for _, state in saved)), silent=_silent(saved))
+    return Survey(
+        results=tuple(result for component, state in saved for result in _check_saved_state(component, state)),
+        taken_at=max(state.taken_at for _, state in saved),
+        places={name: place for _, state in saved for name, place in state_locations(state).items()},
+        causation=merge_causation(component.causation for component, _ in saved),
+        outages=_outages(saved),
+    )
 
 
 def _check_saved_state(component: Component[Any], state: Any) -> list[CheckResult]:
@@ -109,25 +119,23 @@ def _check_saved_state(component: Component[Any], state: Any) -> list[CheckResul
     ]
 
 
-def _silent(read: Iterable[tuple[Component[Any], Any]]) -> dict[str, Outage]:
-    """The subjects of which nothing answers, if they are several and no system answers. Hosts may."""
-    found = {}
-    for component, state in read:
-        if component.silence and (silence := component.silence(state)):
-            found[f"{state.cluster}/{component.name}"] = silence
-        elif component.name != "host" and (component.silence or any(component.serving(state).values())):
-            return {}
-    return found if len(found) > 1 else {}
+def _outages(states: Iterable[tuple[Component[Any], Any]]) -> dict[str, Outage]:
+    return {
+        f"{state.cluster}/{component.name}": outage
+        for component, state in states
+        if component.silence and (outage := component.silence(state))
+    }
 
 
 def state_locations(state: Any) -> dict[str, Place]:
-    """Host and rack of the instances that a component's state expects."""
+    """Return the host and rack of each instance that a state expects."""
     return {
-        getattr(e, "instance", e.name): Place(
-            f"{state.cluster}/{e.host}", f"{state.cluster}/rack:{e.rack}" if getattr(e, "rack", None) else None
+        getattr(expected, "instance", expected.name): Place(
+            f"{state.cluster}/{expected.host}",
+            f"{state.cluster}/rack:{expected.rack}" if getattr(expected, "rack", None) else None,
         )
-        for e in state.expected or ()
-        if hasattr(e, "host")
+        for expected in state.expected or ()
+        if hasattr(expected, "host")
     }
 
 
@@ -135,12 +143,12 @@ def instance_locations(subjects: Iterable[Subject]) -> dict[str, Place]:
     """Host and rack of every instance of the subjects."""
     return {
         instance.name: Place(
-            f"{s.cluster}/{instance.host.name}",
-            f"{s.cluster}/rack:{instance.host.rack}" if instance.host.rack else None,
+            f"{subject.cluster}/{instance.host.name}",
+            f"{subject.cluster}/rack:{instance.host.rack}" if instance.host.rack else None,
         )
-        for s in subjects
-        if isinstance(s.target, Deployment)
-        for instance in s.target.instances
+        for subject in subjects
+        if isinstance(subject.target, Deployment)
+        for instance in subject.target.instances
     }
 
 
@@ -149,7 +157,7 @@ def _settings(subject: Subject) -> tuple[Mapping[str, CheckOverride], tuple[Mute
 
 
 def _deadline_s(subject: Subject, timeout_s: float) -> float:
-    """Hosts take turns: of a cluster that has many the last one begins later."""
+    """Hosts are queried in batches, so a large cluster needs more time."""
     if not isinstance(subject.target, Cluster):
         return timeout_s
     from bdops.transport.ssh.pool import queue_time_s  # Checks of healthy servers need no SSH.
@@ -164,21 +172,21 @@ def _read(subject: Subject, timeout_s: float) -> Any:
 
 
 def _with_serving(subjects: Sequence[Subject], states: dict[str, Any]) -> dict[str, Any]:
-    """Give each host state what the components' own APIs say, so that it can be held against the service managers."""
+    """Add the components' view of their servers to each host state, to compare it with the service managers'."""
     for host_subject in subjects:
         if host_subject.component.name != "host" or host_subject.label not in states:
             continue
         serving: dict[str, bool | None] = {}
-        for s in subjects:
-            if s.cluster == host_subject.cluster and s is not host_subject and s.label in states:
-                serving.update(s.component.serving(states[s.label]))
+        for subject in subjects:
+            if subject.cluster == host_subject.cluster and subject is not host_subject and subject.label in states:
+                serving.update(subject.component.serving(states[subject.label]))
         states[host_subject.label] = replace(states[host_subject.label], serving=serving)
     return states
 
 
-def _judge(subject: Subject, state: Any, now: datetime) -> tuple[CheckResult, ...]:
+def _run_checks(subject: Subject, state: Any, now: datetime) -> tuple[CheckResult, ...]:
     overrides, mutes = _settings(subject)
-    found = run_checks(
+    results = run_checks(
         subject.component.checks,
         state,
         component=subject.component.name,
@@ -187,12 +195,14 @@ def _judge(subject: Subject, state: Any, now: datetime) -> tuple[CheckResult, ..
         now=now,
         advise_unknown=subject.component.advise_unknown,
     )
-    return tuple(_with_usable_hint(result, subject.target) for result in found)
+    return tuple(_with_usable_hint(result, subject) for result in results)
 
 
-def _with_usable_hint(result: CheckResult, target: Deployment | Cluster) -> CheckResult:
+def _with_usable_hint(result: CheckResult, subject: Subject) -> CheckResult:
     """Replace advice that needs SSH if the hosts have none, as in a managed service or on Kubernetes."""
-    if not isinstance(target, Deployment) or not any(_needs_ssh(hint) for hint in result.advice):
+    target = subject.target
+    is_down = result.advice and subject.component.causation.tier_of.get(result.code) is Tier.SERVER
+    if not isinstance(target, Deployment) or not (is_down or any(_needs_ssh(hint) for hint in result.advice)):
         return result
     hosts = {instance.name: instance.host for instance in target.instances}
     blamed = [hosts[name] for finding in result.objects for name in finding.blames if name in hosts]
@@ -222,12 +232,12 @@ def _all_unknown(subject: Subject, error: str) -> tuple[CheckResult, ...]:
 
 
 def _only(result: CheckResult, names: frozenset[str]) -> CheckResult:
-    """A selector that names some instances keeps the findings about them, and those that blame nobody."""
+    """Keep the findings that blame a selected instance, and those that blame none."""
     if not names or not result.objects:
         return result
-    kept = tuple(f for f in result.objects if not f.blames or names.intersection(f.blames))
+    kept = tuple(finding for finding in result.objects if not finding.blames or names.intersection(finding.blames))
     if len(kept) == len(result.objects):
         return result
-    severity = worst(f.severity for f in kept)
-    summary = result.summary if kept else "nothing about what was selected"
+    severity = worst(finding.severity for finding in kept)
+    summary = result.summary if kept else "no findings for the selected instances"
     return replace(result if kept else result.with_advice(()), objects=kept, severity=severity, summary=summary)

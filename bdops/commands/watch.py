@@ -55,7 +55,7 @@ def watch(
 
     Example: bdops watch prod --every 5s
     """
-    from bdops.cli.checking import in_hand, saved_observation, subjects_of
+    from bdops.cli.checking import running_work, saved_observation, subjects_of
     from bdops.collect.survey import observe
 
     session = get_session(ctx)
@@ -68,7 +68,7 @@ def watch(
     def check() -> Observation:
         if states:
             return saved_observation(states)
-        return observe(subjects, timeout_s=session.timeout_s, now=datetime.now(UTC), in_hand=in_hand)
+        return observe(subjects, timeout_s=session.timeout_s, now=datetime.now(UTC), planned_work=running_work)
 
     # A file that is no state is an error of the command, and not a line on the screen.
     watcher = _Watcher(check, max(every_s, 1.0), last=check() if states else None)

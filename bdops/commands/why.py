@@ -46,29 +46,18 @@ def why(
 
     Example: bdops why KAFKA_GROUP_LAGGING -c prod
     """
-    from bdops.cli.why import answer
+    from bdops.cli.why import diagnose
     from bdops.render.why import why_report, write_why
 
     session = get_session(ctx)
     if session.output not in OUTPUTS:
         raise UsageError(f"-o {session.output} is not for this", hint=f"choose one of {', '.join(OUTPUTS)}")
-    found = answer(session, target, states=states or (), logs=logs or (), no_logs=no_logs)
-    explained, notes, logged = found.explained, found.notes, found.logged
+    survey, answer = diagnose(session, target, states=states or (), logs=logs or (), no_logs=no_logs)
     if session.html:
         from bdops.cli.html_output import write_check_page
 
-        subjects = {r.subject for r in found.survey.results}
-        write_check_page(session, found.survey, subjects, explained=explained, target=target, logged=logged)
+        subjects = {result.subject for result in survey.results}
+        write_check_page(session, survey, subjects, explained=answer.explanations, target=target, logged=answer.logged)
     if session.output == "table":
-        write_why(explained, notes, verbose=session.verbose, stream=sys.stdout, logged=logged)
-    session.show(
-        why_report(
-            explained,
-            notes,
-            logged=logged,
-            read=found.read,
-            unread=found.unread,
-            unanswered=found.unanswered,
-            troubled=found.troubled,
-        )
-    )
+        write_why(answer, verbose=session.verbose, stream=sys.stdout)
+    session.show(why_report(answer))

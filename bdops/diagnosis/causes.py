@@ -1,9 +1,8 @@
-"""From symptom to cause: which finding explains which, over components, with the evidence of each link. Pure.
+"""Links findings to the findings that cause them, across components.
 
-A link is made of what two findings have in common: an instance or the host that it runs on, an object that both name,
-or a rule that one trouble of a whole cluster brings the other about. The table of `Causation` says what can explain
-what. The order of events makes no link, but a finding that began after a symptom is not its cause. A link is evidence,
-and no proof.
+Two findings can be linked if they share an instance, a host or an object, or if a rule says that a cluster-wide problem
+causes the other. `Causation` lists which check can explain which. Timing never creates a link, but a finding that began
+after a symptom is not its cause. A link is evidence, not proof.
 """
 
 from __future__ import annotations
@@ -11,25 +10,27 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
-from dataclasses import KW_ONLY, dataclass, field, replace
+from dataclasses import KW_ONLY, asdict, dataclass, field, replace
 from enum import IntEnum, auto
-from functools import cached_property
-from typing import TYPE_CHECKING, Literal
+from functools import cached_property, reduce
+from operator import or_
+from typing import TYPE_CHECKING, Any, Literal
 
+from bdops.checks.advice import Hint
 from bdops.checks.model import CheckResult, Finding, Severity
-from bdops.checks.survey import Survey
 from bdops.diagnosis.changes import Sample, Series
 from bdops.diagnosis.onset import Onset, recorded_onset
-from bdops.logs.check import hint_about
 
 if TYPE_CHECKING:
     from bdops.logs.evidence import LogEvidence
 
+UNKNOWN_ONSET = Onset()
 By = Literal["place", "object", "cluster", "named", "uses"]
 
+_FAILING = (Severity.WARNING, Severity.CRITICAL)
 _TOKEN = re.compile(r"[\w./-]+[\w/]")
 _PART = re.compile(r"-\d+$|\[.*")
-"""What makes a partition of a topic's name, and a shard of an index's."""
+"""The suffix of a partition in a topic, or of a shard in an index."""
 _RESOURCE_ERROR = re.compile(
     r"space|disk|quota|read-only|input/output|I/O|volume|director|folder|damaged|corrupt|cut off|EOF|memory|heap"
     r"|open files|time[d ]*out|pause|slow|session",
@@ -39,20 +40,20 @@ _RESOURCE_ERROR = re.compile(
 
 
 class Tier(IntEnum):
-    """How far from the machine a check looks. A cause is of a lower tier than what it explains."""
+    """A check's distance from the machine. A cause has a lower tier than its effect."""
 
     MACHINE = auto()
     RESOURCES = auto()
-    """Disks and memory, as the server sees them."""
+    """Disks and memory, as the server reports them."""
     STORAGE = auto()
     SETTINGS = auto()
     LOG = auto()
-    """A server's own log tells why it ended, its service manager only that it did."""
+    """The server's log shows why it exited. The service manager only knows that it did."""
     PROCESS = auto()
     SERVER = auto()
-    """The server, asked itself."""
+    """The server's own API."""
     MEMBERSHIP = auto()
-    """The server, as the others see it."""
+    """The server as the rest of the cluster sees it."""
     QUORUM = auto()
     LEADER = auto()
     FOLLOWERS = auto()
@@ -64,11 +65,11 @@ class Tier(IntEnum):
 
 @dataclass(frozen=True, slots=True)
 class ExternalDependency:
-    """Checks of a component that another one stands on, and by which evidence their findings explain one of that.
+    """Checks of another component that can explain a symptom, and the evidence that is required.
 
-    `named`: the symptom's detail names the cause's object, or what that is a part of (a partition's topic).
-    `sign`: a regular expression that the symptom's detail matches, in any case.
-    Without either, a critical finding explains a symptom that nothing else does.
+    `named` requires that the symptom's detail names the cause's object, or its topic or index. `sign` is a
+    case-insensitive regular expression for the symptom's cause ID, or for the server's words in its detail. Without
+    either, a critical finding explains a symptom that has no other cause.
     """
 
     codes: tuple[str, ...]
@@ -83,10 +84,10 @@ class ExternalDependency:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Work:
-    """An application, a job or a query that somebody asks about. `said` is how it is, and begins with its name.
+    """An application, job or query that `why` was asked about.
 
-    `names`: by which findings may call it, its id first; none for one that the state does not have.
-    `is_well`: by its own state, whatever the checks find.
+    `names` are the names that findings can use for it, the ID first; they are empty if the state does not contain it.
+    `said` describes its state, and `is_well` says whether that state is healthy.
     """
 
     names: tuple[str, ...]
@@ -94,73 +95,59 @@ class Work:
     is_well: bool
 
     def is_named_in(self, text: str) -> bool:
-        """By its id: a name may be a common word."""
+        """Only the ID counts, because a name can be a common word."""
         return bool(self.names) and self.names[0] in _TOKEN.findall(text)
 
 
 @dataclass(frozen=True, kw_only=True)
 class Causation:
-    """What can explain what, by the codes of checks. A component says it of its own; `all_causation` joins them.
-
-    Codes that are `alone` explain nothing and are explained by nothing. Of the others:
-    - those up to Tier.MEMBERSHIP explain what blames the same instance, or an instance on the same host;
-    - `same_place` maps a code to those above that tier that explain it when they blame just that instance;
-    - `same_object` maps a code to those that explain it when they name the same object;
-    - `cluster_wide` maps a code to those that explain it by being critical in the same cluster, or by being not ok at
-      all, if they are in `any_severity`;
-    - `used` maps a code to what explains it in the same cluster or in one that its cluster `uses`, whatever the tier.
-    Those in `only_critical` explain something while they are critical alone: a disk that is 82 % full stops no broker.
-    Those in `together` are about one of many like nodes: nodes whose own causes say the same are told as one fault.
-    `repeats` maps a code to the end of a detail that only says again what it explains: it takes the hint of that,
-    and counts only where no other cause is found.
-    A warning of Tier.SETTINGS explains a missing server only if it is in `keeps_servers_out`.
-    `shown_by` maps a code to a regular expression: it explains only a symptom whose detail matches, in any case.
-    `unseen` has, by a component's name, what none of its checks looks at and how to look: said where nothing is found.
-    """
+    """The rules for which check can explain which, by check code. Each component declares its own."""
 
     tiers: Mapping[Tier, tuple[str, ...]] = field(default_factory=dict)
+    """Checks up to Tier.MEMBERSHIP explain findings that blame the same instance, or an instance on the same host."""
     alone: frozenset[str] = frozenset()
+    """Checks that neither explain nor are explained."""
     same_place: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """By symptom, checks above Tier.MEMBERSHIP that explain it if they blame exactly the same instance."""
     same_object: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """By symptom, checks that explain it if they name the same object."""
     cluster_wide: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """By symptom, checks that explain it if they are critical anywhere in the cluster."""
     used: Mapping[str, tuple[ExternalDependency, ...]] = field(default_factory=dict)
+    """By symptom, checks of other components that explain it, in the same cluster or a used one, whatever the tier."""
     only_critical: frozenset[str] = frozenset()
+    """Checks whose warnings explain nothing. A disk that is 82% full does not stop a broker."""
     any_severity: frozenset[str] = frozenset()
+    """Checks in `cluster_wide` whose warnings count too."""
     together: frozenset[str] = frozenset()
+    """Checks of interchangeable workers. Workers that fail for the same reason are reported as one problem."""
     repeats: Mapping[str, str] = field(default_factory=dict)
+    """By check, the cause ID of findings that only restate their symptom. They count if there is no other cause."""
     keeps_servers_out: frozenset[str] = frozenset()
+    """Checks of Tier.SETTINGS whose warnings can explain a missing server."""
     shown_by: Mapping[str, str] = field(default_factory=dict)
+    """By check, a pattern like `ExternalDependency.sign` that a symptom must match to be explained by it."""
     unseen: Mapping[str, str] = field(default_factory=dict)
+    """By component, a note on what its checks do not cover."""
 
     @cached_property
     def tier_of(self) -> Mapping[str, Tier]:
-        """The tier of each code that has one."""
         return {code: tier for tier, codes in self.tiers.items() for code in codes}
 
 
-def merge_causation(parts: Iterable[Causation]) -> Causation:
-    """What the components say, as one table: the cause may be in another component than the symptom."""
-    found = list(parts)
-    return Causation(
-        tiers={tier: tuple(code for part in found for code in part.tiers.get(tier, ())) for tier in Tier},
-        alone=frozenset().union(*(part.alone for part in found)),
-        same_place={code: causes for part in found for code, causes in part.same_place.items()},
-        same_object={code: causes for part in found for code, causes in part.same_object.items()},
-        cluster_wide={code: causes for part in found for code, causes in part.cluster_wide.items()},
-        used={code: causes for part in found for code, causes in part.used.items()},
-        only_critical=frozenset().union(*(part.only_critical for part in found)),
-        any_severity=frozenset().union(*(part.any_severity for part in found)),
-        together=frozenset().union(*(part.together for part in found)),
-        repeats={code: words for part in found for code, words in part.repeats.items()},
-        keeps_servers_out=frozenset().union(*(part.keeps_servers_out for part in found)),
-        shown_by={code: sign for part in found for code, sign in part.shown_by.items()},
-        unseen={name: words for part in found for name, words in part.unseen.items()},
-    )
+def merge_causation(causations: Iterable[Causation]) -> Causation:
+    """Combine the components' rules, because a cause can be in another component than its symptom."""
+    parts = list(causations)
+    merged: dict[str, Any] = {
+        name: reduce(or_, (getattr(part, name) for part in parts), empty) for name, empty in asdict(Causation()).items()
+    }
+    merged["tiers"] = {tier: tuple(code for part in parts for code in part.tiers.get(tier, ())) for tier in Tier}
+    return Causation(**merged)
 
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """One finding of a check that is not ok (or the check itself, where it names no objects)."""
+    """A warning or critical finding, or a whole check if it names no objects. `cause` is the finding's cause ID."""
 
     subject: str
     code: str
@@ -168,22 +155,27 @@ class Problem:
     severity: Severity
     detail: str
     blames: tuple[str, ...] = ()
-    hint: str | None = None
-    onset: Onset = field(default_factory=Onset)
-    unaffected: tuple[str, ...] = ()
+    advice: tuple[Hint, ...] = field(default=(), compare=False)
+    onset: Onset = field(default=UNKNOWN_ONSET, compare=False)
+    unaffected: tuple[str, ...] = field(default=(), compare=False)
+    cause: str | None = field(default=None, compare=False)
+    finding: Finding | None = field(default=None, compare=False)
 
     @property
     def cluster(self) -> str:
         return self.subject.partition("/")[0]
 
+    def search(self, pattern: str) -> re.Match[str] | None:
+        """Match a pattern of `Causation` against the detail and the cause ID."""
+        return re.search(pattern, self.detail, re.IGNORECASE) or re.search(pattern, self.cause or "")
+
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """What explains something, and by what: `via` is the place, the object or the cluster that both have.
+    """A problem's cause, and the place, object or cluster that they share (`via`).
 
-    Of a link to a system that is used, `via` is what the symptom names of it (`named`), or that system (`uses`).
-
-    `alike` say the same as the cause, of other parts of the same object: all shards of one index.
+    For a dependency, `via` is the name in the symptom (`named`) or the used system (`uses`). `alike` are equivalent
+    causes in other parts of the same object, such as the other shards of an index.
     """
 
     cause: Problem
@@ -193,14 +185,14 @@ class Link:
 
     @property
     def causes(self) -> tuple[Problem, ...]:
-        return tuple(sorted((self.cause, *self.alike), key=lambda p: p.object))
+        return tuple(sorted((self.cause, *self.alike), key=lambda problem: problem.object))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Explanation:
-    """Problems of one check that have the same causes, and those. `via` is what each of `because` has in common.
+    """Problems of one check that have the same causes.
 
-    `logged` is what the logs say of the servers that they blame.
+    `via` and `by` describe the link to each entry of `because`. `logged` is the log evidence of the blamed servers.
     """
 
     subject: str
@@ -214,62 +206,77 @@ class Explanation:
     because: tuple[Explanation, ...] = ()
     blames: tuple[str, ...] = ()
     logged: tuple[LogEvidence, ...] = ()
+    cause: str | None = None
 
     @property
     def evidence(self) -> tuple[str, ...]:
-        """In words, what links each of its causes to it: `both: prod/node3`. Nothing where the cause's name says it."""
-        words = {"named": "named above: {}", "uses": "no evidence but that {} is used"}
+        """Describe each link, as in `both: prod/node3`. The text is empty if the cause's name shows it."""
+        words = {"named": "named above: {}", "uses": "assumed, because {} is used"}
         return tuple(
             words.get(by, "both: {}").format(via) if via and (by in words or via not in cause.objects) else ""
             for cause, via, by in zip(self.because, self.via, self.by, strict=True)
         )
 
     @property
-    def shown_hints(self) -> tuple[str, ...]:
-        """Those of its last causes, or its own where it has no cause."""
-        if self.because:
-            return tuple(hint for one in self.because for hint in one.shown_hints)
-        return (self.hint,) if self.hint else ()
-
-    @property
     def depth(self) -> int:
-        return 1 + max((one.depth for one in self.because), default=0)
+        return 1 + max((explanation.depth for explanation in self.because), default=0)
 
 
 def find_problems(results: Iterable[CheckResult], history: Iterable[Series] = ()) -> tuple[Problem, ...]:
-    """What is wrong in the results of checks. What could not be read is not wrong: see `CheckResult.severity`."""
+    """Return the warning and critical findings. An unknown finding is not a problem."""
     samples = {(series.subject, series.code): series.samples for series in history}
-    found = []
-    for result in results:
-        if result.severity in (Severity.OK, Severity.UNKNOWN) and not any(_is_wrong(f) for f in result.objects):
-            continue
-        wrong = [f for f in result.objects if _is_wrong(f)]
-        if not wrong:
-            wrong = [Finding(result.subject, result.severity, result.summary)]
-        past = samples.get((result.subject, result.code), ())
-        for f in wrong:
-            onset = _onset(f, result.subject, past)
-            fields = (f.object, f.severity, f.detail, f.blames, result.hint, onset, f.unaffected)
-            found.append(Problem(result.subject, result.code, *fields))
-    return tuple(found)
+    return tuple(
+        problem for result in results for problem in _problems(result, samples.get((result.subject, result.code), ()))
+    )
+
+
+def _problems(result: CheckResult, samples: Sequence[Sample]) -> list[Problem]:
+    subject, code = result.subject, result.code
+    findings = [finding for finding in result.objects if finding.severity in _FAILING]
+    if not findings:
+        onset = recorded_onset(samples, None)
+        whole = Problem(subject, code, subject, result.severity, result.summary, (), result.advice, onset)
+        return [whole] if result.severity in _FAILING else []
+    # Advice with the ID of one finding's cause does not apply to the findings with other causes.
+    causes = {finding.cause for finding in findings}
+    advice = {
+        cause: tuple(hint for hint in result.advice if hint.id == cause or hint.id not in causes) or result.advice
+        for cause in causes
+    }
+    return [
+        Problem(
+            subject,
+            code,
+            f.object,
+            f.severity,
+            f.detail,
+            f.blames,
+            advice[f.cause],
+            _onset(f, subject, samples),
+            f.unaffected,
+            f.cause,
+            f,
+        )
+        for f in findings
+    ]
 
 
 def _onset(finding: Finding, subject: str, samples: Sequence[Sample]) -> Onset:
     if finding.since:
         return Onset(finding.since, finding.since)
-    return recorded_onset(samples, None if finding.object == subject else finding.object) if samples else Onset()
+    return recorded_onset(samples, None if finding.object == subject else finding.object) if samples else UNKNOWN_ONSET
 
 
 def host_of(name: str) -> str:
-    """`prod/node3` of the instance `prod/kafka/node3`; a host is its own."""
+    """Return the host of an instance, such as `prod/node3` for `prod/kafka/node3`. A host is returned as it is."""
     parts = name.split("/")
     return f"{parts[0]}/{parts[2]}" if len(parts) > 2 else name
 
 
 class CauseGraph:
-    """The causes of each of some problems, found by what they share; made once, asked as often as wanted.
+    """Finds and caches the causes of problems.
 
-    `uses` has by cluster the other clusters that it uses. `subjects` are all that were checked (`prod/zk`).
+    `uses` lists by cluster the other clusters that it uses. `subjects` are all subjects that were checked.
     """
 
     def __init__(
@@ -282,7 +289,7 @@ class CauseGraph:
         self.problems = problems
         self._uses = uses or {}
         self._subjects = subjects
-        self._in_hand: set[Problem] = set()
+        self._visiting: set[Problem] = set()
         self._rules = causation
         self._by_place: dict[str, list[Problem]] = defaultdict(list)
         self._by_object: dict[tuple[str, str], list[Problem]] = defaultdict(list)
@@ -299,30 +306,31 @@ class CauseGraph:
             index, bracket, _ = problem.object.partition("[")
             if bracket:
                 self._by_object[problem.subject, index].append(problem)
-        self._logged: dict[str, set[str]] = defaultdict(set)
         for problem in problems:
             self._by_code[problem.cluster, problem.code].append(problem)
-            if causation.tier_of.get(problem.code) is Tier.LOG:
-                self._logged[problem.subject].update(problem.blames)
         self._links: dict[Problem, tuple[Link, ...]] = {}
 
-    @classmethod
-    def in_survey(cls, survey: Survey, causation: Causation, *, history: Iterable[Series] = ()) -> CauseGraph:
-        """Of all that a run of checks has found. `history` has earlier runs, which show when each finding began."""
-        return cls(find_problems(survey.results, history), causation, survey.uses, {r.subject for r in survey.results})
-
     def of(self, problem: Problem) -> tuple[Link, ...]:
-        """The nearest causes: what it names itself of a system that it uses, else the same object's, else one for each
-        place that is blamed, else the cluster's, else a used system that is out of order."""
-        if problem not in self._links and problem not in self._in_hand:
-            self._in_hand.add(problem)
-            found = self._used(problem, evident=True) or self._find(problem) or self._used(problem, evident=False)
-            self._in_hand.remove(problem)
-            self._links[problem] = found
+        """Return a problem's direct causes.
+
+        The first kind that exists wins: a dependency that the problem names, the same object, each blamed place, the
+        whole cluster, and a dependency that is down.
+        """
+        if problem not in self._links and problem not in self._visiting:
+            self._visiting.add(problem)
+            links = self._used(problem, evident=True) or self._find(problem) or self._used(problem, evident=False)
+            self._visiting.remove(problem)
+            self._links[problem] = links
         return self._links.get(problem, ())
 
+    def root_of(self, problem: Problem) -> Problem:
+        """Follow the worst cause at each step, and return the last one."""
+        while links := self.of(problem):
+            problem = max((link.cause for link in links), key=lambda cause: cause.severity.rank)
+        return problem
+
     def symptoms(self, among: Sequence[Problem] | None = None) -> tuple[Problem, ...]:
-        """Those of these problems (None: of all) that explain no other one of them: where the looking begins."""
+        """Return those of the problems (default: all) that do not explain another one of them."""
         problems = self.problems if among is None else among
         causes: set[Problem] = set()
         todo = list(problems)
@@ -330,10 +338,10 @@ class CauseGraph:
             new = {cause for link in self.of(todo.pop()) for cause in link.causes} - causes
             causes |= new
             todo += new
-        return tuple(p for p in problems if p not in causes)
+        return tuple(problem for problem in problems if problem not in causes)
 
     def sought_elsewhere(self, problem: Problem) -> set[tuple[str, str]]:
-        """The checks of used clusters, as (cluster, code), that could explain a problem."""
+        """Return the checks of used clusters, as (cluster, code), that could explain a problem."""
         rules = [
             *self._rules.used.get(problem.code, ()),
             ExternalDependency(self._rules.cluster_wide.get(problem.code, ())),
@@ -341,24 +349,35 @@ class CauseGraph:
         return {
             (cluster, code)
             for rule in rules
-            if re.search(rule.sign, problem.detail, re.IGNORECASE)
+            if problem.search(rule.sign)
             for code in rule.codes
             for cluster in self._clusters(problem, code, evident=rule.is_evident)
             if cluster != problem.cluster
         }
 
     def explain(self, problems: Iterable[Problem]) -> tuple[Explanation, ...]:
-        """The problems with their causes, down to the last ones; like ones together, the worst and deepest first."""
+        """Return the problems with their chains of causes, grouped, the worst and longest chains first."""
         groups: dict[Hashable, list[Problem]] = defaultdict(list)
         for problem in problems:
             groups[self._shape(problem)].append(problem)
-        found = [self._explained(group) for group in groups.values()]
-        return tuple(sorted(found, key=lambda e: (-e.severity.rank, -e.depth, e.subject, e.code, e.objects)))
+        explanations = [self._explained(group) for group in groups.values()]
+        return tuple(
+            sorted(
+                explanations,
+                key=lambda explanation: (
+                    -explanation.severity.rank,
+                    -explanation.depth,
+                    explanation.subject,
+                    explanation.code,
+                    explanation.objects,
+                ),
+            )
+        )
 
     def _shape(self, problem: Problem) -> Hashable:
-        """Equal for problems that are told together: of one check, and for the same reasons.
+        """Return a key that is equal for problems of one check with the same causes.
 
-        Where the reason is another finding about the same object, that one may differ in its object too.
+        If the cause is another finding about the same object, the objects can differ.
         """
         if problem.code in self._rules.together:
             return problem.subject, problem.code, problem.severity, self._reasons_anywhere(problem)
@@ -369,7 +388,7 @@ class CauseGraph:
         return problem.subject, problem.code, problem.severity, reasons
 
     def _reasons_anywhere(self, problem: Problem) -> Hashable:
-        """Equal for problems whose causes say the same, each of its own place."""
+        """Return a key that is equal for problems with equivalent causes in different places."""
         return tuple(
             (link.cause.code, link.cause.severity, _gist(link.cause), self._reasons_anywhere(link.cause))
             if link.by == "place"
@@ -380,31 +399,36 @@ class CauseGraph:
     def _explained(self, group: Sequence[Problem]) -> Explanation:
         first = group[0]
         links = [self.of(problem) for problem in group]
-        details = list(dict.fromkeys(p.detail for p in group))
-        # Two faults of one object are both told: neither is an example of the other.
-        whole = len(details) == 1 or (len(details) <= 3 and all(p.object == first.object for p in group))
+        details = list(dict.fromkeys(problem.detail for problem in group))
+        # Show all faults of one object, since neither is an example of the other.
+        whole = len(details) == 1 or (len(details) <= 3 and all(problem.object == first.object for problem in group))
         blamed = {name for problem in group for name in problem.blames}
         columns = list(zip(*links, strict=True))
         return Explanation(
             subject=first.subject,
             code=first.code,
             severity=first.severity,
-            objects=tuple(dict.fromkeys(p.object for p in group)),
+            objects=tuple(dict.fromkeys(problem.object for problem in group)),
             detail="; ".join(details) if whole else f"for example {first.object}: {first.detail}",
-            hint=first.hint and hint_about(first.hint, blamed, logged=self._logged[first.subject]),
+            hint="\n".join(map(str, first.advice)) or None,
+            cause=first.advice[0].id if first.advice else None,
             via=tuple(map(_via, columns)),
             by=tuple(link.by for link in links[0]),
-            because=tuple(self._as_cause(self._behind(column), first) for column in columns),
+            because=tuple(self._as_cause(column, first) for column in columns),
             blames=tuple(sorted(blamed)),
         )
 
     def _behind(self, links: Sequence[Link]) -> Explanation:
-        """The causes of like links, as one."""
+        """Merge the causes of equivalent links."""
         causes = list(dict.fromkeys(cause for link in links for cause in link.causes))
         return self._explained(causes) if links[0].by == "place" else self.explain(causes)[0]
 
-    def _as_cause(self, cause: Explanation, of: Problem) -> Explanation:
-        return replace(cause, hint=of.hint) if of.hint and self._repeats(cause) else cause
+    def _as_cause(self, links: Sequence[Link], effect: Problem) -> Explanation:
+        """Explain a cause. One that only restates its effect takes the effect's advice."""
+        cause = self._behind(links)
+        if not effect.advice or not self._repeats(links[0].cause):
+            return cause
+        return replace(cause, hint="\n".join(map(str, effect.advice)), cause=effect.advice[0].id)
 
     def _find(self, problem: Problem) -> tuple[Link, ...]:
         tier = self._rules.tier_of.get(problem.code)
@@ -414,24 +438,25 @@ class CauseGraph:
             return (same,)
         links = []
         for place in problem.blames:
-            candidates = [(p, place) for p in self._by_place.get(place, ())]
+            candidates = [(problem, place) for problem in self._by_place.get(place, ())]
             for code in self._rules.same_place.get(problem.code, ()):
                 others = self._by_code.get((problem.cluster, code), ())
-                candidates += [(p, place) for p in others if p.blames == (place,)]
+                candidates += [(problem, place) for problem in others if problem.blames == (place,)]
             if host_of(place) != place:
                 on_host = self._by_place.get(host_of(place), ())
-                candidates += [(p, host_of(place)) for p in on_host if place not in p.unaffected]
+                candidates += [(problem, host_of(place)) for problem in on_host if place not in problem.unaffected]
             if nearest := self._nearest(problem, tier, candidates):
                 links.append(Link(nearest[0], "place", nearest[1]))
-        # One cause may be to blame for several places, as a host is for its instances.
-        found = sorted({link.cause: link for link in links}.values(), key=lambda x: (x.cause.code, x.cause.object))
-        telling = tuple(link for link in found if self.of(link.cause) or not self._repeats(link.cause))
-        return telling or self._of_cluster(problem, tier) or tuple(found)
+        # One cause can cover several places, as a host does for its instances.
+        distinct = sorted(
+            {link.cause: link for link in links}.values(), key=lambda link: (link.cause.code, link.cause.object)
+        )
+        informative = tuple(link for link in distinct if self.of(link.cause) or not self._repeats(link.cause))
+        return informative or self._cluster_wide(problem, tier) or tuple(distinct)
 
-    def _repeats(self, cause: Problem | Explanation) -> bool:
-        """Whether it only says again what it explains."""
-        words = self._rules.repeats.get(cause.code)
-        return bool(words and cause.detail.endswith(words))
+    def _repeats(self, cause: Problem) -> bool:
+        """Whether the finding only restates its symptom."""
+        return cause.cause is not None and cause.cause == self._rules.repeats.get(cause.code)
 
     def _same_object(self, problem: Problem, tier: int) -> Link | None:
         codes = self._rules.same_object.get(problem.code, ())
@@ -444,11 +469,15 @@ class CauseGraph:
             return None
         cause, via = nearest
         shape = self._shape(cause)
-        alike = [p for p, name in candidates if p != cause and name == via and self._shape(p) == shape]
+        alike = [
+            problem
+            for problem, name in candidates
+            if problem != cause and name == via and self._shape(problem) == shape
+        ]
         alike = [p for p in alike if self._can_cause(p, problem)]
         return Link(cause, "object", via, tuple(dict.fromkeys(alike)))
 
-    def _of_cluster(self, problem: Problem, tier: int) -> tuple[Link, ...]:
+    def _cluster_wide(self, problem: Problem, tier: int) -> tuple[Link, ...]:
         candidates = [
             (p, p.cluster)
             for code in self._rules.cluster_wide.get(problem.code, ())
@@ -458,50 +487,66 @@ class CauseGraph:
         if nearest is None:
             return ()
         cause, cluster = nearest
-        others = (p for p, _ in candidates if p != cause and p.code == cause.code and p.code in self._rules.together)
+        others = (
+            problem
+            for problem, _ in candidates
+            if problem != cause and problem.code == cause.code and problem.code in self._rules.together
+        )
         alike = tuple(p for p in others if self._shape(p) == self._shape(cause) and self._can_cause(p, problem))
         if cluster == problem.cluster:
             return (Link(cause, "cluster", cluster, alike),)
         return (Link(cause, "uses", cause.subject, alike),)
 
     def _used(self, problem: Problem, *, evident: bool) -> tuple[Link, ...]:
-        """By the first of its rules that finds something, of those with evidence or of those without."""
+        """Apply the first dependency rule that finds a cause, among the rules with or without evidence."""
         for rule in self._rules.used.get(problem.code, ()):
-            sign = re.search(rule.sign, problem.detail, re.IGNORECASE)
+            sign = problem.search(rule.sign)
             if rule.is_evident != evident or sign is None:
                 continue
             for code in rule.codes:
                 candidates = self._within_reach(problem, code, evident=evident)
-                found = _named(problem.detail, candidates) if rule.named else [(p, sign[0]) for p in candidates]
+                matches = (
+                    _named(problem.detail, candidates) if rule.named else [(problem, sign[0]) for problem in candidates]
+                )
                 # A symptom that names its cause is better evidence than the order of events.
-                found = [(p, via) for p, via in found if evident or not p.onset.is_after(problem.onset)]
-                found = [(p, via) for p, via in found if not self._leads_back(p)]
-                if found:
-                    cause, via = max(found, key=lambda pair: pair[0].severity.rank)
+                matches = [(p, via) for p, via in matches if evident or not p.onset.is_after(problem.onset)]
+                matches = [(problem, via) for problem, via in matches if not self._leads_back(problem)]
+                if matches:
+                    cause, via = max(matches, key=lambda pair: pair[0].severity.rank)
                     shape = self._shape(cause)
-                    alike = tuple(p for p, name in found if p != cause and name == via and self._shape(p) == shape)
+                    alike = tuple(
+                        problem
+                        for problem, name in matches
+                        if problem != cause and name == via and self._shape(problem) == shape
+                    )
                     return (Link(cause, "named", via, alike) if evident else Link(cause, "uses", cause.subject, alike),)
         return ()
 
     def _within_reach(self, problem: Problem, code: str, *, evident: bool) -> list[Problem]:
-        """The findings of a check that may explain a problem. Without evidence it takes a critical one."""
+        """Return a check's findings that can explain a problem. Without evidence, they must be critical."""
         return [
-            p
+            problem
             for cluster in self._clusters(problem, code, evident=evident)
-            for p in self._by_code.get((cluster, code), ())
-            if p.severity is Severity.CRITICAL or (self._explains(p) if evident else code in self._rules.any_severity)
+            for problem in self._by_code.get((cluster, code), ())
+            if problem.severity is Severity.CRITICAL
+            or (self._explains(problem) if evident else code in self._rules.any_severity)
         ]
 
     def _clusters(self, problem: Problem, code: str, *, evident: bool) -> tuple[str, ...]:
-        """Where a check may explain a problem. Without evidence, a cluster that has that system uses its own."""
+        """Return the clusters in which a check can explain a problem.
+
+        Without evidence, a cluster that runs the system itself is assumed to use its own.
+        """
         subject = f"{problem.cluster}/{_system(code)}"
         if not evident and (subject == problem.subject or subject in self._subjects):
             return (problem.cluster,)
         return tuple(dict.fromkeys((problem.cluster, *self._uses.get(problem.cluster, ()))))
 
     def _leads_back(self, cause: Problem) -> bool:
-        """Links to a used system ignore the tiers, so one could close a circle."""
-        return cause in self._in_hand or any(self._leads_back(p) for link in self.of(cause) for p in link.causes)
+        """Whether a link would close a cycle. That is possible because dependencies ignore the tiers."""
+        return cause in self._visiting or any(
+            self._leads_back(problem) for link in self.of(cause) for problem in link.causes
+        )
 
     def _nearest(
         self, problem: Problem, tier: int, candidates: Sequence[tuple[Problem, str]]
@@ -509,7 +554,7 @@ class CauseGraph:
         tiers = self._rules.tier_of
         below = [c for c in candidates if c[0].code in tiers and tiers[c[0].code] < tier and c[0] != problem]
         below = [c for c in below if self._can_cause(c[0], problem)]
-        # Of two as near, the system's own finding says more than its host's.
+        # Within a tier, the system's own finding is more informative than its host's.
         return max(
             below,
             key=lambda c: (tiers[c[0].code], c[0].severity.rank, c[0].subject == problem.subject, c[0].object),
@@ -519,7 +564,7 @@ class CauseGraph:
     def _can_cause(self, cause: Problem, effect: Problem) -> bool:
         """Whether a finding of a lower tier can produce the effect, and did not begin after it."""
         sign = self._rules.shown_by.get(cause.code, "")
-        if cause.onset.is_after(effect.onset) or not re.search(sign, effect.detail, re.IGNORECASE):
+        if cause.onset.is_after(effect.onset) or not effect.search(sign):
             return False
         cause_tier, effect_tier = self._rules.tier_of[cause.code], self._rules.tier_of[effect.code]
         if cause_tier > Tier.SETTINGS or not Tier.LOG <= effect_tier <= Tier.QUORUM:
@@ -534,7 +579,7 @@ class CauseGraph:
         return cause.severity is Severity.CRITICAL or cause_tier is Tier.STORAGE or not self._has_ended(effect)
 
     def _has_ended(self, problem: Problem) -> bool:
-        """Whether the process is gone. A busy host makes a server slow, but does not end it."""
+        """Whether the process is gone. A busy host slows a server down, but does not stop it."""
         if problem.code in self._rules.repeats:
             return not self._repeats(problem)
         return "connection refused" in problem.detail.lower()
@@ -544,64 +589,70 @@ class CauseGraph:
 
 
 def matching(problems: Iterable[Problem], target: str) -> tuple[Problem, ...]:
-    """The problems that a word means: a cluster, `cluster/component`, a code, an object, or a place.
+    """Return the problems that a target names: a cluster, a subject, a code, an object, a host or an instance.
 
-    A host or an instance may be without its cluster and component (`node3`), an object is named whole.
+    A host or an instance can be given by its short name (`node3`).
     """
-    found = tuple(problems)
-    for is_meant in (
-        lambda p: target in (p.cluster, p.subject, p.code),
-        lambda p: p.object == target,
-        lambda p: target in p.blames or any(host_of(name) == target for name in p.blames),
-        lambda p: any(name.endswith(f"/{target}") or f"/{target}/" in name for name in p.blames),
-        lambda p: p.object.partition("[")[0] == target,
+    candidates = tuple(problems)
+    for matches in (
+        lambda problem: target in (problem.cluster, problem.subject, problem.code),
+        lambda problem: problem.object == target,
+        lambda problem: target in problem.blames or any(host_of(name) == target for name in problem.blames),
+        lambda problem: any(name.endswith(f"/{target}") or f"/{target}/" in name for name in problem.blames),
+        lambda problem: problem.object.partition("[")[0] == target,
     ):
-        if chosen := tuple(p for p in found if is_meant(p)):
+        if chosen := tuple(problem for problem in candidates if matches(problem)):
             return chosen
     return ()
 
 
-def blamed_in(explained: Sequence[Explanation]) -> list[str]:
-    """The places that explanations blame: of the worst first, and of each its last causes first."""
-    return list(dict.fromkeys(name for one in explained for name in (*blamed_in(one.because), *one.blames)))
+def blamed_in(explanations: Sequence[Explanation]) -> list[str]:
+    """Return the blamed places, from the worst explanation and from its root cause first."""
+    return list(
+        dict.fromkeys(
+            name for explanation in explanations for name in (*blamed_in(explanation.because), *explanation.blames)
+        )
+    )
 
 
 def with_logs(
-    explained: Sequence[Explanation], logged: Sequence[LogEvidence]
+    explanations: Sequence[Explanation], logged: Sequence[LogEvidence]
 ) -> tuple[tuple[Explanation, ...], tuple[LogEvidence, ...]]:
-    """What each server has logged below the first and deepest finding that blames it; and what is left over."""
+    """Attach each server's log evidence to the deepest explanation that blames it. Also return the rest."""
     from bdops.logs.evidence import merge_evidence
 
-    left = list(logged)
+    remaining = list(logged)
 
-    def placed(one: Explanation) -> Explanation:
-        because = tuple(map(placed, one.because))
-        own = [said for said in left if said.servers[0] in one.blames]
-        left[:] = [said for said in left if said not in own]
-        return replace(one, because=because, logged=merge_evidence(own))
+    def placed(explanation: Explanation) -> Explanation:
+        because = tuple(map(placed, explanation.because))
+        own = [evidence for evidence in remaining if evidence.servers[0] in explanation.blames]
+        remaining[:] = [evidence for evidence in remaining if evidence not in own]
+        return replace(explanation, because=because, logged=merge_evidence(own))
 
-    return tuple(map(placed, explained)), merge_evidence(left)
+    return tuple(map(placed, explanations)), merge_evidence(remaining)
 
 
 def _named(detail: str, candidates: Sequence[Problem]) -> list[tuple[Problem, str]]:
-    """Those whose object the detail names, each with that name. A topic stands for its partitions, and an index for its
-    shards, if the detail speaks of one (its name may be a common word) and names no part of it."""
+    """Return the candidates whose object the detail names, each with that name.
+
+    A topic or an index stands for its parts if the detail mentions a topic or an index, and names no single part.
+    """
     names = set(_TOKEN.findall(detail))
     wholes = names - {_PART.sub("", name) for name in names if _PART.search(name)}
     wholes = wholes if re.search("topic|index", detail, re.IGNORECASE) else set()
-    exact = [(p, p.object) for p in candidates if p.object in names]
-    return exact or [(p, whole) for p in candidates if (whole := _PART.sub("", p.object)) in wholes]
+    exact = [(problem, problem.object) for problem in candidates if problem.object in names]
+    return exact or [(problem, whole) for problem in candidates if (whole := _PART.sub("", problem.object)) in wholes]
 
 
 def _via(links: Sequence[Link]) -> str:
-    """What like links go by; nothing where each has an object or a place of its own."""
+    """Return what equivalent links share, or "" if each has its own object or place."""
     first = links[0]
     own = len(links) > 1 and (first.by == "object" or any(link.via != first.via for link in links))
     return "" if own else first.via
 
 
 def _gist(problem: Problem) -> str:
-    """A detail without its numbers and the name of its host."""
+    """Return the detail without numbers and host names."""
     detail = problem.detail
     for place in problem.blames:
         detail = detail.replace(host_of(place).rpartition("/")[2], "")
@@ -612,11 +663,7 @@ def _system(code: str) -> str:
     return code.partition("_")[0].lower()
 
 
-def _is_wrong(finding: Finding) -> bool:
-    return finding.severity in (Severity.WARNING, Severity.CRITICAL)
-
-
 def unseen_notes(causation: Causation, results: Iterable[CheckResult]) -> list[str]:
-    """What no check looks at, of each system that was checked."""
+    """Return the notes on what the checks of these results do not cover."""
     names = dict.fromkeys(result.subject.rpartition("/")[2] for result in results)
     return [causation.unseen[name] for name in names if name in causation.unseen]

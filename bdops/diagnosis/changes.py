@@ -1,4 +1,4 @@
-"""What changed between two times, and what flaps, in the recorded results of checks. Pure."""
+"""Finds changes, resolved episodes and flapping in the recorded check results."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from itertools import pairwise
 from bdops.checks.model import CheckResult, Severity
 
 FLAPS = 4
-"""So many crossings between ok and not ok are a flap: it went bad and came back twice."""
+"""The number of transitions between OK and not OK that count as flapping."""
 MAX_OBJECTS = 500
-"""Bad objects of one result that are kept, the first by name: a broken cluster may have a million."""
+"""The most objects that are recorded per result, in the order of their names."""
 
 
 @dataclass(frozen=True, slots=True)
 class Sample:
-    """What one run said of one check. `objects` are those that were not ok; `summary` is the check's own."""
+    """One check's result in one run. `objects` are those that were not OK."""
 
     at: datetime
     severity: Severity
@@ -36,10 +36,9 @@ class Series:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Change:
-    """How a check differs from what it was. `since` is when its severity became what it is now.
+    """The difference between a check's first and last sample. `since` is when it got its present severity.
 
-    `appeared`, `gone` and `changed` are objects that are bad now and were not, the other way round, and that have
-    another severity.
+    `appeared` and `gone` are the objects that became or stopped being a problem; `changed` have another severity.
     """
 
     subject: str
@@ -55,7 +54,7 @@ class Change:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Episode:
-    """A check that was bad in between, and is ok at both ends: `times` times, for `longest` at the most."""
+    """A check that failed `times` times, for at most `longest`, and is OK at both ends of the period."""
 
     subject: str
     code: str
@@ -67,7 +66,7 @@ class Episode:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Flap:
-    """A check (`object` is None) or one of its objects that crossed between ok and not ok `crossings` times."""
+    """A check (`object` is None) or one of its objects that changed between OK and not OK `crossings` times."""
 
     subject: str
     code: str
@@ -77,70 +76,72 @@ class Flap:
 
 
 def sample_of(result: CheckResult, at: datetime) -> Sample:
-    """What is kept of a result. Muted findings are no part of it, as they are none of the severity."""
-    found = {f.object: f.severity for f in result.objects if f.severity is not Severity.OK}
-    return Sample(at, result.severity, dict(sorted(found.items())[:MAX_OBJECTS]), result.summary)
+    """Return the part of a result that is recorded. Muted findings are left out."""
+    failing = {finding.object: finding.severity for finding in result.objects if finding.severity is not Severity.OK}
+    return Sample(at, result.severity, dict(sorted(failing.items())[:MAX_OBJECTS]), result.summary)
 
 
 def changes(series: Iterable[Series]) -> tuple[Change, ...]:
-    """Each check whose severity or bad objects differ between its first sample and its last; the worst first."""
-    found = [c for s in series if len(s.samples) > 1 and (c := _change(s)) is not None]
-    return tuple(sorted(found, key=lambda c: (-c.after.rank, c.after is c.before, c.subject, c.code)))
+    """Return the checks whose severity or failing objects differ between first and last sample, the worst first."""
+    results = [change for check in series if len(check.samples) > 1 and (change := _change(check)) is not None]
+    return tuple(
+        sorted(
+            results, key=lambda change: (-change.after.rank, change.after is change.before, change.subject, change.code)
+        )
+    )
 
 
 def is_news(change: Change) -> bool:
-    """Whether somebody has to hear of a change at once: another severity, or something that is bad now and was not.
-
-    One bad object less, and bad still, can wait.
-    """
+    """Whether a change deserves a notification. One failing object fewer at the same severity does not."""
     return change.before is not change.after or bool(change.appeared or change.changed)
 
 
 def episodes(series: Iterable[Series]) -> tuple[Episode, ...]:
-    """The checks that were warning or critical in between and are ok at both ends.
+    """Return the checks that failed during the period and are OK at both ends.
 
-    How long is not known better than the time between two runs: it is counted to the first run that was ok again.
+    An episode lasts until the first run that was OK again.
     """
-    found = []
-    for s in series:
-        known = _known(s.samples)
+    results = []
+    for check in series:
+        known = _known(check.samples)
         if len(known) < 3 or _is_bad(known[0]) or _is_bad(known[-1]):
             continue
-        spells = _spells(known)
+        spells = _failure_periods(known)
         if spells:
-            found.append(
+            results.append(
                 Episode(
-                    subject=s.subject,
-                    code=s.code,
-                    worst=max((x.severity for x in known), key=lambda severity: severity.rank),
+                    subject=check.subject,
+                    code=check.code,
+                    worst=max((sample.severity for sample in known), key=lambda severity: severity.rank),
                     times=len(spells),
                     longest=max(end - begin for begin, end in spells),
                     ended_at=spells[-1][1],
                 )
             )
-    return tuple(sorted(found, key=lambda e: (-e.worst.rank, e.subject, e.code)))
+    return tuple(sorted(results, key=lambda episode: (-episode.worst.rank, episode.subject, episode.code)))
 
 
 def flaps(series: Iterable[Series], at_least: int = FLAPS) -> tuple[Flap, ...]:
-    """The checks and objects that crossed between ok and not ok so often; the most restless first.
+    """Return the checks and objects with at least this many transitions between OK and not OK, the most first.
 
-    Warning to critical is no crossing. A run whose answer is UNKNOWN is passed over: what could not be read has
-    neither gone bad nor come back. Of a check that flaps as a whole its objects are not told, if only one does.
+    UNKNOWN samples are skipped. If a check flaps because of a single object, only the check is reported.
     """
-    found = []
-    for s in series:
-        known = _known(s.samples)
-        whole = _crossings([(x.at, _is_bad(x)) for x in known])
+    results = []
+    for check in series:
+        known = _known(check.samples)
+        whole = _crossings([(sample.at, _is_bad(sample)) for sample in known])
         by_object = {
-            name: _crossings([(x.at, name in x.objects) for x in known])
-            for name in sorted({name for x in known for name in x.objects})
+            name: _crossings([(sample.at, name in sample.objects) for sample in known])
+            for name in sorted({name for sample in known for name in sample.objects})
         }
-        restless = {name: times for name, times in by_object.items() if len(times) >= at_least}
+        flapping = {name: times for name, times in by_object.items() if len(times) >= at_least}
         if len(whole) >= at_least:
-            found.append(_flap(s, None, whole))
-        if len(whole) < at_least or len(restless) > 1:
-            found += [_flap(s, name, times) for name, times in restless.items()]
-    return tuple(sorted(found, key=lambda f: (-f.crossings, f.subject, f.code, f.object or "")))
+            results.append(_flap(check, None, whole))
+        if len(whole) < at_least or len(flapping) > 1:
+            results += [_flap(check, name, times) for name, times in flapping.items()]
+    return tuple(
+        sorted(results, key=lambda finding: (-finding.crossings, finding.subject, finding.code, finding.object or ""))
+    )
 
 
 def _flap(series: Series, name: str | None, times: Sequence[datetime]) -> Flap:
@@ -149,9 +150,9 @@ def _flap(series: Series, name: str | None, times: Sequence[datetime]) -> Flap:
 
 def _change(series: Series) -> Change | None:
     first, last = series.samples[0], series.samples[-1]
-    # Of an UNKNOWN nothing can be told about the objects: they are neither new nor gone.
-    told = Severity.UNKNOWN not in (first.severity, last.severity)
-    before, after = _up_to_the_cut(first.objects, last.objects) if told else ({}, {})
+    # An UNKNOWN sample does not show which objects are new or gone.
+    is_known = Severity.UNKNOWN not in (first.severity, last.severity)
+    before, after = _comparable_objects(first.objects, last.objects) if is_known else ({}, {})
     appeared = tuple(sorted(after.keys() - before.keys()))
     gone = tuple(sorted(before.keys() - after.keys()))
     changed = tuple(sorted(name for name in before.keys() & after.keys() if before[name] is not after[name]))
@@ -175,19 +176,19 @@ def _change(series: Series) -> Change | None:
     )
 
 
-def _up_to_the_cut(
+def _comparable_objects(
     before: Mapping[str, Severity], after: Mapping[str, Severity]
 ) -> tuple[Mapping[str, Severity], Mapping[str, Severity]]:
-    """Both without what is beyond the last name of one that was cut: there the other may have what this one had too."""
+    """If a sample was truncated to MAX_OBJECTS, compare only the names that it could have contained."""
     ends = [max(objects) for objects in (before, after) if len(objects) == MAX_OBJECTS]
     if not ends:
         return before, after
     last = min(ends)
-    return {n: s for n, s in before.items() if n <= last}, {n: s for n, s in after.items() if n <= last}
+    return {n: check for n, check in before.items() if n <= last}, {n: check for n, check in after.items() if n <= last}
 
 
 def _known(samples: Iterable[Sample]) -> list[Sample]:
-    return [s for s in samples if s.severity is not Severity.UNKNOWN]
+    return [check for check in samples if check.severity is not Severity.UNKNOWN]
 
 
 def _is_bad(sample: Sample) -> bool:
@@ -195,12 +196,12 @@ def _is_bad(sample: Sample) -> bool:
 
 
 def _crossings(states: Sequence[tuple[datetime, bool]]) -> list[datetime]:
-    """When the state became another one."""
+    """Return the times of the transitions."""
     return [at for (_, before), (at, after) in pairwise(states) if before is not after]
 
 
-def _spells(known: Sequence[Sample]) -> list[tuple[datetime, datetime]]:
-    """Each stretch of bad samples that ended: its first, and the first good one after it."""
+def _failure_periods(known: Sequence[Sample]) -> list[tuple[datetime, datetime]]:
+    """Return the start and the end of each finished run of failing samples."""
     spells = []
     begin: datetime | None = None
     for sample in known:

@@ -1,4 +1,4 @@
-"""What the recorded past says of a run of checks: what changed, what came and went, what flaps, where it is going."""
+"""Compares a run of checks with the history: changes, resolved episodes, flapping and trends."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bdops.checks.model import Severity
-from bdops.checks.survey import Survey
 from bdops.diagnosis.changes import Change, Episode, Flap, Series, changes, episodes, flaps, sample_of
+from bdops.diagnosis.survey import Survey
 from bdops.diagnosis.trends import Forecast, Recorded, forecasts
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HistorySummary:
-    """`since` is what was asked for, `first_at` the run that is compared with; None when there was none before this."""
+    """`since` is the requested time, and `first_at` the run that is compared with, if there is one."""
 
     since: datetime
     first_at: datetime | None
@@ -26,42 +26,48 @@ class HistorySummary:
 
 
 def first_occurrences(series: Iterable[Series], survey: Survey) -> tuple[Change, ...]:
-    """What is not ok in a run and has never been recorded before: a new cluster, a check that was switched on."""
+    """Return the failing checks that were never recorded, as in a new cluster."""
     at = survey.taken_at
-    known = {(s.subject, s.code) for s in series if any(x.at < at for x in s.samples)}
+    known = {(check.subject, check.code) for check in series if any(sample.at < at for sample in check.samples)}
     return tuple(
         Change(
-            subject=r.subject,
-            code=r.code,
+            subject=result.subject,
+            code=result.code,
             before=Severity.OK,
-            after=r.severity,
+            after=result.severity,
             since=at,
-            summary=r.summary,
-            appeared=tuple(sorted(sample_of(r, at).objects)),
+            summary=result.summary,
+            appeared=tuple(sorted(sample_of(result, at).objects)),
         )
-        for r in survey.results
-        if r.severity is not Severity.OK and (r.subject, r.code) not in known
+        for result in survey.results
+        if result.severity is not Severity.OK and (result.subject, result.code) not in known
     )
 
 
 def summarize_history(
     series: Iterable[Series], recorded: Iterable[Recorded], survey: Survey, since: datetime
 ) -> HistorySummary:
-    """Hold a run against what was recorded before it. `recorded` may reach further back than the samples do."""
+    """Compare a run with the earlier samples. `recorded` can reach further back than the samples."""
     at = survey.taken_at
-    results = {(r.subject, r.code): r for r in survey.results}
-    now = {(r.subject, r.code, m.name): m.value for r in survey.results for m in r.metrics}
+    results = {(result.subject, result.code): result for result in survey.results}
+    now = {
+        (result.subject, result.code, metric.name): metric.value
+        for result in survey.results
+        for metric in result.metrics
+    }
     whole = []
     moments: set[datetime] = set()
-    for s in series:
-        before = tuple(x for x in s.samples if x.at < at)
-        if before and (s.subject, s.code) in results:
-            moments.update(x.at for x in before)
-            whole.append(replace(s, samples=(*before, sample_of(results[s.subject, s.code], at))))
+    for check in series:
+        before = tuple(sample for sample in check.samples if sample.at < at)
+        if before and (check.subject, check.code) in results:
+            moments.update(sample.at for sample in before)
+            whole.append(replace(check, samples=(*before, sample_of(results[check.subject, check.code], at))))
     points = [
-        replace(m, points=(*(p for p in m.points if p[0] < at.timestamp()), (at.timestamp(), value)))
-        for m in recorded
-        if (value := now.get((m.subject, m.code, m.name))) is not None
+        replace(
+            metric, points=(*(point for point in metric.points if point[0] < at.timestamp()), (at.timestamp(), value))
+        )
+        for metric in recorded
+        if (value := now.get((metric.subject, metric.code, metric.name))) is not None
     ]
     return HistorySummary(
         since=since,

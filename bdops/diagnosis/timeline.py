@@ -1,4 +1,4 @@
-"""One time line of what changed in a cluster, made of what was recorded and what the servers tell. Pure."""
+"""Merges recorded results, job journals and the servers' own timestamps into one timeline."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ from bdops.diagnosis.changes import Series
 from bdops.plugin.changes import PROCESS, SETTING, Difference, StartTime
 
 SLACK = timedelta(seconds=5)
-"""By so much the clock of a host may differ from ours, and what it tells is still the same event."""
+"""The clock difference up to which two reports count as the same event."""
 LEAST_GAP = timedelta(minutes=30)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TimelineEvent:
-    """One entry: `what` happened to the `objects` of a subject (`cluster/component`, or a cluster).
+    """`what` happened to the `objects` of a subject or a cluster.
 
-    With `not_before` it was noticed `at`, and happened at some time between the two. `by` is None where nobody knows.
+    With `not_before`, the event was noticed `at` and happened between the two times. `by` is the user, if known.
     """
 
     at: datetime
@@ -36,42 +36,49 @@ class TimelineEvent:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Timeline:
-    """The happenings since a time, the oldest first. `unknown` says in sentences what could not be known."""
+    """The events since a time, the oldest first. `unknown` describes the gaps."""
 
     since: datetime
-    happenings: tuple[TimelineEvent, ...]
+    events: tuple[TimelineEvent, ...]
     unknown: tuple[str, ...]
 
 
 def check_events(series: Iterable[Series]) -> Iterator[TimelineEvent]:
-    """Each time that a check came to another severity. Its words are given where it is bad, so that the rest folds."""
-    for s in series:
-        for old, new in pairwise(s.samples):
+    """Yield each change of severity. Only failing checks include their summary, so that the others fold."""
+    for check in series:
+        for old, new in pairwise(check.samples):
             if old.severity is not new.severity:
                 words = f": {new.summary}" if new.severity in (Severity.WARNING, Severity.CRITICAL) else ""
                 what = f"{old.severity.value} -> {new.severity.value}{words}"
                 yield TimelineEvent(
-                    at=new.at, not_before=old.at, kind="check", subject=s.subject, objects=(s.code,), what=what
+                    at=new.at, not_before=old.at, kind="check", subject=check.subject, objects=(check.code,), what=what
                 )
 
 
-def difference_events(subject: str, d: Difference) -> TimelineEvent:
-    """A difference between two runs, in words. That of a process belongs to its instance's component."""
-    name = d.owner or d.name
-    if d.kind == PROCESS:
-        subject = _subject_of(d.name)
-        what = "started" if d.old is None else "stopped" if d.new is None else "restarted"
-    elif d.kind == SETTING or d.owner:
-        what = f"{d.name}: {_value(d.old)} -> {_value(d.new)}"
-    elif d.old is None:
-        what = f"created: {d.new}" if d.new else "added"
+def difference_event(subject: str, difference: Difference) -> TimelineEvent:
+    """Describe a difference between two runs. A process belongs to the component of its instance."""
+    name = difference.owner or difference.name
+    if difference.kind == PROCESS:
+        subject = _subject_of(difference.name)
+        what = "started" if difference.old is None else "stopped" if difference.new is None else "restarted"
+    elif difference.kind == SETTING or difference.owner:
+        what = f"{difference.name}: {_value(difference.old)} -> {_value(difference.new)}"
+    elif difference.old is None:
+        what = f"created: {difference.new}" if difference.new else "added"
     else:
-        what = "gone" if d.new is None else f"{d.old} -> {d.new}"
-    return TimelineEvent(at=d.at, not_before=d.not_before, kind=d.kind, subject=subject, objects=(name,), what=what)
+        what = "gone" if difference.new is None else f"{difference.old} -> {difference.new}"
+    return TimelineEvent(
+        at=difference.at,
+        not_before=difference.not_before,
+        kind=difference.kind,
+        subject=subject,
+        objects=(name,),
+        what=what,
+    )
 
 
-def dated_events(subject: str, dated: StartTime) -> TimelineEvent:
-    """What a server knows the time of."""
+def dated_event(subject: str, dated: StartTime) -> TimelineEvent:
+    """Return the event for a time that a server reports."""
     what = "started" if dated.kind == PROCESS else "created"
     return TimelineEvent(at=dated.at, kind=dated.kind, subject=subject, objects=(dated.name,), what=what)
 
@@ -79,37 +86,36 @@ def dated_events(subject: str, dated: StartTime) -> TimelineEvent:
 def merge_events(
     by_jobs: Iterable[TimelineEvent], dated: Iterable[TimelineEvent], noticed: Iterable[TimelineEvent]
 ) -> list[TimelineEvent]:
-    """All in the order of time, and each start or creation once: a job knows who it was, a server knows when."""
-    found = list(by_jobs)
+    """Return the events in order, each start or creation once. A job knows the user; a server knows the time."""
+    events = list(by_jobs)
     known: dict[tuple[str, str, tuple[str, ...]], list[TimelineEvent]] = {}
-    for one in (h for h in found if h.kind == PROCESS):
-        known.setdefault((one.kind, one.subject, one.objects), []).append(one)
-    for one in (*dated, *noticed):
-        same = known.setdefault((one.kind, one.subject, one.objects), [])
-        if not any(_is_same(one, other) for other in same):
-            found.append(one)
-            same += [] if one.not_before else [one]
-    return _folded(sorted(found, key=lambda h: h.at))
+    for event in (event for event in events if event.kind == PROCESS):
+        known.setdefault((event.kind, event.subject, event.objects), []).append(event)
+    for event in (*dated, *noticed):
+        same = known.setdefault((event.kind, event.subject, event.objects), [])
+        if not any(_is_same(event, other) for other in same):
+            events.append(event)
+            same += [] if event.not_before else [event]
+    return _folded(sorted(events, key=lambda event: event.at))
 
 
-def _is_same(one: TimelineEvent, other: TimelineEvent) -> bool:
-    def sort(h: TimelineEvent) -> str:
-        return h.what.partition(":")[0].removeprefix("re")
+def _is_same(event: TimelineEvent, other: TimelineEvent) -> bool:
+    """Whether two reports overlap in time and have the same verb. A restart is also a start."""
+    verbs = {report.what.partition(":")[0].removeprefix("re") for report in (event, other)}
+    overlaps = (event.not_before or event.at) <= other.at + SLACK and (other.not_before or other.at) <= event.at + SLACK
+    return overlaps and len(verbs) == 1
 
-    meets = (one.not_before or one.at) <= other.at + SLACK and (other.not_before or other.at) <= one.at + SLACK
-    return meets and sort(one) == sort(other)
 
-
-def _folded(happenings: Sequence[TimelineEvent]) -> list[TimelineEvent]:
-    """The same at the same time is one entry: a default that changes for a thousand topics."""
+def _folded(events: Sequence[TimelineEvent]) -> list[TimelineEvent]:
+    """Merge equal events at the same time, such as a default that changes for a thousand topics."""
     objects: dict[TimelineEvent, list[str]] = {}
-    for happening in happenings:
-        objects.setdefault(replace(happening, objects=()), []).extend(happening.objects)
-    return [replace(one, objects=tuple(names)) for one, names in objects.items()]
+    for event in events:
+        objects.setdefault(replace(event, objects=()), []).extend(event.objects)
+    return [replace(merged, objects=tuple(names)) for merged, names in objects.items()]
 
 
 def longest_gap(moments: Sequence[datetime]) -> tuple[datetime, datetime] | None:
-    """The longest time without a run, where that is long, and far longer than is usual. The oldest comes first."""
+    """Return the longest interval without a run, if it is long and far above the usual interval."""
     gaps = list(pairwise(moments))
     if not gaps:
         return None

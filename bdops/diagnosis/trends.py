@@ -1,4 +1,4 @@
-"""Where a recorded number is going, and when it will pass its limit. Pure.
+"""Forecasts when a recorded metric will pass its limit.
 
 The slope is Theil and Sen's: the median of the slopes between all pairs of points, which up to 29 % of wild points
 do not move (P. K. Sen, Estimates of the regression coefficient based on Kendall's tau, JASA 63, 1968).
@@ -20,11 +20,11 @@ Point = tuple[float, float]
 MIN_POINTS = 6
 MIN_SPAN_S = 3600.0
 MAX_POINTS = 60
-"""More are thinned to medians: the pairs are the square of the points, and a fleet has thousands of metrics."""
+"""Longer series are thinned, because the number of pairs is quadratic and a fleet has thousands of metrics."""
 STEADY = 0.75
-"""At least this share of all pairs must go the way of the slope: what saws up and down is going nowhere."""
+"""The share of all pairs that must agree with the slope's direction. A sawtooth has no trend."""
 REACH = 10.0
-"""No further ahead is looked than so many times the span that was observed."""
+"""The forecast horizon, as a multiple of the observed period."""
 FULL_PERCENT = 100.0
 DAY_S = 86400.0
 
@@ -42,7 +42,7 @@ class Recorded:
 
 @dataclass(frozen=True, slots=True)
 class Reach:
-    """A limit that will be passed: warning, critical or full, its value, and how long it takes."""
+    """A limit (warning, critical or full), and the time until it is passed."""
 
     name: str
     limit: float
@@ -51,7 +51,7 @@ class Reach:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Forecast:
-    """A metric on its way to its limits, the next one first. `level` is where the trend says that it is now."""
+    """A metric that approaches its limits, the nearest first. `level` is the trend's present value."""
 
     subject: str
     code: str
@@ -63,20 +63,22 @@ class Forecast:
 
 
 def forecasts(recorded: Iterable[Recorded], results: Iterable[CheckResult]) -> tuple[Forecast, ...]:
-    """What will pass a limit if it goes on as it did, the soonest first. `results` are now's, with the limits."""
-    now = {(r.subject, r.code, m.name): (r, m) for r in results for m in r.metrics}
-    found = []
+    """Return the metrics that will pass a limit, the soonest first. `results` supply the present limits."""
+    now = {
+        (result.subject, result.code, metric.name): (result, metric) for result in results for metric in result.metrics
+    }
+    trends = []
     for series in recorded:
         result, metric = now.get((series.subject, series.code, series.name), (None, None))
         if result is None or metric is None:
             continue
-        if (one := forecast(series, _limits_ahead(metric, result.severity))) is not None:
-            found.append(one)
-    return tuple(sorted(found, key=lambda f: (f.reaches[0].after, f.subject, f.code, f.name)))
+        if (trend := forecast(series, _limits_ahead(metric, result.severity))) is not None:
+            trends.append(trend)
+    return tuple(sorted(trends, key=lambda f: (f.reaches[0].after, f.subject, f.code, f.name)))
 
 
 def forecast(series: Recorded, limits: Iterable[tuple[str, float]]) -> Forecast | None:
-    """When the metric passes the limits, by name, if it goes on as it did; None when it does not or cannot be told."""
+    """Return when the metric passes the named limits, or None if it has no steady trend toward them."""
     points = thinned(series.points)
     if len(points) < MIN_POINTS or points[-1][0] - points[0][0] < MIN_SPAN_S:
         return None
@@ -89,7 +91,7 @@ def forecast(series: Recorded, limits: Iterable[tuple[str, float]]) -> Forecast 
     reaches = []
     for name, limit in limits:
         after_s = max(0.0, (limit - level) / slope)
-        # Of a limit on the other side nothing is told: it is being left.
+        # Skip a limit that the metric is moving away from.
         if (limit - series.points[-1][1]) * slope > 0 and after_s <= REACH * (end_s - points[0][0]):
             reaches.append(Reach(name, limit, timedelta(seconds=after_s)))
     if not reaches:
@@ -106,7 +108,7 @@ def forecast(series: Recorded, limits: Iterable[tuple[str, float]]) -> Forecast 
 
 
 def thinned(points: Sequence[Point]) -> list[Point]:
-    """At most so many points: the medians of stretches of equal numbers."""
+    """Reduce a series to at most MAX_POINTS, by taking the medians of equal parts."""
     if len(points) <= MAX_POINTS:
         return list(points)
     edges = [i * len(points) // MAX_POINTS for i in range(MAX_POINTS + 1)]
@@ -115,14 +117,14 @@ def thinned(points: Sequence[Point]) -> list[Point]:
 
 
 def slopes_of(points: Sequence[Point]) -> list[float]:
-    """Of all pairs of different times, in value per second: their median is the estimate of Theil and Sen."""
+    """Return the slope of every pair of points, per second."""
     return [(v2 - v1) / (t2 - t1) for (t1, v1), (t2, v2) in combinations(points, 2) if t2 != t1]
 
 
 def _limits_ahead(metric: Metric, severity: Severity) -> list[tuple[str, float]]:
-    """The limits on the bad side of the value. A share of something that can be used up has 100 % as its last one.
+    """Return the limits that the metric has not passed yet. A usage percentage also has 100%.
 
-    Which side is bad is told by the order of the two limits; where there is one alone, by the check's being ok now.
+    The order of the two limits shows which side is bad. With only one limit, the check must be OK to decide that.
     """
     limits = [(name, x) for name, x in (("warning", metric.warning), ("critical", metric.critical)) if x is not None]
     if not limits:

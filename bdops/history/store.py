@@ -1,6 +1,6 @@
-"""The recorded results of checks: a SQLite file in the user's state folder, bounded in age and bytes.
+"""The check history: a SQLite file in the user's state directory, limited in age and size.
 
-Several processes may record at once (write-ahead log); a reader never blocks them. Only its owner can read it.
+Several processes can record at once, and readers never block them (write-ahead log). Only the owner can read the file.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ CREATE TABLE value (
 ) WITHOUT ROWID;
 CREATE INDEX value_at ON value (at);
 """
-# Of traits the last values are kept, and each difference: ten thousand topics are not written down again and again.
+# Only the latest attributes and each difference are stored, so that 10,000 topics are not written in every run.
 _TRAITS = """
 CREATE TABLE seen (
     subject TEXT NOT NULL, kind TEXT NOT NULL, owner TEXT NOT NULL, first_at REAL NOT NULL, at REAL NOT NULL,
@@ -61,7 +61,7 @@ SCHEMA_VERSION = len(_FORMATS)
 
 
 class History:
-    """What was recorded, in one file. Every method raises ConfigError when that is damaged or of a newer bdops."""
+    """The history file. Every method raises ConfigError if the file is damaged or has a newer format."""
 
     def __init__(self, file: Path) -> None:
         self.file = file
@@ -69,10 +69,7 @@ class History:
     def record(
         self, results: Sequence[CheckResult], at: datetime, traits: Mapping[str, Iterable[Attributes]] | None = None
     ) -> None:
-        """Add one run, with the `traits` of its subjects, and drop what is too old or too much.
-
-        Raises OperationFailed when it cannot be written.
-        """
+        """Add a run with the attributes (`traits`) of its subjects, and prune. Raises OperationFailed."""
         results = redact_data(tuple(results))
         try:
             # SQLite gives its log and index the permissions of the file.
@@ -84,8 +81,8 @@ class History:
             db.execute("BEGIN IMMEDIATE")
             for result in results:
                 self._add(db, result, moment, at)
-            for subject, found in (traits or {}).items():
-                _add_traits(db, subject, redact_data(tuple(found)), at)
+            for subject, attributes in (traits or {}).items():
+                _add_traits(db, subject, redact_data(tuple(attributes)), at)
             _drop_before(db, _expired_before(db, moment))
             db.execute("COMMIT")
             while _used_bytes(db) > MAX_BYTES and (cut := _tenth(db, moment)) is not None:
@@ -95,7 +92,7 @@ class History:
             db.execute("PRAGMA incremental_vacuum").fetchall()
 
     def series(self, subjects: Collection[str], since: datetime) -> tuple[Series, ...]:
-        """The samples of each check of the subjects, from the last run not later than `since` on; the oldest first."""
+        """Return each check's samples from the last run at or before `since`, the oldest first."""
         if not self.file.exists():
             return ()
         with self._opened() as db:
@@ -107,34 +104,34 @@ class History:
                     (number, since.timestamp()),
                 )
                 for at, severity, objects, summary in rows:
-                    found = {name: Severity(word) for name, word in json.loads(objects).items()}
-                    samples[subject, code].append(Sample(_moment(at), Severity(severity), found, summary))
-        return tuple(Series(subject, code, tuple(found)) for (subject, code), found in samples.items())
+                    values = {name: Severity(word) for name, word in json.loads(objects).items()}
+                    samples[subject, code].append(Sample(_moment(at), Severity(severity), values, summary))
+        return tuple(Series(subject, code, tuple(values)) for (subject, code), values in samples.items())
 
     def metrics(self, subjects: Collection[str], since: datetime) -> tuple[Recorded, ...]:
-        """The values of each metric of the subjects since then, the oldest first; many are thinned to medians."""
+        """Return each metric's values since a time, the oldest first. Long series are thinned."""
         if not self.file.exists():
             return ()
         with self._opened() as db:
-            found = []
+            recorded = []
             for series, subject, code in _series_of(db, subjects):
                 for metric, name, unit in db.execute("SELECT id, name, unit FROM metric WHERE series = ?", (series,)):
                     points = db.execute(
                         "SELECT at, value FROM value WHERE metric = ? AND at >= ? ORDER BY at",
                         (metric, since.timestamp()),
                     ).fetchall()
-                    found.append(Recorded(subject, code, name, unit, tuple(thinned(points))))
-        return tuple(found)
+                    recorded.append(Recorded(subject, code, name, unit, tuple(thinned(points))))
+        return tuple(recorded)
 
     def seen(self, subject: str) -> tuple[RecordedAttributes, ...]:
-        """The subject's traits as they were last recorded."""
+        """Return a subject's attributes as they were last recorded."""
         if not self.file.exists():
             return ()
         with self._opened() as db:
             return _seen(db, subject)
 
     def differences(self, subject: str, since: datetime) -> tuple[Difference, ...]:
-        """What recorded runs since then found changed in the subject's traits, the oldest first."""
+        """Return the changes of a subject's attributes since a time, the oldest first."""
         if not self.file.exists():
             return ()
         with self._opened() as db:
@@ -186,9 +183,9 @@ class History:
         (version,) = db.execute("PRAGMA user_version").fetchone()
         if version > SCHEMA_VERSION:
             raise ConfigError(
-                f"the recorded history has format {version}, and this bdops knows {SCHEMA_VERSION}",
+                f"the recorded history has format {version}, but this bdops supports only {SCHEMA_VERSION}",
                 where=str(self.file),
-                hint="it was written by a newer bdops: use that one, or another BDOPS_STATE_DIR",
+                hint="Upgrade bdops, or set BDOPS_STATE_DIR to another directory.",
                 code="HISTORY_NEWER",
             )
         if version == 0:
@@ -208,7 +205,7 @@ class History:
         return OperationFailed(
             f"the history cannot be used: {why}",
             where=str(self.file),
-            hint="make room, or set BDOPS_STATE_DIR to another folder",
+            hint="Free disk space, or set BDOPS_STATE_DIR to another directory.",
             code="HISTORY_UNWRITABLE",
         )
 
@@ -231,7 +228,7 @@ def _seen(db: sqlite3.Connection, subject: str) -> tuple[RecordedAttributes, ...
 
 
 def _add_traits(db: sqlite3.Connection, subject: str, traits: Sequence[Attributes], at: datetime) -> None:
-    """A run that began before the last recorded one, and ends after it, changes nothing."""
+    """Record attributes and their differences. A run that started before the last recorded run changes nothing."""
     moment = at.timestamp()
     # No run takes a day. Such traits were recorded by a wrong clock, and would hide all changes until their date.
     db.execute(

@@ -8,10 +8,11 @@ from typing import Any, Generic, Protocol, TypeVar
 
 from bdops.checks.engine import AdviseUnknown
 from bdops.checks.model import Check, State
-from bdops.checks.survey import Outage, Survey
+from bdops.checks.survey import Outage
 from bdops.core.gate import GateFacts
 from bdops.core.model import Deployment
 from bdops.diagnosis.causes import Causation, Work
+from bdops.diagnosis.survey import Survey
 from bdops.logs.rules import LogRules
 from bdops.plugin.changes import ChangeTracking
 from bdops.plugin.discovery import Discoverer

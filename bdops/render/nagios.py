@@ -6,36 +6,39 @@ The format is the Monitoring Plugins Development Guidelines': `text | 'label'=va
 from __future__ import annotations
 
 from bdops.checks.model import LowIsBad, Metric, Severity
-from bdops.checks.survey import Survey
+from bdops.core.sanitize import sanitize
+from bdops.diagnosis.survey import Survey
+from bdops.render.summary import summary_line
 
 _UNITS = {"": "", "%": "%", "s": "s", "ms": "ms", "bytes": "B"}
 
 
 def nagios_text(survey: Survey) -> str:
-    """The whole output of the plugin. The exit code is the survey's severity's."""
-    from bdops.render.summary import summary_line
+    """Return the plugin's whole output."""
 
     lines = [f"BDOPS {_clean(summary_line(survey))}"]
     lines += [
-        f"{r.severity.value.upper()} {r.subject} {r.code}: {_clean(r.summary)}"
-        for r in survey.results
-        if r.severity is not Severity.OK
+        f"{result.severity.value.upper()} {_clean(result.subject)} {result.code}: {_clean(result.summary)}"
+        for result in survey.results
+        if result.severity is not Severity.OK
     ]
     performance = " ".join(
-        _performance(f"{r.subject} {r.code} {metric.name}", metric) for r in survey.results for metric in r.metrics
+        _performance(f"{result.subject} {result.code} {metric.name}", metric)
+        for result in survey.results
+        for metric in result.metrics
     )
     lines[0] += f" | {performance}" if performance else ""
     return "\n".join(lines) + "\n"
 
 
 def _performance(label: str, metric: Metric) -> str:
-    name = label.replace("'", "").replace("=", "_")
+    name = sanitize(label).replace("'", "").replace("=", "_")
     limits = ";".join(_range(limit, metric) for limit in (metric.warning, metric.critical))
     return f"'{name}'={metric.value:g}{_UNITS.get(metric.unit, '')};{limits}".rstrip(";")
 
 
 def _range(limit: float | None, metric: Metric) -> str:
-    """`85`: more than this is bad. `3:`: less than 3 is; the limit of a count is itself bad, hence the next number."""
+    """Return a Nagios range: `85` alerts above 85, `3:` below 3. The limit of a count alerts too, so add 1."""
     if limit is None:
         return ""
     if not isinstance(metric, LowIsBad):
@@ -44,5 +47,5 @@ def _range(limit: float | None, metric: Metric) -> str:
 
 
 def _clean(text: str) -> str:
-    """A bar would start performance data, a newline the long output."""
-    return text.replace("|", "/").replace("\n", " ")
+    """Remove what would start the performance data (a bar) or the long output (a newline)."""
+    return sanitize(text).replace("|", "/")

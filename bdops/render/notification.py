@@ -6,10 +6,10 @@ import io
 import logging
 import platform
 
-from bdops.checks.survey import Survey
 from bdops.core.extras import install_hint
 from bdops.core.redaction import redact
 from bdops.diagnosis.history_summary import HistorySummary
+from bdops.diagnosis.survey import Survey
 from bdops.errors import ConfigError, OperationFailed
 from bdops.render.checks import show_survey
 from bdops.render.history import show_past

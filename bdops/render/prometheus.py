@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from bdops.checks.model import Severity
-from bdops.checks.survey import Survey
 from bdops.core.redaction import Verbatim, redact
 from bdops.core.report import Series
+from bdops.diagnosis.survey import Survey
 from bdops.errors import OperationFailed
 
 if TYPE_CHECKING:

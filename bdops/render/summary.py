@@ -1,4 +1,4 @@
-"""The line that sums up a survey: for people and for monitoring plugins."""
+"""The one-line summary of a survey, for people and for monitoring plugins."""
 
 from __future__ import annotations
 
@@ -6,26 +6,28 @@ from collections import Counter
 
 from bdops.checks.common_cause import Cause
 from bdops.checks.model import Severity
-from bdops.checks.survey import Survey
 from bdops.core.units import plural
+from bdops.diagnosis.survey import Survey
 
 
 def summary_line(survey: Survey) -> str:
     """`CRITICAL: 2 critical, 1 unknown of 61 checks; common cause: prod/kafka/node3 (41 of 43 findings)`."""
     if not survey.results:
         return f"{survey.severity.value.upper()}: nothing was checked"
-    counts = Counter(r.severity for r in survey.results)
-    bad = ", ".join(
-        f"{counts[s]} {s.value}" for s in (Severity.CRITICAL, Severity.UNKNOWN, Severity.WARNING) if counts[s]
+    counts = Counter(result.severity for result in survey.results)
+    failing = ", ".join(
+        f"{counts[severity]} {severity.value}"
+        for severity in (Severity.CRITICAL, Severity.UNKNOWN, Severity.WARNING)
+        if counts[severity]
     )
     total = plural(len(survey.results), "check")
-    text = f"{survey.severity.value.upper()}: {bad} of {total}" if bad else f"OK: {total}"
-    muted = sum(len(r.muted) for r in survey.results)
+    text = f"{survey.severity.value.upper()}: {failing} of {total}" if failing else f"OK: {total}"
+    muted = sum(len(result.muted) for result in survey.results)
     if muted:
         text += f" ({plural(muted, 'finding')} muted)"
-    return f"{text}; {cause_words(survey.cause)}" if survey.cause else text
+    return f"{text}; {describe_cause(survey.cause)}" if survey.cause else text
 
 
-def cause_words(cause: Cause) -> str:
+def describe_cause(cause: Cause) -> str:
     explains = f"{cause.explains} of {plural(cause.of, 'finding')}, {plural(len(cause.codes), 'check')}"
     return f"common cause: {cause.kind} {cause.name} ({explains})"

@@ -1,4 +1,4 @@
-"""The time line of `bdops changes`, for people and as a report."""
+"""Prints the timeline of `bdops changes`."""
 
 from __future__ import annotations
 
@@ -15,56 +15,60 @@ from bdops.diagnosis.timeline import Timeline, TimelineEvent
 SHOWN_OBJECTS = 4
 LONGEST_VALUE = 200
 PLAIN_GAP_S = 600.0
-"""Up to this time between two runs, the mark before the time says enough."""
+"""Up to this interval between two runs, the `~` mark is precise enough."""
 
 
-def timeline_report(found: Timeline) -> Report:
-    """For programs."""
+def timeline_report(timeline: Timeline) -> Report:
+    """Return the timeline as data."""
     columns = tuple(map(Column, ("at", "kind", "subject", "objects", "what", "by", "job", "not_before")))
     return Report(
-        summary=_summary(found),
-        facts={"_since": found.since, "_not_known": list(found.unknown)},
-        tables=(Table(name="changes", columns=columns, rows=[asdict(h) for h in found.happenings]),),
+        summary=_summary(timeline),
+        facts={"_since": timeline.since, "_not_known": list(timeline.unknown)},
+        tables=(Table(name="changes", columns=columns, rows=[asdict(event) for event in timeline.events]),),
     )
 
 
-def timeline_lines(found: Timeline, *, width: int | None, verbose: int) -> Iterator[str]:
-    """For people, day by day in this machine's zone. Lines are broken at `width`; None: never."""
-    found = sanitize_all(found)
-    kinds = max((len(h.kind) for h in found.happenings), default=0)
-    for day, happenings in groupby(found.happenings, lambda h: f"{h.at.astimezone():%A, %Y-%m-%d}"):
+def timeline_lines(timeline: Timeline, *, width: int | None, verbose: int) -> Iterator[str]:
+    """Yield the timeline by day, in the local time zone. Lines are wrapped at `width`, unless it is None."""
+    timeline = sanitize_all(timeline)
+    kinds = max((len(event.kind) for event in timeline.events), default=0)
+    for day, events in groupby(timeline.events, lambda event: f"{event.at.astimezone():%A, %Y-%m-%d}"):
         yield day
-        for h in happenings:
-            mark = "~" if h.not_before and not h.job else " "
-            yield from _broken(f" {mark}{h.at.astimezone():%H:%M:%S}  {h.kind:<{kinds}}  ", _words(h, verbose), width)
-    yield _summary(found)
-    if any(h.not_before and not h.job for h in found.happenings):
-        yield from _broken("", "~ is when a run of checks noticed it: it happened since the run before.", width)
+        for event in events:
+            mark = "~" if event.not_before and not event.job else " "
+            yield from _wrap(
+                f" {mark}{event.at.astimezone():%H:%M:%S}  {event.kind:<{kinds}}  ", _describe(event, verbose), width
+            )
+    yield _summary(timeline)
+    if any(event.not_before and not event.job for event in timeline.events):
+        yield from _wrap(
+            "", "~ marks the check run that noticed the change. It happened after the previous run.", width
+        )
     yield ""
-    yield "What bdops cannot know:"
-    for sentence in found.unknown:
-        yield from _broken("- ", f"{sentence}.", width)
+    yield "Limits of this timeline:"
+    for sentence in timeline.unknown:
+        yield from _wrap("- ", f"{sentence}.", width)
 
 
-def _words(h: TimelineEvent, verbose: int) -> str:
-    names = [name.removeprefix(f"{h.subject}/") for name in h.objects]
-    what = h.what if verbose or len(h.what) <= LONGEST_VALUE else f"{h.what[:LONGEST_VALUE]}..."
-    more = [f"by {h.by}"] if h.by else []
-    if h.job and (verbose or (h.kind == "job" and h.what.startswith("began"))):
-        more.append(f"job {h.job}")
-    if h.not_before and not h.job and (gap_s := (h.at - h.not_before).total_seconds()) > PLAIN_GAP_S:
+def _describe(event: TimelineEvent, verbose: int) -> str:
+    names = [name.removeprefix(f"{event.subject}/") for name in event.objects]
+    what = event.what if verbose or len(event.what) <= LONGEST_VALUE else f"{event.what[:LONGEST_VALUE]}..."
+    more = [f"by {event.by}"] if event.by else []
+    if event.job and (verbose or (event.kind == "job" and event.what.startswith("began"))):
+        more.append(f"job {event.job}")
+    if event.not_before and not event.job and (gap_s := (event.at - event.not_before).total_seconds()) > PLAIN_GAP_S:
         more.append(f"up to {format_duration(gap_s)} earlier")
-    whose = format_list(names, len(names) if verbose else SHOWN_OBJECTS)
-    return f"{h.subject} {whose}: {what}" + (f" ({', '.join(more)})" if more else "")
+    objects = format_list(names, len(names) if verbose else SHOWN_OBJECTS)
+    return f"{event.subject} {objects}: {what}" + (f" ({', '.join(more)})" if more else "")
 
 
-def _summary(found: Timeline) -> str:
-    count = plural(len(found.happenings), "change") if found.happenings else "no change that bdops knows of"
-    return f"{count} since {found.since.astimezone():%Y-%m-%d %H:%M %Z}"
+def _summary(timeline: Timeline) -> str:
+    count = plural(len(timeline.events), "change") if timeline.events else "no known changes"
+    return f"{count} since {timeline.since.astimezone():%Y-%m-%d %H:%M %Z}"
 
 
-def _broken(lead: str, text: str, width: int | None) -> list[str]:
-    """Names and codes stay whole."""
+def _wrap(lead: str, text: str, width: int | None) -> list[str]:
+    """Wrap at spaces only, so that names and codes stay whole."""
     if width is None:
         return [lead + text]
     indent = " " * len(lead)

@@ -7,9 +7,9 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any, TextIO
 
-from bdops.checks.survey import Survey
 from bdops.core.sanitize import sanitize_all
 from bdops.diagnosis.changes import Change
+from bdops.diagnosis.survey import Survey
 from bdops.plugin.component import Component
 from bdops.render.summary import summary_line
 

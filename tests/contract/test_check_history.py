@@ -15,10 +15,10 @@ from typing import Any
 import pytest
 
 from bdops.checks.model import CheckResult, Finding, Severity
-from bdops.checks.survey import Survey
 from bdops.cli.check_history import parse_since
 from bdops.collect.state_file import load_state
 from bdops.collect.survey import check_states
+from bdops.diagnosis.survey import Survey
 from bdops.errors import UsageError
 from bdops.history.store import History
 from bdops.registry import component

@@ -17,7 +17,7 @@ import yaml
 from prometheus_client.parser import text_string_to_metric_families
 
 from bdops.checks.model import CheckResult, Metric, Severity
-from bdops.checks.survey import summarize_results
+from bdops.diagnosis.survey import Survey
 from bdops.registry import COMPONENTS, component
 from bdops.render.prometheus import prometheus_text
 from tests.support.cli import bdops
@@ -34,7 +34,7 @@ def written() -> dict[str, set[str]]:
     """The metrics that bdops writes, with their labels."""
     metric = Metric("used", 1, "%")
     result = CheckResult(code="X", severity=Severity.OK, subject="prod/x", summary="", metrics=(metric,))
-    families = text_string_to_metric_families(prometheus_text(summarize_results([result], {}, datetime.now(UTC))))
+    families = text_string_to_metric_families(prometheus_text(Survey((result,), datetime.now(UTC))))
     return {sample.name: set(sample.labels) for family in families for sample in family.samples}
 
 

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from bdops.checks.model import CheckResult, Severity
-from bdops.cli.check_history import keep
+from bdops.cli.check_history import record_run
 from bdops.cli.html_output import write_check_page
 from bdops.cli.session import Session
 from bdops.plugin.component import Observation
@@ -71,8 +71,10 @@ def test_a_check_is_held_against_the_last_recorded_run(tmp_path: Path, monkeypat
     monkeypatch.setenv("BDOPS_STATE_DIR", str(tmp_path))
     now, page = survey_of(6), tmp_path / "check.html"
     well = replace(now.results[0], severity=Severity.OK, objects=())
-    keep(Observation(replace(now, taken_at=NOW - timedelta(hours=2))), {"prod/kafka"})
-    keep(Observation(replace(now, results=(well, *now.results[1:]), taken_at=NOW - timedelta(hours=1))), {"prod/kafka"})
+    record_run(Observation(replace(now, taken_at=NOW - timedelta(hours=2))), {"prod/kafka"})
+    record_run(
+        Observation(replace(now, results=(well, *now.results[1:]), taken_at=NOW - timedelta(hours=1))), {"prod/kafka"}
+    )
     write_check_page(Session(html=page), now, {"prod/kafka"})
     assert "recorded run of 2026-12-01 02:00:00 UTC. ok → critical KAFKA_BROKER_FENCED" in words_of(page)
 

@@ -10,13 +10,13 @@ import pytest
 
 from bdops.checks.common_cause import Place
 from bdops.checks.model import CheckResult, Finding, Severity
-from bdops.checks.survey import Survey, summarize_results
 from bdops.cli.html_output import write_check_page, write_job_page, write_plan_page
 from bdops.cli.session import Session
 from bdops.core.gate import Permission, Reason
 from bdops.core.plan import Plan, Step
 from bdops.core.report import Column, Report, Table
 from bdops.core.review import Review
+from bdops.diagnosis.survey import Survey
 from bdops.jobs.journal import Journal
 from bdops.jobs.saved import with_review
 from bdops.jobs.store import JobStore
@@ -43,7 +43,7 @@ def survey_of(hosts: int, words: str = "it does not answer") -> Survey:
         )
         for code, found in (("KAFKA_BROKER_FENCED", (down,)), ("KAFKA_DISK", full), ("KAFKA_UNDER_REPLICATED", behind))
     ]
-    return summarize_results(results, where, NOW)
+    return Survey(tuple(results), NOW, where)
 
 
 def plan_of(hosts: int, words: str = "in sync") -> Plan:

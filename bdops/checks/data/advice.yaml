@@ -22,3 +22,7 @@ check.crashed:
 
 check.no_ssh:
   text: "The host has `ssh: none`. Inspect the server in its provider's console, or with `kubectl describe pod POD` and `kubectl logs POD --previous`."
+
+check.nothing_responds:
+  text: Check this machine's network, and that the servers are started.
+  command: [bdops, doctor, connect, "{cluster}"]

@@ -27,15 +27,13 @@ DOWN = ("KAFKA_SERVER_UNREACHABLE", "ZK_SERVER_DOWN", "ES_NODES", "HDFS_NAMENODE
 
 
 @pytest.mark.parametrize(("ssh", "by_provider"), [("ssh: none", True), ("", False)])
-def test_nobody_is_sent_to_a_host_that_takes_no_logins(tmp_path: Path, ssh: str, by_provider: bool) -> None:
+def test_advice_needs_no_ssh_for_hosts_without_it(tmp_path: Path, ssh: str, by_provider: bool) -> None:
     file = tmp_path / "inventory.yaml"
     file.write_text(INVENTORY.format(ssh=ssh))
     names = ("kafka", "zk", "es", "hdfs")
     (cluster,) = load_inventory(file, {name: settings(name) for name in names}).clusters
     subjects = [Subject(component=component(d.component), target=d) for d in cluster.deployments]
     found = survey(subjects, timeout_s=5, now=datetime.now(UTC))
-    hints = {r.code: r.hint or "" for r in found.results if r.code in DOWN}
-    assert hints.keys() == set(DOWN)
-    assert ("on that host" in " ".join(hints.values())) is not by_provider
-    if by_provider:
-        assert all("kubectl logs POD --previous" in hint for hint in hints.values()), hints
+    down = [result for result in found.results if result.code in DOWN]
+    assert {result.code: "check.no_ssh" in result.causes for result in down} == dict.fromkeys(DOWN, by_provider)
+    assert any(hint.command[:2] == ("bdops", "logs") for result in down for hint in result.advice) is not by_provider

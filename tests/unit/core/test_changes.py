@@ -6,9 +6,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bdops.checks.model import CheckResult, Finding, Severity
-from bdops.checks.survey import summarize_results
 from bdops.diagnosis.changes import FLAPS, MAX_OBJECTS, Sample, Series, changes, episodes, flaps, is_news, sample_of
 from bdops.diagnosis.history_summary import first_occurrences
+from bdops.diagnosis.survey import Survey
 
 START = datetime(2026, 3, 1, tzinfo=UTC)
 OK, WARNING, UNKNOWN, CRITICAL = Severity
@@ -135,6 +135,6 @@ def test_what_was_never_recorded_and_is_not_ok_is_new() -> None:
     at = START + timedelta(minutes=10)
     bad, fine = (CheckResult(code="X", severity=s, subject="new/zk", summary="") for s in (CRITICAL, OK))
     known = CheckResult(code="KAFKA_X", severity=CRITICAL, subject="prod/kafka", summary="")
-    found = first_occurrences([series(OK)], summarize_results([bad, known], {}, at))
+    found = first_occurrences([series(OK)], Survey((bad, known), at))
     assert [(c.subject, c.before, c.after, c.since) for c in found] == [("new/zk", OK, CRITICAL, at)]
-    assert first_occurrences([series(OK)], summarize_results([fine, known], {}, at)) == ()
+    assert first_occurrences([series(OK)], Survey((fine, known), at)) == ()

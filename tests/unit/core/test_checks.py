@@ -73,10 +73,10 @@ def test_a_reading_that_failed_is_unknown_with_its_reason_and_never_ok() -> None
     assert "used_percent: no answer within 5 s" in result.summary
 
 
-def test_a_check_that_could_not_ask_is_told_how_to_ask_and_not_what_mends_the_bad_state() -> None:
-    hint = run(Disks(unread={"used_percent": "no answer within 5 s"})).hint
-    assert hint == "bdops could not ask. Is a way in shut? `bdops doctor connect prod/disks` tells"
-    assert "Free space" not in hint
+def test_a_failed_query_is_advised_to_test_the_connection_and_not_to_fix_the_bad_state() -> None:
+    result = run(Disks(unread={"used_percent": "no answer within 5 s"}))
+    assert result.causes == ("check.query_failed",)
+    assert result.advice[0].command_line == "bdops doctor connect prod/disks"
 
 
 def test_advice_that_leads_to_the_lines_below_it_stops_before_it() -> None:
@@ -86,7 +86,7 @@ def test_advice_that_leads_to_the_lines_below_it_stops_before_it() -> None:
 
 def test_a_reading_absent_from_a_state_file_is_unknown_and_no_connection_is_blamed() -> None:
     result = run(Disks())
-    assert "absent from the state" in result.summary
+    assert (result.severity, result.cause) == (Severity.UNKNOWN, "check.absent_from_file")
     assert "`bdops disks state save FILE`" in str(result.hint)
 
 

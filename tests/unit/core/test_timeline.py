@@ -12,7 +12,7 @@ from typing import Any
 from bdops.checks.model import CheckResult, Severity
 from bdops.core.plan import Plan, Step
 from bdops.diagnosis.changes import Sample, Series
-from bdops.diagnosis.timeline import Timeline, check_events, dated_events, difference_events, longest_gap, merge_events
+from bdops.diagnosis.timeline import Timeline, check_events, dated_event, difference_event, longest_gap, merge_events
 from bdops.history.store import History
 from bdops.jobs.timeline import job_events
 from bdops.plugin.changes import PROCESS, Difference, StartTime
@@ -36,7 +36,7 @@ def kafka(retention: str, **partitions: int) -> Any:
 def recorded(history: History, *states: Any) -> list[tuple[str, tuple[str, ...], str, datetime | None, datetime]]:
     for number, state in enumerate(states):
         history.record([RESULT], at(5 * number), {"prod/kafka": component("kafka").changes.traits(state)})
-    found = merge_events((), (), (difference_events("prod/kafka", d) for d in history.differences("prod/kafka", at(0))))
+    found = merge_events((), (), (difference_event("prod/kafka", d) for d in history.differences("prod/kafka", at(0))))
     return [(h.kind, h.objects, h.what, h.not_before, h.at) for h in found]
 
 
@@ -79,8 +79,8 @@ RESTART = {"step": "1", "act": "restart"}
 def test_a_restart_that_a_job_a_host_and_two_runs_know_of_is_one_entry_with_who_it_was() -> None:
     by_job = job(BEGAN, (2, "act_announced", RESTART), (4, "verified", RESTART), (4, "done", {}))
     noticed = [Difference(PROCESS, NODE, NODE, "10", "11", at(first), at(first + 5)) for first in (0, 20, 40)]
-    last_start = dated_events("prod/kafka", StartTime(PROCESS, NODE, at(42)))
-    found = merge_events(by_job, [last_start], (difference_events("prod/host", d) for d in noticed))
+    last_start = dated_event("prod/kafka", StartTime(PROCESS, NODE, at(42)))
+    found = merge_events(by_job, [last_start], (difference_event("prod/host", d) for d in noticed))
     assert [(h.at, h.subject, h.what, h.by) for h in found] == [
         (at(1), "prod", "began: OPS-7", "anna@admin1"),
         (at(4), "prod/kafka", "restarted", "anna@admin1"),
@@ -107,7 +107,7 @@ def test_a_check_that_came_and_went_is_there_twice_and_fits_80_columns() -> None
     said = [(Severity.OK, ""), (Severity.CRITICAL, "3 of 4 servers answer \x1b[2J" * 4), (Severity.OK, "")]
     samples = tuple(Sample(at(60 * n), severity, {}, words) for n, (severity, words) in enumerate(said))
     found = tuple(check_events([Series("prod/kafka", "KAFKA_SERVER_UNREACHABLE", samples)]))
-    lines = list(timeline_lines(Timeline(since=at(0), happenings=found, unknown=("who",)), width=80, verbose=0))
+    lines = list(timeline_lines(Timeline(since=at(0), events=found, unknown=("who",)), width=80, verbose=0))
     text = " ".join(" ".join(lines).split())
     assert "ok -> critical: 3 of 4" in text
     assert "critical -> ok (up to 1 h earlier)" in text

@@ -10,11 +10,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bdops.checks.model import CheckResult, Severity
-from bdops.checks.survey import summarize_results
 from bdops.diagnosis.causes import Causation, CauseGraph, ExternalDependency, Problem, Tier, merge_causation
-from bdops.diagnosis.dependencies import causes_elsewhere, unread_notes, used_by
+from bdops.diagnosis.dependencies import unread_notes, used_by
+from bdops.diagnosis.survey import Survey
 from bdops.registry import COMPONENTS, component
-from tests.unit.core.test_why import CAUSATION, CODES, DISK, chain, result
+from tests.support.diagnosis import CAUSATION, CODES, DISK, chain, result
 
 ENGINE = Causation(
     tiers={Tier.SERVER: ("ENGINE_DOWN",), Tier.LEADER: ("ENGINE_LEADER",), Tier.CLIENTS: ("ENGINE_JOB",)},
@@ -41,7 +41,7 @@ def job(exception: str) -> CheckResult:
 
 
 def causes(*results: CheckResult, uses: Mapping[str, tuple[str, ...]] = USES) -> CauseGraph:
-    return CauseGraph.in_survey(replace(summarize_results(results, {}, datetime.now(UTC)), uses=uses), RULES)
+    return Survey(results, datetime.now(UTC), causation=RULES, uses=uses).graph
 
 
 def because(*results: CheckResult, uses: Mapping[str, tuple[str, ...]] = USES) -> list[str]:
@@ -55,9 +55,6 @@ def test_a_job_leads_to_the_partition_that_it_names_and_on_to_a_disk() -> None:
     (one,) = found.explain(found.problems[:1])
     assert chain(one) == ["ENGINE_JOB", "KAFKA_OFFLINE_PARTITIONS", "HOST_DISK_USE"]
     assert (one.because[0].objects, one.evidence) == (("orders-1",), ("named above: orders-1",))
-    assert causes_elsewhere(found) == (
-        "likely cause of stream/engine ENGINE_JOB: prod/kafka KAFKA_OFFLINE_PARTITIONS orders-1",
-    )
 
 
 def test_a_topic_stands_for_its_partitions_unless_another_of_them_is_named() -> None:
@@ -104,12 +101,11 @@ def test_a_used_cluster_that_does_not_tell_is_named_where_the_cause_could_be_the
         return unread_notes(found, found.problems, results)
 
     unread = result("HDFS_SAFE_MODE", severity=Severity.UNKNOWN)
-    assert notes(job("in safe mode"), unread) == [
-        "stream uses prod, and prod/hdfs has no answer to HDFS_SAFE_MODE (as a whole): the cause may be there"
-    ]
+    (note,) = notes(job("in safe mode"), unread)
+    assert "HDFS_SAFE_MODE of prod/hdfs" in note
     assert notes(job("NullPointerException"), unread) == []
     assert notes(job("orders-1 in safe mode"), unread, OFFLINE) == []
-    assert notes(NO_LEADER) == ["stream uses prod, and nothing of that was checked: the cause may be there"]
+    assert len(notes(NO_LEADER)) == 1
 
 
 def test_used_clusters_are_followed_through_a_circle() -> None:

@@ -4,52 +4,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bdops.checks.model import CheckResult, Finding, Severity
+from bdops.checks.model import CheckResult, Severity
 from bdops.diagnosis.causes import CauseGraph, Explanation, Problem, find_problems, host_of, matching
-from bdops.registry import COMPONENTS, causation, component
-
-CAUSATION = causation()
-CODES = [check.code for name in (*COMPONENTS, "host") for check in component(name).checks]
-
-
-def result(
-    code: str,
-    *findings: tuple[str, str, tuple[str, ...]],
-    severity: Severity = Severity.CRITICAL,
-    cluster: str = "prod",
-) -> CheckResult:
-    return CheckResult(
-        code=code,
-        severity=severity,
-        subject=f"{cluster}/{code.partition('_')[0].lower()}",
-        summary="as a whole",
-        hint=f"what to do about {code}",
-        objects=tuple(Finding(name, severity, detail, blames) for name, detail, blames in findings),
-    )
-
-
-LAG = result("KAFKA_GROUP_LAGGING", ("billing", "lag 300; worst orders-1: lag 300", ()), severity=Severity.WARNING)
-UNDER = result(
-    "KAFKA_UNDER_REPLICATED",
-    *((f"orders-{i}", "2 of 3", ("prod/kafka/node3",)) for i in range(3)),
-    severity=Severity.WARNING,
-)
-FENCED = result("KAFKA_BROKER_FENCED", ("prod/kafka/node3", "fenced", ("prod/kafka/node3",)))
-DOWN = result("KAFKA_SERVER_UNREACHABLE", ("prod/kafka/node3", "refused", ("prod/kafka/node3",)))
-SERVICE = result("HOST_SERVICE", ("kafka/node3", "failed", ("prod/kafka/node3",)))
-DISK = result("HOST_DISK_USE", ("node3:/data", "100 % full", ("prod/node3",)))
-OTHER_DISK = result("HOST_DISK_USE", ("node4:/data", "100 % full", ("prod/node4",)))
+from tests.support.diagnosis import CAUSATION, CODES, DISK, DOWN, FENCED, LAG, OTHER_DISK, SERVICE, UNDER, chain, result
 
 
 def why(target: str, *results: CheckResult) -> tuple[Explanation, ...]:
     problems = find_problems(results)
     return CauseGraph(problems, CAUSATION).explain(matching(problems, target))
-
-
-def chain(one: Explanation) -> list[str]:
-    """The codes from the symptom to the last cause, where there is but one way."""
-    assert len(one.because) <= 1
-    return [one.code, *(chain(one.because[0]) if one.because else [])]
 
 
 def test_a_group_lags_because_a_disk_on_another_component_s_host_is_full() -> None:
@@ -194,14 +156,13 @@ def test_explanations_end_and_nobody_explains_himself(found: list[Problem]) -> N
     assert bool(causes.symptoms()) == bool(found)
 
 
-@pytest.mark.parametrize(
-    ("detail", "hint_of"),
-    [("running, but its API does not serve", "KAFKA_SERVER_UNREACHABLE"), ("failed", "HOST_SERVICE")],
-)
-def test_of_a_server_that_hangs_its_own_check_knows_what_to_do(detail: str, hint_of: str) -> None:
-    (one,) = why(
-        "KAFKA_SERVER_UNREACHABLE", DOWN, result("HOST_SERVICE", ("kafka/node3", detail, ("prod/kafka/node3",)))
-    )
+NOT_SERVING = CAUSATION.repeats["HOST_SERVICE"]
+
+
+@pytest.mark.parametrize(("cause", "hint_of"), [(NOT_SERVING, "KAFKA_SERVER_UNREACHABLE"), (None, "HOST_SERVICE")])
+def test_a_hung_server_gets_the_advice_of_its_own_check(cause, hint_of) -> None:
+    service = result("HOST_SERVICE", ("kafka/node3", "detail", ("prod/kafka/node3",)), cause=cause)
+    (one,) = why("KAFKA_SERVER_UNREACHABLE", DOWN, service)
     (last,) = one.because
     assert (last.code, last.hint) == ("HOST_SERVICE", f"what to do about {hint_of}")
 
@@ -209,11 +170,12 @@ def test_of_a_server_that_hangs_its_own_check_knows_what_to_do(detail: str, hint
 def test_a_process_that_only_runs_hides_no_cause_in_the_cluster() -> None:
     """The service manager's "it runs, and does not serve" says the symptom again. A hung database is the cause."""
     store, server = "prod/hive/node1/metastore", "prod/hive/node3/hiveserver2"
-    silent = "running, but its API does not serve"
     results = (
         result("HIVE_SERVER_DOWN", (server, "no answer", (store, server))),
         result("HIVE_METASTORE_DOWN", (store, "no answer", (store,))),
-        result("HOST_SERVICE", ("metastore", silent, (store,)), ("hiveserver2", silent, (server,))),
+        result(
+            "HOST_SERVICE", ("metastore", "running", (store,)), ("hiveserver2", "running", (server,)), cause=NOT_SERVING
+        ),
     )
     (found,) = why(server, *results, result("HIVE_DATABASE", ("db", "timeout expired", ())))
     assert chain(found) == ["HIVE_SERVER_DOWN", "HIVE_METASTORE_DOWN", "HIVE_DATABASE"]

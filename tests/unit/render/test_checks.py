@@ -1,47 +1,106 @@
-from __future__ import annotations
+"""`check` prints one block per root cause, the worst first."""
 
 import io
+from dataclasses import replace
 from datetime import UTC, datetime
 
+from bdops.checks.advice import Advice, Hint
 from bdops.checks.model import CheckResult, Finding, Severity
-from bdops.checks.survey import summarize_results
+from bdops.checks.survey import Outage
+from bdops.diagnosis.survey import Survey
 from bdops.render.checks import show_survey
+from tests.support.diagnosis import CAUSATION, DISK, DOWN, FENCED, SERVICE, UNDER, result
 
 NOW = datetime(2026, 3, 1, tzinfo=UTC)
+BROKER = ("prod/kafka/node3",)
+PASSED = CheckResult(code="ZK_QUORUM", severity=Severity.OK, subject="prod/zk", summary="3 of 3")
+SKEW = result("KAFKA_DISK_SKEW", ("node1", "uneven", ("prod/kafka/node1",)), severity=Severity.WARNING)
+HOLE = result("KAFKA_DISK_USE", ("node3", "cannot connect", BROKER), severity=Severity.UNKNOWN)
 
 
-def unknown(code: str, summary: str, *objects: Finding) -> CheckResult:
-    hint = "Look at the network."
-    return CheckResult(
-        code=code, severity=Severity.UNKNOWN, subject="prod/kafka", summary=summary, hint=hint, objects=objects
-    )
+def survey(*results, **more):
+    return Survey(results, NOW, causation=CAUSATION, **more)
 
 
-def unasked(code: str) -> CheckResult:
-    return unknown(code, "not known: topics: cannot connect to node1:9092")
-
-
-def shown(*results: CheckResult, verbose: int = 0) -> str:
+def lines(checked, verbose=0):
     out = io.StringIO()
-    show_survey(summarize_results(results, {}, NOW), "table", command="check", verbose=verbose, stream=out)
-    return out.getvalue()
+    show_survey(checked, "table", command="check", verbose=verbose, stream=out)
+    return out.getvalue().splitlines()
 
 
-def test_a_cluster_that_cannot_be_reached_is_one_block_and_not_a_line_for_each_check() -> None:
-    results = [unasked(f"KAFKA_{n}") for n in range(20)]
-    text = shown(*results)
-    assert "20 checks could not be asked" in text
-    assert text.count("cannot connect to node1:9092") == text.count("Look at the network.") == 1
-    assert len(text.splitlines()) <= 8
-    assert shown(*results, verbose=1).count("cannot connect") == 20
+def codes(incident):
+    return [part.result.code for part in incident.parts]
 
 
-def test_what_was_asked_and_is_not_known_keeps_a_line_of_its_own() -> None:
-    found = unknown("KAFKA_X", "1 of 3", Finding("a", Severity.UNKNOWN, "?"))
-    text = shown(found, *[unasked(f"KAFKA_{n}") for n in range(3)])
-    assert "3 checks could not be asked" in text
-    assert "KAFKA_X" in text
+def failed_query(code):
+    unknown = CheckResult(code=code, severity=Severity.UNKNOWN, subject="prod/kafka", summary="cannot connect")
+    return unknown.with_advice([Advice("check.query_failed", target="prod/kafka").render()])
 
 
-def test_where_nothing_was_checked_the_words_are_those_of_the_exit_code() -> None:
-    assert shown() == "UNKNOWN: nothing was checked\n"
+def test_a_dead_broker_is_one_block_with_its_effects_and_unknown_checks():
+    checked = survey(UNDER, HOLE, FENCED, DOWN, SERVICE, PASSED)
+    (incident,) = checked.incidents
+    assert codes(incident) == [r.code for r in (SERVICE, DOWN, UNDER, FENCED, HOLE)]
+    headline, context, advice, footer = lines(checked)
+    assert headline.startswith("CRITICAL")
+    assert DOWN.summary in headline
+    assert UNDER.summary in context
+    assert advice.strip() == DOWN.hint
+    assert footer.startswith("OK")
+
+
+def test_a_deeper_cause_gives_the_advice_and_the_servers_warning_stays():
+    warned = DOWN.with_advice([Hint("kafka.down", "Start it.", warning="Do not format the disk.")])
+    (incident,) = survey(UNDER, warned, SERVICE, DISK).incidents
+    assert (incident.root.result.code, incident.headline.result.code) == (DISK.code, DOWN.code)
+    assert [hint.id for hint in incident.advice] == [DISK.cause, "kafka.down"]
+
+
+def test_an_unrelated_finding_is_its_own_block_and_does_not_move_the_common_cause():
+    unrelated = result("KAFKA_RF_LOW", *((f"t-{n}", "one replica", ("prod/kafka/node1",)) for n in range(50)))
+    checked = survey(SKEW, unrelated, UNDER, FENCED, DOWN)
+    assert [incident.root.result.code for incident in checked.incidents] == [DOWN.code, unrelated.code, SKEW.code]
+    assert checked.cause.name == survey(UNDER, FENCED, DOWN).cause.name == BROKER[0]
+
+
+def test_stopped_services_of_two_systems_are_two_blocks():
+    zk = ("prod/zk/node1",)
+    services = result("HOST_SERVICE", ("kafka/node3", "failed", BROKER), ("zk/node1", "failed", zk))
+    checked = survey(DOWN, result("ZK_SERVER_DOWN", ("node1", "refused", zk)), services)
+    assert sorted(incident.headline.result.code for incident in checked.incidents) == [DOWN.code, "ZK_SERVER_DOWN"]
+
+
+def test_a_check_that_is_unknown_for_another_reason_is_not_folded():
+    other = result("KAFKA_DISK_USE", ("node1", "denied", ("prod/kafka/node1",)), severity=Severity.UNKNOWN)
+    assert [codes(incident) for incident in survey(DOWN, other).incidents] == [[DOWN.code], [other.code]]
+
+
+def test_a_block_has_the_severity_that_sets_the_exit_code():
+    raised = replace(SKEW, severity=Severity.CRITICAL)
+    assert [incident.severity for incident in survey(raised).incidents] == [Severity.CRITICAL]
+    assert survey(replace(SKEW, severity=Severity.OK)).incidents == ()
+
+
+def test_checks_that_fail_for_one_reason_are_one_block():
+    checked = survey(*(failed_query(f"KAFKA_{n}") for n in range(20)))
+    assert len(lines(checked)) == 5
+    assert "\n".join(lines(checked, verbose=1)).count("cannot connect") == 20
+
+
+def test_several_systems_that_do_not_respond_are_one_block():
+    zk = result("ZK_SERVER_DOWN", ("node1", "refused", ("prod/zk/node1",)))
+    outages = {r.subject: Outage.of({"node": "refused"}, r.code) for r in (DOWN, zk)}
+    printed = lines(survey(DOWN, zk, failed_query("KAFKA_QUORUM"), outages=outages))
+    assert [line.split()[0] for line in printed if not line.startswith(" ")] == ["CRITICAL"]
+    assert printed[3].endswith("bdops doctor connect prod")
+
+
+def test_thousands_of_findings_keep_the_block_short():
+    findings = tuple(Finding(f"t{n * 7}-{n}", Severity.WARNING, f"{n % 9} behind") for n in range(900))
+    printed = lines(survey(replace(SKEW, objects=findings)))
+    assert len(printed) == 3
+    assert max(map(len, printed)) < 140
+
+
+def test_a_run_without_checks_is_unknown():
+    assert lines(survey())[0].startswith("UNKNOWN")

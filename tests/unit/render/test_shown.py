@@ -10,13 +10,14 @@ from typing import TextIO
 
 import pytest
 
+from bdops.checks.advice import Hint
 from bdops.checks.model import CheckResult, Finding, Severity
-from bdops.checks.survey import summarize_results
 from bdops.core.plan import Plan
 from bdops.core.report import Column, Report, Table
 from bdops.core.sanitize import sanitize
-from bdops.diagnosis.causes import Explanation
+from bdops.diagnosis.answer import Answer
 from bdops.diagnosis.changes import Change
+from bdops.diagnosis.survey import Survey
 from bdops.errors import OperationFailed
 from bdops.render.checks import show_survey
 from bdops.render.errors import show_error
@@ -40,7 +41,7 @@ def survey(stream: TextIO, output: str, verbose: int = 0) -> None:
     result = CheckResult(
         code="KAFKA_GROUP_STOPPED", severity=Severity.CRITICAL, subject="prod/kafka", summary=EVIL, objects=(finding,)
     )
-    show_survey(summarize_results([result], {}, NOW), output, command="check", verbose=verbose, stream=stream)
+    show_survey(Survey((result,), NOW), output, command="check", verbose=verbose, stream=stream)
 
 
 def table(stream: TextIO, output: str) -> None:
@@ -60,11 +61,24 @@ def change(stream: TextIO) -> None:
     write_lines(View(survey=None, age_s=0, is_checking=False, jobs=()), [found], NOW, stream)
 
 
-def explained(stream: TextIO) -> None:
-    one = Explanation(
-        subject="prod/kafka", code="X", severity=Severity.CRITICAL, objects=(EVIL,), detail=EVIL, hint=None
+def explained(stream: TextIO, verbose: int = 1) -> None:
+    finding = Finding(EVIL, Severity.CRITICAL, EVIL, (EVIL,))
+    result = CheckResult(code="X", severity=Severity.CRITICAL, subject="prod/kafka", summary=EVIL, objects=(finding,))
+    checked = Survey((result.with_advice([Hint("x", EVIL, ("bdops", "logs", EVIL))]),), NOW)
+    answer = Answer(
+        taken_at=NOW,
+        asked=frozenset(),
+        incidents=checked.incidents,
+        explanations=checked.graph.explain(checked.graph.problems),
+        logged=(),
+        read=(),
+        unread={},
+        unavailable=(),
+        notes=(EVIL,),
+        notices=(),
+        details=(),
     )
-    write_why([one], [EVIL], verbose=1, stream=stream)
+    write_why(answer, verbose=verbose, stream=stream)
 
 
 WAYS: dict[str, Callable[[TextIO], None]] = {
@@ -78,7 +92,8 @@ WAYS: dict[str, Callable[[TextIO], None]] = {
     "table as yaml": lambda s: table(s, "yaml"),
     "job": job,
     "watch": change,
-    "why": explained,
+    "why": lambda s: explained(s, verbose=0),
+    "why -v": explained,
 }
 
 

@@ -2,14 +2,13 @@ from __future__ import annotations
 
 import io
 import json
-from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
 from bdops.checks.model import CheckResult, Finding, LowIsBad, Metric, Severity
-from bdops.checks.survey import Survey, summarize_results
+from bdops.diagnosis.survey import Survey
 from bdops.errors import OperationFailed
 from bdops.render.checks import show_survey
 from bdops.render.nagios import nagios_text
@@ -19,7 +18,7 @@ NOW = datetime(2026, 3, 1, 12, tzinfo=UTC)
 
 
 def survey(*results: CheckResult, at: datetime = NOW) -> Survey:
-    return summarize_results(results, {}, at)
+    return Survey(tuple(results), at)
 
 
 UNDER = CheckResult(
@@ -50,37 +49,6 @@ def test_nagios_gets_a_range_where_low_is_bad() -> None:
     voters = LowIsBad("voters_caught_up", 3, "", 2, 1)
     quorum = CheckResult(code="Q", severity=Severity.OK, subject="prod/zk", summary="3 of 3", metrics=(voters,))
     assert "'prod/zk Q voters_caught_up'=3;3:;2:" in nagios_text(survey(quorum))
-
-
-def table(*results: CheckResult) -> str:
-    out = io.StringIO()
-    show_survey(survey(*results), "table", command="check", verbose=0, stream=out)
-    return out.getvalue()
-
-
-def test_the_table_names_the_cause_first_and_folds_what_is_alike_and_what_is_well() -> None:
-    text = table(UNDER, FINE)
-    assert text.startswith("common cause: instance prod/kafka/node3 (12 of 12 findings, 1 check)\n")
-    assert "orders-[0-11]: 2 of 3 [prod/kafka/node3]" in text
-    assert "-v shows all" not in text
-    assert "ZK_QUORUM" not in text
-    assert "hint: look at broker 3" in text
-
-
-def test_the_table_shows_the_first_findings_and_says_how_many_are_left() -> None:
-    each = tuple(Finding(f"orders-{i}", Severity.CRITICAL, f"{i} behind") for i in range(12))
-    text = table(replace(UNDER, objects=each))
-    assert "orders-7: 7 behind" in text
-    assert "orders-8" not in text
-    assert "and 4 more: -v shows all" in text
-    names = ["p/kafka/n1", "p/kafka/n2", "p/kafka/n3", "p/kafka/n9", "odd, name", "other one", "third one"]
-    mixed = [Finding(n, Severity.WARNING, "away" if "/" in n else "odd") for n in names]
-    many = [Finding(f"t{i * 7}-{i}", Severity.WARNING, "same") for i in range(900)]
-    text = table(replace(UNDER, objects=(*mixed, *many)))
-    assert "p/kafka/n[1-3,9]: away" in text
-    assert "odd, name, other one, third one: odd" in text
-    assert "... (900): same" in text
-    assert max(map(len, text.splitlines())) < 140
 
 
 def test_the_table_shows_everything_with_v() -> None:

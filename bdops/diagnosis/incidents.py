@@ -1,0 +1,181 @@
+"""Groups the findings of a run of checks into incidents: one root cause with all of its effects."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Hashable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from bdops.checks.advice import Hint
+from bdops.checks.model import CheckResult, Finding, Severity, worst
+from bdops.checks.survey import Outage
+from bdops.diagnosis.causes import Causation, CauseGraph, Problem, Tier, host_of
+
+CheckKey = tuple[str, str]
+"""A subject and a check code."""
+
+_QUERY_FAILED = {"check.query_failed", "check.no_leader", "check.absent_from_file"}
+
+
+@dataclass(frozen=True, slots=True)
+class Part:
+    """The findings of one check that belong to an incident. `is_whole` means that the check has no others."""
+
+    result: CheckResult
+    severity: Severity
+    findings: tuple[Finding, ...]
+    advice: tuple[Hint, ...]
+    tier: Tier | None = None
+    is_whole: bool = True
+    problems: tuple[Problem, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Incident:
+    """A root cause and its consequences.
+
+    `headline` is the check that says which server is down, if there is one, and otherwise `root`. `causes` lead from
+    the root to the headline, and `effects` follow from it, the worst first. `unknown` has the checks that could not
+    run because of this incident.
+    """
+
+    root: Part
+    headline: Part
+    causes: tuple[Part, ...] = ()
+    effects: tuple[Part, ...] = ()
+    unknown: tuple[Part, ...] = ()
+
+    @property
+    def parts(self) -> tuple[Part, ...]:
+        return (*self.causes, self.headline, *self.effects, *self.unknown)
+
+    @property
+    def severity(self) -> Severity:
+        return worst(part.severity for part in (*self.causes, self.headline, *self.effects))
+
+    @property
+    def advice(self) -> tuple[Hint, ...]:
+        """The root's advice. A service manager knows less than the component, whose warnings always apply."""
+        if self.root is self.headline or self.root.tier is Tier.PROCESS:
+            return self.headline.advice
+        return (*self.root.advice, *(hint for hint in self.headline.advice if hint.warning))
+
+
+def group_incidents(
+    results: Sequence[CheckResult], graph: CauseGraph, causation: Causation, outages: Mapping[str, Outage]
+) -> tuple[Incident, ...]:
+    """Return the incidents of these results, the worst first. Every result that is not OK is in at least one."""
+    by_key = {(result.subject, result.code): result for result in results}
+    incidents = [
+        _incident(root, members, by_key, causation) for (root, _), members in _group_by_root(graph, by_key).items()
+    ]
+    incidents.sort(key=_importance)
+    unexplained: dict[Hashable, list[Part]] = defaultdict(list)
+    explained: dict[int, list[Part]] = defaultdict(list)
+    down = [_unavailable(incident) for incident in incidents]
+    for part in filter(None, map(_unknown_part, results)):
+        owner = next((n for n, incident in enumerate(incidents) if _explains(incident, down[n], part, outages)), None)
+        if owner is None:
+            unexplained[part.result.subject, part.result.cause].append(part)
+        else:
+            explained[owner].append(part)
+    incidents = [replace(incident, unknown=tuple(explained[n])) for n, incident in enumerate(incidents)]
+    incidents += [Incident(root=first, headline=first, unknown=tuple(rest)) for first, *rest in unexplained.values()]
+    return tuple(sorted(incidents, key=_importance))
+
+
+def _importance(incident: Incident) -> tuple[int, int, int]:
+    return -incident.severity.rank, -len(incident.parts), incident.root.tier or len(Tier) + 1
+
+
+def _group_by_root(
+    graph: CauseGraph, results: Mapping[CheckKey, CheckResult]
+) -> dict[tuple[CheckKey, str], dict[CheckKey, list[Problem]]]:
+    """Group the problems by the check of their root cause, and then by their own check."""
+    groups: dict[tuple[CheckKey, str], dict[CheckKey, list[Problem]]] = defaultdict(lambda: defaultdict(list))
+    roots: dict[Hashable, tuple[CheckKey, str]] = {}
+    for problem in graph.problems:
+        if results[problem.subject, problem.code].severity is Severity.OK:
+            continue
+        # Thousands of partitions can blame the same brokers. One of them is enough to find the root.
+        kind = (problem.subject, problem.code, problem.severity, problem.cause, problem.blames or problem.object)
+        if kind not in roots:
+            root = graph.root_of(problem)
+            roots[kind] = ((root.subject, root.code), _system_of(root))
+        groups[roots[kind]][problem.subject, problem.code].append(problem)
+    return groups
+
+
+def _system_of(problem: Problem) -> str:
+    """Return the component of the blamed instance. Stopped services of two systems are two incidents."""
+    return problem.blames[0].split("/")[1] if problem.blames and problem.blames[0].count("/") > 1 else ""
+
+
+def _incident(
+    root_key: CheckKey,
+    members: Mapping[CheckKey, Sequence[Problem]],
+    results: Mapping[CheckKey, CheckResult],
+    causation: Causation,
+) -> Incident:
+    parts = {key: _part(results[key], problems, causation) for key, problems in members.items()}
+    ordered = sorted(parts.values(), key=lambda part: part.tier or 0)
+    root = parts.get(root_key, ordered[0])
+    servers = [part for part in ordered if part.tier in (Tier.SERVER, Tier.MEMBERSHIP)]
+    # A host or a service manager that fails for several systems is the news, not one of its servers.
+    is_local = len({part.result.subject for part in servers}) == 1 and (root.tier or 0) < Tier.SERVER
+    headline = servers[0] if is_local and root.result.code != "HOST_REACHABLE" else root
+    causes = [part for part in ordered if part is not headline and (part.tier or 0) < (headline.tier or 0)]
+    causes = [] if headline is root else causes
+    effects = [part for part in ordered if part is not headline and not any(part is cause for cause in causes)]
+    effects.sort(key=lambda part: ((part.tier or 0) <= Tier.MEMBERSHIP, -part.severity.rank, _distance_from_data(part)))
+    return Incident(root=root, headline=headline, causes=tuple(causes), effects=tuple(effects))
+
+
+def _distance_from_data(part: Part) -> int:
+    """Effects on the stored data matter most to the reader."""
+    return abs((part.tier or 0) - Tier.DATA) * 2 + ((part.tier or 0) > Tier.DATA)
+
+
+def _part(result: CheckResult, problems: Sequence[Problem], causation: Causation) -> Part:
+    problems = sorted(problems, key=lambda problem: -problem.severity.rank)
+    findings = tuple(problem.finding for problem in problems if problem.finding)
+    is_whole = len(findings) == sum(f.severity in (Severity.WARNING, Severity.CRITICAL) for f in result.objects)
+    advice_by_cause = {problem.cause: problem.advice for problem in problems}
+    advice = tuple(dict.fromkeys(hint for hints in advice_by_cause.values() for hint in hints))
+    severity = problems[0].severity
+    # A check can set its own severity, above or below that of its findings.
+    if result.severity is not Severity.UNKNOWN and (is_whole or severity.rank > result.severity.rank):
+        severity = result.severity
+    return Part(result, severity, findings, advice, causation.tier_of.get(result.code), is_whole, tuple(problems))
+
+
+def _unknown_part(result: CheckResult) -> Part | None:
+    if result.severity is not Severity.UNKNOWN:
+        return None
+    findings = tuple(finding for finding in result.objects if finding.severity is Severity.UNKNOWN)
+    return Part(result, Severity.UNKNOWN, findings, result.advice, is_whole=not findings)
+
+
+def _unavailable(incident: Incident) -> set[str]:
+    """Return the instances and hosts that an incident has taken down."""
+    parts = (part for part in incident.parts if _is_outage(part))
+    return {name for part in parts for finding in part.findings for name in finding.blames}
+
+
+def _is_outage(part: Part) -> bool:
+    return part.result.code == "HOST_REACHABLE" or Tier.LOG <= (part.tier or 0) <= Tier.MEMBERSHIP
+
+
+def _explains(incident: Incident, down: set[str], unknown: Part, outages: Mapping[str, Outage]) -> bool:
+    """Whether a check is unknown because of this incident."""
+    if unknown.findings and all(_is_down(finding.blames or (finding.object,), down) for finding in unknown.findings):
+        return True
+    subject = unknown.result.subject
+    local = [part for part in incident.parts if part.result.subject == subject and part.severity is Severity.CRITICAL]
+    if subject in outages:
+        return any(part.result.code in outages[subject].codes for part in local)
+    return unknown.result.cause in _QUERY_FAILED and any(part.tier in (Tier.QUORUM, Tier.LEADER) for part in local)
+
+
+def _is_down(names: Iterable[str], down: set[str]) -> bool:
+    return all(name in down or host_of(name) in down for name in names)
