@@ -161,7 +161,7 @@ What is not told is not taken for none:
     severity=Severity.OK,
                 subject=subject,
                 summary=f"not known
-  test: tests/unit/core/test_checks.py::test_a_reading_that_failed_is_unknown_with_its_reason_and_never_ok
+  test: tests/unit/checks/test_engine.py::test_a_reading_that_failed_is_unknown_with_its_reason_and_never_ok
 - file: bdops/core/gate.py
   function: Permission
   change: unknown is as good as ok

@@ -18,7 +18,7 @@ TESTS = (
     "tests/unit/inventory/test_yaml_source.py",
     "tests/unit/transport/test_http.py",
     "tests/unit/transport/test_tls.py",
-    "tests/unit/render/test_sinks.py",
+    "tests/unit/render/test_monitoring_formats.py",
 )
 
 

@@ -22,7 +22,7 @@ from tests.support.cli import bdops
 pytestmark = pytest.mark.lab("zk", "kafka")
 
 
-@pytest.mark.thorough  # tests/unit/core/test_timeline.py has the same on states
+@pytest.mark.thorough  # tests/unit/diagnosis/test_timeline.py has the same on states
 def test_a_new_topic_a_retention_and_each_start_are_on_the_time_line(
     lab: Lab, tmp_path: Path, eventually: Callable[..., object]
 ) -> None:

@@ -134,7 +134,7 @@ def job(tmp_path: Path, *argv: str, limit_s: int = 10, news: bool = False) -> Cr
         argv=argv,
         lock_file=str(tmp_path / "it's a 100% lock"),
         limit_s=limit_s,
-        says_news_alone=news,
+        mails_all_output=news,
         environment={"WORD": "50% 'of it'"},
     )
 
