@@ -227,7 +227,7 @@ def _job(
         lock_file=str(private_folder(state_dir() / "cron") / f"{name}.lock"),
         limit_s=int(limit_s or longest_s),
         delay_s=delay_s,
-        says_news_alone="--only-changes" in words,
+        mails_all_output="--only-changes" in words,
         environment={k: os.environ[k] for k in ("BDOPS_STATE_DIR",) if k in os.environ},
     )
     try:

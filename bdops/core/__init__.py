@@ -1,1 +1,1 @@
-"""Pure: no I/O, no client, no clock. Imports the standard library alone."""
+"""The data model and the pure algorithms. This package does no I/O and imports only the standard library."""

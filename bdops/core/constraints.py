@@ -1,6 +1,6 @@
 """A gate's facts as bit sets, for the planners that try many sets of instances (`core.waves`).
 
-Bit N stands for the Nth candidate. A selection that is built with `allows` and `add` is exactly one that `judge`
+Bit N stands for the Nth candidate. A selection that is built with `allows` and `add` is exactly one that `evaluate`
 accepts. Most budgets allow one member at a time. They become edges of a conflict graph, which has at most one bit per
 pair of instances however many partitions or shards there are.
 """
@@ -19,7 +19,7 @@ from operator import or_
 from bdops.core.gate import Budget, GateFacts, Obstacle, OneDomain, Pool
 
 BOUNDING_BUDGETS = 8
-"""So many of the widest budgets are used to bound the size of a selection."""
+"""The number of budgets that are used to bound the size of a selection."""
 STEP_WORK = 20
 """The fixed cost of one step of a search, in bit-set operations."""
 

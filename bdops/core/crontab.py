@@ -1,7 +1,7 @@
-"""Lines of a crontab and the marked blocks that hold them. Pure: text in, text out.
+"""Edits the text of a crontab.
 
-A block is bdops' own, by its name; whatever else is in the crontab stays byte for byte. The format is crontab(5)'s: a
-percent sign is escaped, the shell is sh, and what a job prints is mailed.
+bdops owns only its marked blocks, and leaves every other byte unchanged. As crontab(5) specifies, a percent sign is
+escaped, the shell is sh, and a job's output is mailed.
 """
 
 from __future__ import annotations
@@ -23,21 +23,21 @@ _COMMAND_WORD = re.compile(r"[a-z][a-z-]*")
 _COMMAND = re.compile(r" timeout -k \d+ \d+ (?:'[^']*'|\S+) (.*?)(?: 2>&1\))? \|\| \{ code=")
 """The arguments of bdops in a line that `CronJob.line` wrote."""
 TIMED_OUT = "124|137"
-"""What timeout(1) exits with when it ended the program, and when it had to kill it."""
+"""The exit codes of timeout(1) after SIGTERM and after SIGKILL."""
 KILL_AFTER_S = 60
-"""Told to end, a job pauses after the step in hand; a check ends at once."""
+"""After SIGTERM, a job needs time to pause after its current step."""
 
 
 class BadCrontab(ValueError):
-    """The marks do not pair up, or the schedule cannot be written as a line."""
+    """The markers do not pair up, or the schedule cannot be written as a line."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CronJob:
-    """One line: `argv` at a time, alone, not longer than `limit_s`, silent when there is nothing to say.
+    """A cron line that runs `argv` under a lock, for at most `limit_s`.
 
-    `schedule` are the five fields. `delay_s` is slept first: it spreads machines that start at the same second.
-    `says_news_alone`: what it prints is to be mailed; of another command only what it prints when it fails.
+    `schedule` has the five time fields. The initial `delay_s` spreads machines that start in the same second. With
+    `mails_all_output`, all output is mailed; otherwise only the output of a failed run is.
     """
 
     name: str
@@ -46,37 +46,39 @@ class CronJob:
     lock_file: str
     limit_s: int
     delay_s: int = 0
-    says_news_alone: bool = False
+    mails_all_output: bool = False
     environment: Mapping[str, str] = field(default_factory=dict)
 
     def line(self) -> str:
-        """The line, without its end. Raises BadCrontab for words that no line can hold."""
+        """Return the line without its newline. Raises BadCrontab if an argument contains a line break."""
         words = [f"{name}={shlex.quote(value)}" for name, value in self.environment.items()]
         command = " ".join(
             [
                 *words,
-                # A run that is still at work is not news: the next one does its job.
+                # If the previous run still holds the lock, skip this run silently.
                 shlex.join(["flock", "-n", "-E", "0", self.lock_file]),
                 shlex.join(["timeout", "-k", str(KILL_AFTER_S), str(self.limit_s), *self.argv]),
             ]
         )
-        told = shlex.quote(f"{shell.command('bdops cron', self.name)}: stopped, it took longer than {self.limit_s} s")
-        late = f"case $code in {TIMED_OUT}) echo {told};; esac"
-        if self.says_news_alone:
+        message = shlex.quote(
+            f"{shell.command('bdops cron', self.name)}: stopped after its time limit of {self.limit_s} s"
+        )
+        late = f"case $code in {TIMED_OUT}) echo {message};; esac"
+        if self.mails_all_output:
             text = f"{command} || {{ code=$?; {late}; }}"
         else:
             text = f'out=$({command} 2>&1) || {{ code=$?; printf "%s\\n" "$out"; {late}; }}'
         if self.delay_s:
             text = f"sleep {self.delay_s}; {text}"
         if "\n" in text or "\0" in text:
-            raise BadCrontab("a crontab's line cannot hold a line break")
+            raise BadCrontab("a crontab line cannot contain a line break")
         return f"{self.schedule} {text}".replace("%", "\\%")
 
 
 def every(seconds: float, key: str) -> str:
-    """The fields for a job that runs every so often, its minute chosen by `key` so that machines do not meet.
+    """Return the time fields for an interval. `key` selects the minute, to spread the load of several machines.
 
-    Raises BadCrontab for a time that does not divide an hour or a day: a crontab would stumble at its end.
+    Raises BadCrontab for an interval that does not divide an hour or a day.
     """
     minutes, rest = divmod(seconds, 60)
     number = _number(key)
@@ -88,45 +90,45 @@ def every(seconds: float, key: str) -> str:
     if rest == 0 and 1 <= hours <= 24 and 24 % hours == 0:
         where = "*" if hours == 1 else f"{number % int(hours)}-23/{int(hours)}" if hours < 24 else f"{number % 24}"
         return f"{number % 60} {where} * * *"
-    raise BadCrontab("an hour or a day is not so many times as long: 1m, 5m, 10m, 15m, 30m, 1h, 6h, 1d are possible")
+    raise BadCrontab("the interval must divide an hour or a day, such as 1m, 5m, 10m, 15m, 30m, 1h, 6h or 1d")
 
 
 def daily(text: str) -> str:
-    """The fields for `HH:MM`, each day, or `sun HH:MM`, each week. Raises BadCrontab for anything else."""
+    """Return the time fields for `HH:MM` (daily) or `sun HH:MM` (weekly). Raises BadCrontab otherwise."""
     match = re.fullmatch(r"(?:(mon|tue|wed|thu|fri|sat|sun)\s+)?([01]?\d|2[0-3]):([0-5]\d)", text.strip().lower())
     if not match:
-        raise BadCrontab(f"{text!r} is no time of a day: 03:10, or 'sun 03:10'")
+        raise BadCrontab(f"{text!r} is not a time of day, such as 03:10 or 'sun 03:10'")
     return f"{int(match[3])} {int(match[2])} * * {match[1] or '*'}"
 
 
 def delay(key: str, at_most_s: int) -> int:
-    """Seconds from 0 to `at_most_s`, the same for a key each time: a line that is made again is the same line."""
+    """Return a delay from 0 to `at_most_s`. It depends only on the key, so a line can be regenerated exactly."""
     return _number(f"delay {key}") % (at_most_s + 1)
 
 
 def block(name: str, line: str) -> str:
-    """A block with its marks, as it stands in a crontab."""
+    """Return a block with its markers."""
     return f"{_BEGIN.format(name, name)}\n{line}\n{_END.format(name)}\n"
 
 
 def with_block(text: str, name: str, line: str) -> str:
-    """The crontab with the block in place of the one of that name, or at its end. Raises BadCrontab."""
+    """Return the crontab with the named block replaced or appended. Raises BadCrontab."""
     new = block(name, line)
     span = _spans(text).get(name)
     if span:
         return text[: span[0]] + new + text[span[1] :]
-    # A last line without an end is none to cron, and would swallow the mark.
+    # Without a final newline, the marker would become part of the last line.
     return text + ("\n" if text and not text.endswith("\n") else "") + new
 
 
 def without_block(text: str, name: str) -> str:
-    """The crontab without the block of that name; the same where there is none. Raises BadCrontab."""
+    """Return the crontab without the named block. Raises BadCrontab."""
     span = _spans(text).get(name)
     return text[: span[0]] + text[span[1] :] if span else text
 
 
 def blocks(text: str) -> dict[str, str]:
-    """The lines of each block, without its marks, by name. Raises BadCrontab."""
+    """Return the content of each block, by name. Raises BadCrontab."""
     return {name: "".join(text[a:b].splitlines(keepends=True)[1:-1]) for name, (a, b) in _spans(text).items()}
 
 
@@ -139,32 +141,32 @@ def free_name(text: str, job: CronJob) -> str:
     """Return the name of the block that runs the job's command, else a name like the job's that is not in use."""
     existing = blocks(text)
     for name, line in existing.items():
-        if (found := _COMMAND.search(line.replace("\\%", "%"))) and found[1] == shlex.join(job.argv[1:]):
+        if (match := _COMMAND.search(line.replace("\\%", "%"))) and match[1] == shlex.join(job.argv[1:]):
             return name
     names = (job.name if number == 1 else f"{job.name}-{number}" for number in count(1))
     return next(name for name in names if name not in existing)
 
 
 def _spans(text: str) -> dict[str, tuple[int, int]]:
-    """Where each block begins and ends, its marks included."""
-    found: dict[str, tuple[int, int]] = {}
+    """Return the start and end offset of each block, including its markers."""
+    spans: dict[str, tuple[int, int]] = {}
     open_name, begin, at = None, 0, 0
     for number, line in enumerate(re.findall(r"[^\n]*\n|[^\n]+", text), start=1):
         if match := _MARK.fullmatch(line.removesuffix("\n")):
             kind, name = match[1], match[2]
             if (kind == "BEGIN") == (open_name is not None) or (kind == "END" and name != open_name):
-                raise BadCrontab(f"line {number}: {line.strip()!r} has no partner")
+                raise BadCrontab(f"line {number}: {line.strip()!r} has no matching marker")
             if kind == "BEGIN":
-                if name in found:
+                if name in spans:
                     raise BadCrontab(f"line {number}: a second block {name!r}")
                 open_name, begin = name, at
             else:
-                found[name] = (begin, at + len(line))
+                spans[name] = (begin, at + len(line))
                 open_name = None
         at += len(line)
     if open_name is not None:
         raise BadCrontab(f"the block {open_name!r} has no end")
-    return found
+    return spans
 
 
 def _number(key: str) -> int:

@@ -1,7 +1,6 @@
-"""What the fields of a class are for, as its source says: for schemas and reference pages.
+"""Reads the docstrings of fields from the source, for the schemas and the reference pages.
 
-A string that stands below a field documents it where it is read, and costs nothing when the program runs. Only
-`make generate` and tests read sources.
+Only `make generate` and tests use this module.
 """
 
 from __future__ import annotations
@@ -13,8 +12,8 @@ from itertools import pairwise
 
 
 def field_docstrings(kind: type) -> dict[str, str]:
-    """The string below each field (or member) of a class in its source, of its bases too, in their order."""
-    found = {}
+    """Return the string below each field or member of a class and its bases, in their order."""
+    docstrings = {}
     for base in reversed(kind.__mro__):
         if not base.__module__.startswith("bdops."):
             continue
@@ -24,7 +23,7 @@ def field_docstrings(kind: type) -> dict[str, str]:
             match field, text:
                 case (
                     ast.AnnAssign(target=ast.Name(id=name)) | ast.Assign(targets=[ast.Name(id=name)]),
-                    ast.Expr(value=ast.Constant(value=str(said))),
+                    ast.Expr(value=ast.Constant(value=str(docstring))),
                 ):
-                    found[name] = " ".join(said.split())
-    return found
+                    docstrings[name] = " ".join(docstring.split())
+    return docstrings

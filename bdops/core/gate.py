@@ -1,10 +1,9 @@
-"""Gates: may these instances go down now, together? Pure arithmetic over facts that a component reads off its state.
+"""The gate engine, which decides whether some instances may be stopped together.
 
-A component turns its state into `GateFacts`: budgets (of these members at most so many more may go down),
-domains (only members of one of them may go down together), pools (so many must stay, with room for the load) and
-obstacles (whoever goes, this forbids it).
-One function judges any set of instances by them, so `can-stop`, the waves of a restart and the gate right
-before each act cannot disagree.
+A component turns its state into `GateFacts`: budgets (how many more members may stop), failure domains (only one may be
+down), pools (the remaining members must carry the load) and obstacles (conditions that forbid a stop). `evaluate`
+applies them to any set of instances, so `can-stop`, the waves of a restart and the safety check before each action
+cannot disagree.
 """
 
 from __future__ import annotations
@@ -25,21 +24,23 @@ if TYPE_CHECKING:
 
 
 BROKEN_CONFIG = "BROKEN_CONFIG"
-BROKEN_CONFIG_RULE = {BROKEN_CONFIG: "a configuration file of the server is not valid XML, so it would not start again"}
+BROKEN_CONFIG_RULE = {BROKEN_CONFIG: "a configuration file is not valid XML, so the server would not start again"}
 SERVER_RUNS = "SERVER_RUNS"
-SERVER_RUNS_RULE = {SERVER_RUNS: "the server does not answer at its port, but its process runs: it may be at work"}
-"""Among the `gate_rules` of a component whose actor has `taken_for_down`."""
+SERVER_RUNS_RULE = {
+    SERVER_RUNS: "the server does not respond on its port, but its process is running and may be working"
+}
+"""Belongs in the `gate_rules` of a component whose driver has `presumed_down`."""
 
 
 class Permission(Enum):
-    """In order of badness. `exit_code` is that of `can-stop`."""
+    """A gate's verdict, from best to worst. `exit_code` is the exit code of `can-stop`."""
 
     OK = "ok"
     WAIT = "wait"
-    """Not now, but it is expected to pass by itself; a job waits for a while, then refuses."""
+    """The obstacle is expected to clear. A job waits for a limited time, and then refuses."""
     REFUSE = "refuse"
     UNKNOWN = "unknown"
-    """It cannot be told, hence refused."""
+    """Safety cannot be determined, so the stop is refused."""
 
     @property
     def exit_code(self) -> int:
@@ -52,11 +53,10 @@ class Permission(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Budget:
-    """Of `members` at most `spare` more may go down at once; those that are down already are counted in `spare`.
+    """At most `spare` more of `members` may stop. `spare` accounts for those already down, and can be negative.
 
-    `objects` are what is hurt beyond that (partitions, shards, `the quorum`), in the component's own words.
-    `spare` is negative when it is overdrawn already. `harm` says what would happen, with the numbers.
-    `acceptable`: `--accept-risk RULE` may override it.
+    `objects` are the partitions, shards or quorum at risk, and `harm` describes the consequence. If `acceptable` is
+    set, `--accept-risk RULE` overrides the budget.
     """
 
     rule: str
@@ -70,16 +70,16 @@ class Budget:
 
 
 def with_objects(shared: Mapping[Budget, Iterable[str]]) -> Iterator[Budget]:
-    """Budgets that many objects share, each once, with all of its own. `shared` has them without."""
+    """Yield each budget that several objects share, with those objects filled in."""
     for budget, objects in shared.items():
         yield replace(budget, objects=tuple(objects))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OneDomain:
-    """Members of one domain only (a rack, an update domain) may be down at the same time.
+    """Only members of one failure domain, such as a rack, may be down at the same time.
 
-    `domain_of` maps each member to its domain; `down` are those that are down already, with their domains.
+    `domain_of` maps each member to its domain, and `down` are the members that are already down.
     """
 
     rule: str
@@ -92,9 +92,9 @@ class OneDomain:
 
 @dataclass(frozen=True, slots=True)
 class Member:
-    """How much work a member of a pool can hold, and how much it has, in the pool's unit. None: not told.
+    """A pool member's capacity and load, in the pool's unit. None means not reported.
 
-    One that takes no work (down, unhealthy, draining) has the capacity 0.
+    A member that accepts no work (down, unhealthy or draining) has the capacity 0.
     """
 
     capacity: float | None = 1
@@ -107,10 +107,10 @@ class Member:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PoolUsage:
-    """A pool's members that take work, with their `load` and `free` capacity, and what is not known of the pool.
+    """The load and free capacity of a pool's working members, and the members for which they are unknown.
 
-    `displaced` is the load on members that take no work, such as those that drain: it needs free capacity too.
-    The amounts are fractions, so that a sum does not depend on its order and the planner agrees with `Pool.lack`.
+    `displaced` is the load on members that accept no work, which needs free capacity too. The amounts are fractions, so
+    that sums do not depend on their order and the planner agrees with `Pool.lack`.
     """
 
     load: Mapping[str, Fraction]
@@ -123,10 +123,10 @@ class PoolUsage:
 
 @dataclass(frozen=True, kw_only=True)
 class Pool:
-    """Servers that can do each other's work. `at_least` that take work must stay, with room for the load of the others.
+    """Interchangeable servers. `at_least` working members must remain, with capacity for the load of the others.
 
-    `name` is what they are called (`NodeManagers`), `members` are by instance name. `unit` is that of capacity and load
-    (`MB`, `slots`). `fill` is the share of a capacity that may be used.
+    `name` is their plural (`NodeManagers`), and `unit` that of capacity and load (`MB`, `slots`). `fill` is the usable
+    share of a member's capacity.
     """
 
     rule: str
@@ -158,20 +158,20 @@ class Pool:
 
     @property
     def spare(self) -> int:
-        """How many of the members that take work may go, whatever their load."""
+        """The number of working members that may stop, regardless of their load."""
         return max(0, len(self.usage.load) - self.at_least)
 
-    def lack(self, going: Collection[str], in_flight: Collection[str] = ()) -> tuple[Permission, str] | None:
-        """What the pool lacks when these go, in words; None: nothing. UNKNOWN when it depends on what is not told.
+    def lack(self, stopping: Collection[str], in_flight: Collection[str] = ()) -> tuple[Permission, str] | None:
+        """Return the verdict and the shortfall if these members stop, or None if there is no shortfall.
 
-        `in_flight` are those of them that are being restarted: that their load is not told is no news.
+        `in_flight` members are being restarted, so they are not expected to report their load.
         """
         usage = self.usage
-        leaving = {name for name in going if name in usage.load}
+        leaving = {name for name in stopping if name in usage.load}
         staying = len(usage.load) - len(leaving)
         if len(leaving) > self.spare:
-            return self.verdict, f"{staying} of {len(self.members)} would take work, and {self.at_least} must"
-        if all(self.members[name].is_idle for name in going if name in self.members):
+            return self.verdict, f"{staying} of {len(self.members)} would remain, but {self.at_least} must"
+        if all(self.members[name].is_idle for name in stopping if name in self.members):
             return None
         needed = usage.displaced + sum(usage.load[name] for name in leaving)
         free = usage.total_free - sum(usage.free[name] for name in leaving)
@@ -179,11 +179,11 @@ class Pool:
         unknown = [name for name in moving if self.members[name].load is None and name not in in_flight]
         if needed > free:
             if usage.unknown_free <= leaving:
-                room = f"the {staying} that stay have {self._amount(free)} free"
-                return self.verdict, f"{self._amount(needed)} of work would need another place, and {room}"
+                available = f"the remaining {staying} have {self._amount(free)} free"
+                return self.verdict, f"{self._amount(needed)} of work would have to move, but {available}"
             unknown += usage.unknown_free - leaving
         if unknown:
-            return Permission.UNKNOWN, f"load or capacity is not told of {format_list(sorted(unknown), 4)}"
+            return Permission.UNKNOWN, f"load or capacity is unknown for {format_list(sorted(unknown), 4)}"
         return None
 
     def _amount(self, number: Fraction) -> str:
@@ -192,9 +192,9 @@ class Pool:
 
 @dataclass(frozen=True, slots=True)
 class Obstacle:
-    """What forbids a stop of `instances` (None: of any) by itself: a red cluster, a reading that is missing.
+    """A condition that forbids stopping `instances` (None: any), such as a red cluster or missing data.
 
-    `about` is the instance that it is about, where it is one's own state (silent, recovering) that is in the way.
+    `about` names the instance whose own state is the obstacle, if there is one.
     """
 
     rule: str
@@ -208,7 +208,7 @@ class Obstacle:
 
 
 class _MemberIndex:
-    """Finds the sets that contain an instance. A plan asks about each of its instances, and there may be many sets."""
+    """Finds the sets that contain an instance, without a scan for each instance of a plan."""
 
     def __init__(self, sets: Iterable[frozenset[str] | None]) -> None:
         positions: dict[frozenset[str] | None, list[int]] = defaultdict(list)
@@ -229,9 +229,9 @@ class _MemberIndex:
 
 @dataclass(frozen=True, kw_only=True)
 class GateFacts:
-    """Everything that a component's gate knows of one state. `names` are the instances that it can speak about.
+    """A component's constraints for one state. `names` are the instances that they cover.
 
-    notes: by instance, what a yes takes for granted or costs. They change no verdict.
+    `notes` has, by instance, the assumptions or costs of a stop. Notes do not affect the verdict.
     """
 
     names: frozenset[str]
@@ -260,7 +260,7 @@ class GateFacts:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reason:
-    """Why not: the rule, what would be hurt, how, and by which of the candidates. `override`: its option, if any."""
+    """A rule that forbids a stop, with the objects at risk and the candidates that would cause the harm."""
 
     rule: str
     verdict: Permission
@@ -276,7 +276,7 @@ class Reason:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GateResult:
-    """A gate's answer about `candidates` going down together. `accepted` are reasons that the operator overrode."""
+    """The result for stopping `candidates` together. `accepted` are the reasons that the operator overrode."""
 
     candidates: tuple[str, ...]
     reasons: tuple[Reason, ...] = ()
@@ -284,39 +284,37 @@ class GateResult:
 
     @property
     def verdict(self) -> Permission:
-        return worst_verdict(r.verdict for r in self.reasons)
+        return worst_verdict(reason.verdict for reason in self.reasons)
 
 
 def unknown_reason(state: State, needed: Iterable[str], rule: str) -> Reason | None:
-    """That readings are missing without which the gate of a move cannot tell; None: all are there."""
+    """Return an UNKNOWN reason if any of the needed state fields is missing."""
     missing = tuple(name for name in needed if getattr(state, name) is None)
-    why = "; ".join(f"{name}: {state.unread.get(name, 'not read')}" for name in missing)
+    why = "; ".join(f"{name}: {state.unread.get(name, 'not collected')}" for name in missing)
     return Reason(rule=rule, verdict=Permission.UNKNOWN, objects=missing, harm=why) if missing else None
 
 
 def describe(reason: Reason) -> str:
-    """`KAFKA_MIN_ISR: 3 objects (orders-1, orders-2, ...): 2 of 3 in sync, min ISR 2`."""
+    """Describe a reason, as in `KAFKA_MIN_ISR: orders-1, orders-2: 2 of 3 in sync`."""
     return ": ".join(filter(None, (reason.rule, format_list(reason.objects, 4), reason.harm)))
 
 
 def worst_verdict(verdicts: Iterable[Permission]) -> Permission:
-    """The worst of them; OK for none."""
-    return max(verdicts, key=lambda v: v.rank, default=Permission.OK)
+    """Return the worst verdict, or OK if there is none."""
+    return max(verdicts, key=lambda verdict: verdict.rank, default=Permission.OK)
 
 
 def evaluate(
     facts: GateFacts, candidates: Collection[str], accepted: Collection[str] = (), *, in_flight: Collection[str] = ()
 ) -> GateResult:
-    """May all `candidates` (instance names) be down at the same time, besides what is down already?
+    """Decide whether all `candidates` may be down at the same time, in addition to those already down.
 
-    `in_flight` are those of them that are being restarted: that they are silent or recovering is no news, and
-    is not held against the others. The budgets count them as down.
-
-    `accepted` are the rules that the operator overrides; only acceptable ones are. An instance that the facts
-    do not know is UNKNOWN.
+    `in_flight` candidates are being restarted. Their being unresponsive is no obstacle for the others, but budgets
+    count them as down. `accepted` are the rules that the operator overrides. An instance that the facts do not cover is
+    UNKNOWN.
     """
     chosen = frozenset(candidates)
-    reasons = [*_strangers(facts, chosen)]
+    reasons = [*_unknown_instances(facts, chosen)]
     for obstacle in facts.obstacles_for(chosen):
         if obstacle.about not in in_flight:
             hit = chosen if obstacle.instances is None else obstacle.instances & chosen
@@ -346,7 +344,7 @@ def evaluate(
 
 
 def gate_result(candidates: Iterable[str], reasons: Iterable[Reason], accepted: Collection[str]) -> GateResult:
-    """The reasons, but for those that the operator overrides by their rules (`accepted`); only acceptable ones are."""
+    """Separate the reasons that the operator overrides from the others. Only acceptable reasons can be overridden."""
     against: list[Reason] = []
     overridden: list[Reason] = []
     for reason in reasons:
@@ -354,14 +352,14 @@ def gate_result(candidates: Iterable[str], reasons: Iterable[Reason], accepted: 
     return GateResult(candidates=tuple(candidates), reasons=tuple(against), accepted=tuple(overridden))
 
 
-def _strangers(facts: GateFacts, chosen: frozenset[str]) -> Iterable[Reason]:
-    if strangers := tuple(sorted(chosen - facts.names)):
+def _unknown_instances(facts: GateFacts, chosen: frozenset[str]) -> Iterable[Reason]:
+    if unknown := tuple(sorted(chosen - facts.names)):
         yield Reason(
             rule="INSTANCE_UNKNOWN",
             verdict=Permission.UNKNOWN,
-            objects=strangers,
-            harm="the state says nothing about it",
-            instances=strangers,
+            objects=unknown,
+            harm="the state does not contain this instance",
+            instances=unknown,
         )
 
 

@@ -1,8 +1,7 @@
-"""What an operator runs where: clusters, hosts, components and instances, frozen.
+"""The model of an inventory: clusters, hosts, components and instances.
 
-The inventory builds these from YAML; everything else only reads them. An instance is one server process of
-a component on a host. Its name is `cluster/component/host`, with `/process` after it where a component
-runs several processes on one host (`prod/hdfs/node1/namenode`).
+An instance is one server process of a component on a host. Its name is `cluster/component/host`, followed by
+`/process` if the component runs several processes on one host (`prod/hdfs/node1/namenode`).
 """
 
 from __future__ import annotations
@@ -14,18 +13,18 @@ from ipaddress import ip_address
 from typing import Any, ClassVar, Literal
 
 WORK_DIR = "/var/tmp/bdops"
-"""Where bdops keeps what it must on a host. Not /tmp, which a reboot empties: an act outlives one."""
+"""The directory of bdops on a host. It is not in /tmp, because a detached action must survive a reboot."""
 
 
 @dataclass(frozen=True, slots=True)
 class SecretRef:
-    """Where a secret is to be had; its value is read at use by `bdops.transport.secrets.reveal`, never kept.
+    """A reference to a secret. The value is read when it is used, and never stored.
 
-    Exactly one of the fields is set. One newline at the end is no part of the secret.
+    Exactly one field is set. A final newline is not part of the secret.
     """
 
     file: str | None = None
-    """A file with the secret; refused when others may read it."""
+    """A file with the secret. It is refused if other users can read it."""
     env: str | None = None
     """The name of an environment variable."""
     keyring: str | None = None
@@ -45,12 +44,12 @@ class SecretRef:
 
 @dataclass(frozen=True, slots=True)
 class PropertyRef(SecretRef):
-    """A secret in a Java properties file (`file`). No inventory has such a reference: who reads the file makes it."""
+    """A secret in a Java properties file. The code that reads the file creates this reference."""
 
     key: str = ""
     """The property."""
     option: str | None = None
-    """Of a property that configures a login (JAAS): the option of it that is the secret."""
+    """The JAAS option that holds the secret, if the property is a login configuration."""
 
     def __str__(self) -> str:
         return f"{self.key} of {self.file}"
@@ -117,40 +116,40 @@ class Kerberos:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ssh:
-    """How a host is reached."""
+    """The SSH connection to a host."""
 
     user: str | None = None
-    """The user on the host; null is the one who runs bdops."""
+    """The remote user. Default: the user who runs bdops."""
     port: int = 22
     """The port of the host's sshd."""
     keys: tuple[str, ...] = ()
-    """Files of private keys, in the order in which they are tried; none named: the usual ones of ~/.ssh."""
+    """Private key files, in the order in which they are tried. Default: the standard files in ~/.ssh."""
     password: SecretRef | None = None
-    """The user's password, tried after the keys. A key with a passphrase comes from an agent alone."""
+    """The user's password, tried after the keys. A key with a passphrase needs an SSH agent."""
     jump: str | None = None
-    """The way there: `user@host:port`, or the name of another host of the cluster."""
+    """The jump host: `user@host:port`, or the name of another host in the cluster."""
     known_hosts: str = "~/.ssh/known_hosts"
-    """The file of the host keys that are trusted; where none is named the system's counts too. Others are refused."""
+    """The file of trusted host keys. By default the system's file is used too. Unknown keys are refused."""
     agent: bool = True
     """Whether the keys of a running ssh agent are offered too."""
     identities_only: bool = False
-    """Whether the agent signs for `keys` alone, and offers no others (ssh's `IdentitiesOnly`)."""
+    """Whether to offer only `keys`, and no other keys of the agent (OpenSSH's `IdentitiesOnly`)."""
     gssapi: bool = False
-    """Whether to log in by Kerberos, before the keys (ssh's `GSSAPIAuthentication`)."""
+    """Whether to try Kerberos before the keys (OpenSSH's `GSSAPIAuthentication`)."""
     kerberos: Kerberos | None = None
-    """Who bdops is, with `gssapi: true`; null: whoever ran `kinit`."""
+    """The credentials for `gssapi: true`. Default: the ticket from `kinit`."""
     server_name: str | None = None
-    """The host's name in its principal `host/NAME`; null: its address, and what krb5.conf makes of it."""
+    """The name in the host's principal `host/NAME`. Default: its address, canonicalized as krb5.conf specifies."""
     gssapi_trust_dns: bool = False
-    """Whether that name is the one that DNS has for the address (`GSSAPITrustDns`)."""
+    """Whether to take that name from reverse DNS (`GSSAPITrustDns`)."""
     gssapi_delegate: bool = False
-    """Whether the host gets our ticket too, for commands that need one there (`GSSAPIDelegateCredentials`)."""
+    """Whether to forward the ticket to the host (`GSSAPIDelegateCredentials`)."""
     connect_timeout_s: float = 5.0
-    """For each phase of a connection: connect, banner, key exchange, authentication."""
+    """The timeout of each phase: connect, banner, key exchange and authentication."""
     config: str | None = None
-    """An ssh_config file, for what the inventory itself does not say; null: none is read."""
+    """An ssh_config file that supplies the values which the inventory omits. Default: none."""
     none: bool = False
-    """The host takes no logins, as in a managed service or on Kubernetes; `ssh: none` says the same."""
+    """The host has no SSH access, as in a managed service or on Kubernetes. `ssh: none` is the short form."""
 
 
 ServiceManagerName = Literal["systemd", "supervisord", "commands"]
@@ -158,36 +157,35 @@ ServiceManagerName = Literal["systemd", "supervisord", "commands"]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Service:
-    """The service manager's handle of one instance."""
+    """The service that runs one instance."""
 
     manager: ServiceManagerName = "systemd"
-    """What starts and stops the process."""
+    """The service manager."""
     unit: str | None = None
     """The systemd unit or the supervisord program: `kafka@{host}`."""
     config: str | None = None
     """supervisord's configuration file on the host."""
     supervisorctl: str = "supervisorctl"
-    """supervisord's own program on the host: a path, or a name that is looked up there."""
+    """The path or name of `supervisorctl` on the host."""
     start: tuple[str, ...] = ()
-    """With `manager: commands`: the program and its arguments that start the process."""
+    """With `manager: commands`, the command that starts the process."""
     stop: tuple[str, ...] = ()
-    """With `manager: commands`: what stops it."""
+    """With `manager: commands`, the command that stops the process."""
     status: tuple[str, ...] = ()
-    """With `manager: commands`: what exits 0 while it runs."""
+    """With `manager: commands`, a command that exits 0 while the process runs."""
     pid: tuple[str, ...] = ()
-    """With `manager: commands`: what prints the main process's id; without it a restarted process cannot be told from
-    the old one."""
+    """With `manager: commands`, a command that prints the main process ID. It is needed to verify a restart."""
     files: tuple[str, ...] = ()
-    """Files on the host whose change makes a running process stale: configurations, jars."""
+    """Configuration files and jars on the host. A process that started before they changed is stale."""
     sudo: bool = False
-    """Whether the service manager is called by `sudo -n`, which must ask for no password."""
+    """Whether to call the service manager with `sudo -n`, which must not prompt for a password."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Host:
-    """A machine. `address` is what clients and ssh connect to; `rack` and `update_domain` are failure domains.
+    """A machine. Clients and SSH connect to `address`. `rack` and `update_domain` are failure domains.
 
-    `work_dir` is where bdops keeps its detached acts and its lease on that host; it is made when it is needed.
+    `work_dir` holds the detached actions and the lease, and is created on demand.
     """
 
     name: str
@@ -221,10 +219,10 @@ class Instance:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CheckOverride:
-    """What the inventory says of one check: `limits` maps a threshold's name to (warning, critical).
+    """The inventory's settings for one check. `limits` maps a threshold's name to (warning, critical).
 
-    `units` has the unit that a limit was written in ("%", "s" or "bytes"), where it was written with one:
-    `5s` is 5000 to a threshold in ms, and a bare 5 is 5.
+    `units` has the unit in which a limit was written ("%", "s" or "bytes"), if any. For a threshold in milliseconds,
+    `5s` is 5000 and a bare 5 is 5.
     """
 
     enabled: bool = True
@@ -244,9 +242,9 @@ class Mute:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Deployment:
-    """One component as it runs in one cluster. `settings` are those of the component's level.
+    """One component in one cluster, with the settings of the component level.
 
-    `beside`: the deployments of other clusters that have server processes in common with this one.
+    `beside` are the deployments of other clusters that share server processes with this one.
     """
 
     cluster: str
@@ -264,9 +262,9 @@ class Deployment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Cluster:
-    """Hosts and what runs on them. `checks` and `mutes` are those of the cluster's level (host checks use them).
+    """Hosts and their deployments. The host checks use the cluster's `checks` and `mutes`.
 
-    `uses` names the clusters that this one needs: the cause of a finding may be there.
+    `uses` names the clusters that this one depends on.
     """
 
     name: str
@@ -280,14 +278,14 @@ class Cluster:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Inventory:
-    """Everything that one inventory describes. `source` is the file or folder that it was read from."""
+    """All clusters of an inventory, and the file or directory that it was read from."""
 
     clusters: tuple[Cluster, ...]
     source: str
 
 
 def is_ip(address: str) -> bool:
-    """Whether a host's address is an IP address, and no name."""
+    """Whether an address is an IP address rather than a name."""
     try:
         ip_address(address)
     except ValueError:

@@ -1,4 +1,4 @@
-"""Moves of data from server to server, of any system: cut into batches, and begun as the servers' slots allow. Pure."""
+"""Schedules data moves between servers, for any system: batches, and a limit of transfers per server."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from typing import Protocol, TypeVar
 from bdops.core.units import format_size
 
 GROWN, GROWN_BYTES = 1.5, 1 << 30
-"""A saved plan no longer holds when it copies so many times its bytes, and at least so many more."""
+"""A saved plan is stale if it now copies this multiple of its bytes, and at least this many bytes more."""
 
 
 class MoveSpec(Protocol):
-    """What is copied, and to whom: the bytes are those of all its new copies."""
+    """A planned move. `copied_bytes` covers all of its new replicas."""
 
     @property
     def name(self) -> str: ...
@@ -24,7 +24,7 @@ class MoveSpec(Protocol):
 
 
 class MoveProgress(Protocol):
-    """How far a move has come (`waiting`, `moving`, or else), and which server takes, and gives, each of its copies."""
+    """A move's phase (`waiting`, `moving` or another), and the target and source of each new replica."""
 
     @property
     def phase(self) -> str: ...
@@ -39,25 +39,24 @@ S = TypeVar("S", bound=MoveProgress)
 
 
 def batches(moves: Iterable[M], *, max_bytes: int, max_moves: int) -> list[list[M]]:
-    """The moves in their order, cut where a batch is full. One that is larger than a whole batch is one by itself.
+    """Split the moves into batches. A move that exceeds a whole batch gets its own.
 
-    Large ones come first, and those of like size next to each other, so that a batch does not wait long for its last
-    one; what copies nothing is last. Within that, servers take turns.
+    Large moves come first and similar sizes stay together, so that a batch does not wait long for its last move.
     """
-    found: list[list[M]] = []
+    finished: list[list[M]] = []
     batch: list[M] = []
     size = 0
-    for move in _taking_turns(moves):
+    for move in _round_robin(moves):
         if batch and (size + move.copied_bytes > max_bytes or len(batch) >= max_moves):
-            found.append(batch)
+            finished.append(batch)
             batch, size = [], 0
         batch.append(move)
         size += move.copied_bytes
-    return [*found, batch] if batch else found
+    return [*finished, batch] if batch else finished
 
 
-def _taking_turns(moves: Iterable[M]) -> list[M]:
-    """The largest first, in classes of powers of two; within a class the busiest servers take turns."""
+def _round_robin(moves: Iterable[M]) -> list[M]:
+    """Order the moves by size class (powers of two), and within a class round-robin over their targets."""
     classes: dict[int, list[M]] = {}
     for move in moves:
         classes.setdefault(move.copied_bytes.bit_length(), []).append(move)
@@ -74,34 +73,31 @@ def _taking_turns(moves: Iterable[M]) -> list[M]:
     return ordered
 
 
-def startable(found: Iterable[S], *, slots: int) -> list[S]:
-    """Those that wait and may begin now: no server takes in, or gives, more than `slots` copies at a time.
-
-    What copies nothing needs no slot.
-    """
-    every = list(found)
-    taking: Counter[Hashable] = Counter()
-    giving: Counter[Hashable] = Counter()
-    for one in every:
-        if one.phase == "moving":
-            taking.update(one.takers)
-            giving.update(one.givers)
+def startable(moves: Iterable[S], *, slots: int) -> list[S]:
+    """Return the waiting moves that can start, so that no server sends or receives more than `slots` replicas."""
+    all_moves = list(moves)
+    receiving: Counter[Hashable] = Counter()
+    sending: Counter[Hashable] = Counter()
+    for move in all_moves:
+        if move.phase == "moving":
+            receiving.update(move.takers)
+            sending.update(move.givers)
     chosen = []
-    for one in every:
-        # What needs more slots of a server than there are goes alone.
-        gives = Counter(one.givers)
+    for move in all_moves:
+        # A move that needs more slots than a server has runs alone.
+        sends = Counter(move.givers)
         if (
-            one.phase == "waiting"
-            and all(taking[server] < slots for server in one.takers)
-            and all(giving[server] + min(count, slots) <= slots for server, count in gives.items())
+            move.phase == "waiting"
+            and all(receiving[server] < slots for server in move.takers)
+            and all(sending[server] + min(count, slots) <= slots for server, count in sends.items())
         ):
-            taking.update(one.takers)
-            giving.update(gives)
-            chosen.append(one)
+            receiving.update(move.takers)
+            sending.update(sends)
+            chosen.append(move)
     return chosen
 
 
 def grown(planned_bytes: int, now_bytes: int) -> Iterator[str]:
-    """In words, that moves copy far more than their plan says; nothing where they do not."""
+    """Yield a message if the moves copy far more than was planned."""
     if now_bytes > max(planned_bytes * GROWN, planned_bytes + GROWN_BYTES):
-        yield f"the moves copy {format_size(now_bytes)} now, and the plan says {format_size(planned_bytes)}"
+        yield f"the moves copy {format_size(now_bytes)} now, but the plan expected {format_size(planned_bytes)}"

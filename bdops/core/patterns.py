@@ -1,4 +1,4 @@
-"""Names that people give: exact, or shell-style patterns."""
+"""Matches names that the user gives, exactly or as shell-style patterns."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from fnmatch import fnmatchcase
 
 
 def matcher(pattern: str | None, names: Iterable[str]) -> Callable[[str], bool]:
-    """Tells which names are meant. One that is spelt just like the pattern is meant alone: `[x]y`; None means all."""
+    """Return a predicate for a pattern. An exact name such as `[x]y` takes precedence, and None matches all."""
     if pattern is None:
         return lambda name: True
     if any(name == pattern for name in names):

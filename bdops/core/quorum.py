@@ -1,4 +1,4 @@
-"""The one quorum arithmetic: ZooKeeper, KRaft, JournalNodes and Elasticsearch's masters."""
+"""Quorum arithmetic for ZooKeeper, KRaft, JournalNodes and Elasticsearch masters."""
 
 from __future__ import annotations
 
@@ -7,10 +7,7 @@ from dataclasses import dataclass
 
 
 def majority(configured: int) -> int:
-    """The votes that a decision needs among `configured` voters: floor(n/2)+1. Two of four is not a majority.
-
-    Raises ValueError for fewer than one voter.
-    """
+    """Return the votes needed among the configured voters. Raises ValueError if there is no voter."""
     if configured < 1:
         raise ValueError("a quorum has at least one configured voter")
     return configured // 2 + 1
@@ -18,9 +15,9 @@ def majority(configured: int) -> int:
 
 @dataclass(frozen=True, slots=True)
 class Quorum:
-    """The configured voters by name, and those of them that are up and caught up with the leader.
+    """The configured voters, and those that are running and caught up with the leader.
 
-    `at_least`: so many must agree by a setting, be it more than a majority (Elasticsearch before version 7).
+    `at_least` is a configured minimum, which can exceed a majority in Elasticsearch before version 7.
     """
 
     configured: frozenset[str]
@@ -43,5 +40,5 @@ class Quorum:
 
     @property
     def spare(self) -> int:
-        """How many more caught-up voters can go before the majority is lost; negative when it is lost already."""
+        """The number of caught-up voters that can stop without losing the majority. Negative if it is lost."""
         return len(self.caught_up) - self.needed

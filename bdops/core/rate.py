@@ -1,4 +1,4 @@
-"""Whether something that is to come to nothing gets less: how long it will take, and whether it stands still."""
+"""Tracks the remaining work of a drain, to estimate its end and to detect a stall."""
 
 from __future__ import annotations
 
@@ -10,16 +10,16 @@ from bdops.core.units import format_duration
 
 @dataclass
 class Rate:
-    """What is left of a drain, over time. It stands still when nothing has changed for more than `stalled_s`."""
+    """The remaining work over time. It is stalled if nothing has changed for `stalled_s`."""
 
     stalled_s: float
     _left: int | None = field(default=None, init=False)
     _changed_at: float = field(default=0.0, init=False)
     _most: tuple[float, int] = field(default=(0.0, 0), init=False)
-    """When most was left, and how much: servers count what is to be moved only after a while."""
+    """The time and amount of the peak. Servers count the work only after a delay."""
 
     def is_stalled(self, left: int, *, at_work: bool = False) -> bool:
-        """Take down what is left now. `at_work`: the servers move something, though nothing has got less yet."""
+        """Record the remaining work. `at_work` means that the servers are busy although it has not decreased."""
         now = time.monotonic()
         if left >= self._most[1]:
             self._most = now, left
@@ -29,7 +29,7 @@ class Rate:
 
     @property
     def words(self) -> str:
-        """`, about 12 m left`, if it goes on as it did; nothing while that cannot be told."""
+        """A suffix such as `, about 12 m left`, or "" while there is no estimate."""
         began, most = self._most
         left = self._left or 0
         if left >= most:

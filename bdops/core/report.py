@@ -1,4 +1,4 @@
-"""What a command found or did, as frozen data: the CLI makes one, one renderer shows it in any format."""
+"""The result of a command, as data that one renderer prints in any output format."""
 
 from __future__ import annotations
 
@@ -8,12 +8,12 @@ from typing import Any, Literal
 
 Status = Literal["ok", "warning", "critical", "unknown", "failed", "refused", "paused"]
 Unit = Literal["", "bytes", "s", "ms", "%", "bool", "time", "bar"]
-"""How a cell is shown to people; `bar` is a fraction from 0 to 1 as a bar."""
+"""The display format of a cell. `bar` draws a fraction from 0 to 1."""
 
 
 @dataclass(frozen=True, slots=True)
 class Column:
-    """A column: the rows' key, its title for people (default: the key), and the unit that formats its cells."""
+    """A column's key in the rows, its title (default: the key), and its unit."""
 
     key: str
     title: str = ""
@@ -21,21 +21,21 @@ class Column:
     wide: bool = False
     """Shown in a table only with `-v`; always in JSON and YAML."""
     minor: bool = False
-    """Left out where the terminal is too narrow. Other columns move to a line below their row."""
+    """Omitted if the terminal is too narrow. Other columns move to a line below their row."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Table:
-    """Rows of one shape. `rows` may be a generator: it is rendered as it comes and never held whole."""
+    """Rows with the same columns. `rows` can be a generator, which is rendered as a stream."""
 
     name: str
     columns: tuple[Column, ...]
     rows: Iterable[Mapping[str, Any]]
     title: str | None = None
     empty: str = "none"
-    """What to say when there are no rows."""
+    """The text for a table without rows."""
     fold: str = ""
-    """The key of a column of names: on a terminal, rows that differ in it alone are one, as `node[1-9]`."""
+    """The key of a name column. On a terminal, rows that differ only in it are merged, as in `node[1-9]`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,7 +51,7 @@ class Report:
 
 @dataclass(frozen=True, slots=True)
 class Series:
-    """A metric for Prometheus. `values` are by the values of its `labels`, in their order."""
+    """A Prometheus metric. The keys of `values` are the values of `labels`, in the same order."""
 
     name: str
     about: str

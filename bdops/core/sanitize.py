@@ -30,32 +30,32 @@ def escaped(text: str, *, lines: bool = False) -> str:
 
 
 def sanitize_all(value: T) -> T:
-    """A result with every text in it as `shown`: dataclasses, mappings, tuples and lists, through and through.
+    """Sanitize every string in dataclasses, mappings, tuples and lists, recursively.
 
-    A field `hint` keeps its line ends. Whoever writes it indents its lines, so that none passes for something else.
+    A `hint` field keeps its line breaks. The renderer indents its lines, so that none can imitate other output.
     """
-    return cast("T", _all_shown(redact_data(value)))
+    return cast("T", _escape_all(redact_data(value)))
 
 
-def _all_shown(value: Any) -> Any:
+def _escape_all(value: Any) -> Any:
     if isinstance(value, str) and not isinstance(value, Enum):
         return escaped(value)
     if dataclasses.is_dataclass(value) and not isinstance(value, type):
         fields = {f.name: getattr(value, f.name) for f in dataclasses.fields(value)}
-        changed = {name: new for name, old in fields.items() if (new := _field_shown(name, old)) is not old}
+        changed = {name: new for name, old in fields.items() if (new := _escape_field(name, old)) is not old}
         return dataclasses.replace(value, **changed) if changed else value
     if isinstance(value, Mapping):
-        return {_all_shown(k): _all_shown(v) for k, v in value.items()}
+        return {_escape_all(k): _escape_all(v) for k, v in value.items()}
     if type(value) in (tuple, list):
-        found = [_all_shown(x) for x in value]
-        return value if all(a is b for a, b in zip(found, value, strict=True)) else type(value)(found)
+        items = [_escape_all(item) for item in value]
+        return value if all(a is b for a, b in zip(items, value, strict=True)) else type(value)(items)
     return value
 
 
-def _field_shown(name: str, value: Any) -> Any:
+def _escape_field(name: str, value: Any) -> Any:
     if name == "hint" and isinstance(value, str) and "\n" in value:
         return "\n".join(map(escaped, value.split("\n")))
-    return _all_shown(value)
+    return _escape_all(value)
 
 
 def _is_harmless(c: str) -> bool:

@@ -1,4 +1,4 @@
-"""Moments and windows as people write them on a command line, and time zones as servers name them."""
+"""Parses times and daily windows from the command line, and time zones from servers."""
 
 from __future__ import annotations
 
@@ -17,10 +17,9 @@ _CLOCK = re.compile(r"(?:(today|yesterday) +)?([01]?\d|2[0-3]):([0-5]\d)(?::([0-
 
 
 def parse_moment(text: str, now: datetime) -> datetime:
-    """`yesterday` or `today` (its midnight here), `2d` or `90m` (so long before `now`), or ISO 8601.
+    """Parse `today` or `yesterday` (at midnight), a duration before `now`, a time of day, or ISO 8601.
 
-    `14:30` is when the clock last showed that, unless `today` or `yesterday` stands before it.
-    A date or time without an offset is meant as this machine's clock shows it. Raises ValueError for anything else.
+    `14:30` alone is the most recent such time. A time without an offset is local. Raises ValueError.
     """
     midnight = now.astimezone().replace(hour=0, minute=0, second=0, microsecond=0)
     if text == "today":
@@ -37,30 +36,30 @@ def parse_moment(text: str, now: datetime) -> datetime:
         try:
             return datetime.fromisoformat(text).astimezone()
         except (ValueError, OverflowError):
-            raise ValueError(f"{text!r} is no time") from None
+            raise ValueError(f"{text!r} is not a valid time") from None
     except OverflowError:
-        raise ValueError(f"{text!r} is before all time") from None
+        raise ValueError(f"{text!r} is too far in the past") from None
     try:
         return now - before
     except OverflowError:
-        raise ValueError(f"{text!r} is before all time") from None
+        raise ValueError(f"{text!r} is too far in the past") from None
 
 
 def _midnight_before(midnight: datetime) -> datetime:
-    """The day before may have another offset from UTC, and have had 23 or 25 hours."""
+    """The previous day can have another UTC offset, and 23 or 25 hours."""
     day_before = (midnight - timedelta(hours=12)).replace(tzinfo=None)
     return day_before.replace(hour=0).astimezone()
 
 
 @dataclass(frozen=True, slots=True)
 class Window:
-    """The same hours of every day, by this machine's clock: `23:00-05:00`. Its end belongs to the next day then."""
+    """A daily window in local time, such as `23:00-05:00`."""
 
     begins: time
     ends: time
 
     def left_s(self, now: datetime) -> float | None:
-        """Seconds until it ends; None outside of it."""
+        """Return the seconds until the window closes, or None outside of it."""
         here = now.astimezone()
         ends_s = _next(self.ends, here)
         return ends_s if ends_s <= _next(self.begins, here) else None
@@ -73,28 +72,28 @@ class Window:
 
 
 def parse_window(text: str) -> Window:
-    """Raises ValueError with an example."""
+    """Parse a window. Raises ValueError."""
     match = re.fullmatch(r"(\d{1,2}):(\d\d)\s*-\s*(\d{1,2}):(\d\d)", text.strip())
     try:
         window = Window(time(int(match[1]), int(match[2])), time(int(match[3]), int(match[4]))) if match else None
     except ValueError:
         window = None
     if window is None or window.begins == window.ends:
-        raise ValueError(f"{text!r} is no window: expected two times of the day, such as 23:00-05:00")
+        raise ValueError(f"{text!r} is not a window: expected two times of day, such as 23:00-05:00")
     return window
 
 
 def _next(at: time, now: datetime) -> float:
-    """Seconds until the clock next shows this time; more than 0. Changes of the clock count."""
+    """Return the seconds until the next occurrence of a time of day, across daylight saving changes."""
     day = now.replace(tzinfo=None)
-    found = datetime.combine(day.date(), at)
-    if found <= day:
-        found += timedelta(days=1)
-    return (found.astimezone() - now).total_seconds()
+    next_time = datetime.combine(day.date(), at)
+    if next_time <= day:
+        next_time += timedelta(days=1)
+    return (next_time.astimezone() - now).total_seconds()
 
 
 def java_zone(name: str) -> tzinfo | None:
-    """Java's name of a time zone: `Europe/Berlin`, `GMT+08:00`, `+08:00`. None for one that is not known here."""
+    """Return the time zone for a Java name such as `Europe/Berlin` or `GMT+08:00`, or None if it is unknown."""
     from zoneinfo import ZoneInfo
 
     if name in ("UTC", "GMT", "Etc/UTC"):

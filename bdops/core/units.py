@@ -1,4 +1,4 @@
-"""Sizes, durations and percentages, read from and written for people. Sizes are powers of 1024 for KiB, 1000 for kB."""
+"""Parses and formats sizes, durations and percentages. KiB is 1024 bytes, and kB is 1000."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ MAX_PERCENT = 10**6
 
 
 def parse_size(text: str) -> int:
-    """Bytes of `10GB`, `1.5 GiB`, `4096`. Raises ValueError with the accepted forms."""
+    """Parse a size such as `10GB`, `1.5 GiB` or `4096` into bytes. Raises ValueError."""
     match = re.fullmatch(_NUMBER + r"([a-zA-Z]*)", text.strip())
     if not match or match[2].lower() not in _SIZES:
         raise ValueError(f"{text!r} is not a size: expected a number with B, kB, MB, GB, TB or KiB, MiB, GiB, TiB")
@@ -28,12 +28,12 @@ def parse_size(text: str) -> int:
 
 
 def parse_rate(text: str) -> int:
-    """Bytes a second of `80MB/s`, or `80MB`. Raises ValueError with the accepted forms."""
+    """Parse a rate such as `80MB/s` or `80MB` into bytes per second. Raises ValueError."""
     return parse_size(text.strip().removesuffix("/s"))
 
 
 def parse_duration(text: str) -> float:
-    """Seconds of `500ms`, `10s`, `1h30m`, `2d`. Raises ValueError with the accepted forms."""
+    """Parse a duration such as `500ms`, `1h30m` or `2d` into seconds. Raises ValueError."""
     parts = re.findall(_NUMBER + r"(ms|[smhdw])", text.strip())
     if not parts or not re.fullmatch(rf"(?:{_NUMBER}(?:ms|[smhdw])\s*)+", text.strip()):
         raise ValueError(f"{text!r} is not a duration: expected numbers with ms, s, m, h, d or w, such as 1h30m")
@@ -42,19 +42,19 @@ def parse_duration(text: str) -> float:
 
 
 def parse_timeout(text: str) -> float:
-    """Seconds of a request timeout. As `parse_duration`, with a lower limit."""
+    """Parse a request timeout into seconds. It is a duration of at most one day."""
     return _at_most(parse_duration(text), MAX_TIMEOUT_S, "a timeout is at most 1d")
 
 
 def parse_age(text: str) -> float:
-    """Seconds of an age from which on data is deleted. As `parse_duration`, but `6m` raises: it may mean months."""
+    """Parse the age at which data is deleted. `6m` raises ValueError, because it could mean months."""
     if re.fullmatch(_NUMBER + "m", text.strip()):
         raise ValueError(f"{text} may be minutes or months: write it in s, h, d or w")
     return parse_duration(text)
 
 
 def parse_percent(text: str) -> float:
-    """85.0 of `85%`. Raises ValueError when the sign is missing."""
+    """Parse `85%` into 85.0. Raises ValueError without the percent sign."""
     match = re.fullmatch(_NUMBER + "%", text.strip())
     if not match:
         raise ValueError(f"{text!r} is not a percentage: expected a number with %, such as 85%")
@@ -68,7 +68,7 @@ def _at_most(value: float, limit: float, rule: str) -> float:
 
 
 def format_size(size_bytes: float) -> str:
-    """`1.5 GiB`; whole bytes below 1 KiB."""
+    """Format a size as in `1.5 GiB`."""
     value = float(size_bytes)
     for unit in ("B", "KiB", "MiB", "GiB", "TiB"):
         if abs(value) < 1024:
@@ -78,7 +78,7 @@ def format_size(size_bytes: float) -> str:
 
 
 def format_duration(seconds: float) -> str:
-    """`350 ms`, `12 s`, `3 m 20 s`, `2 h 5 m`, `4 d 1 h`: two units at the most."""
+    """Format a duration with at most two units, as in `350 ms` or `2 h 5 m`."""
     if seconds < 0:
         return f"-{format_duration(-seconds)}"
     if seconds < 1:
@@ -92,12 +92,12 @@ def format_duration(seconds: float) -> str:
 
 
 def format_list(names: Iterable[str], limit: int = 6) -> str:
-    """`a, b, c and 4 more`."""
+    """Format names as in `a, b, c and 4 more`."""
     every = list(names)
     more = len(every) - limit
     return ", ".join(every[:limit]) + (f" and {more} more" if more > 0 else "")
 
 
 def plural(count: int, noun: str, plural_noun: str | None = None) -> str:
-    """`1 broker`, `3 brokers`."""
+    """Format a count with its noun, as in `1 broker` or `3 brokers`."""
     return f"{count} {noun if count == 1 else plural_noun or noun + 's'}"

@@ -1,8 +1,7 @@
-"""Waves: which instances go down together, and in which order. Pure; the same input gives the same waves.
+"""Plans the waves of a rolling restart. The same input always gives the same waves.
 
-First by rank (unready ones, followers, the leader); within a rank as many at once as the gate proves safe
-*together*. Packing instances into the fewest waves is graph colouring; a few greedy orders are tried and the
-best is taken.
+Instances go by rank: unready servers, followers, the leader. Each wave has as many instances of one rank as the gate
+allows together. Finding the fewest waves is graph coloring, so several greedy orders are tried.
 """
 
 from __future__ import annotations
@@ -19,12 +18,12 @@ from bdops.core.gate import GateFacts
 WaveMode = Literal["auto", "serial", "rack"]
 
 MAX_SEARCH_WORK = 1_500_000
-"""The search for the largest safe set ends after about so many bit-set operations, with the best set found."""
+"""The search for the largest safe set ends after about this many bit-set operations."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Candidate:
-    """An instance that is to go down. Lower ranks go first; `rack` is its failure domain, if it has one."""
+    """An instance to stop. Lower ranks go first. `rack` is its failure domain."""
 
     name: str
     rank: int = 0
@@ -33,7 +32,7 @@ class Candidate:
 
 @dataclass(frozen=True, slots=True)
 class SafeSet:
-    """A set that may go down together; `proved`: no larger one exists."""
+    """Instances that may stop together. `proved` means that no larger set exists."""
 
     names: tuple[str, ...]
     proved: bool
@@ -48,30 +47,30 @@ def plan_waves(
     canary: bool = False,
     accepted: Collection[str] = (),
 ) -> tuple[tuple[str, ...], ...]:
-    """Every candidate in exactly one wave, ranks in order.
+    """Put every candidate into exactly one wave, in the order of their ranks.
 
-    `auto` packs each rank into the fewest waves found; `rack` keeps the racks apart and packs each; `serial`
-    is one by one. `canary` makes the first wave one instance. An instance that may not go down even alone
-    gets a wave of its own: the gate before its act decides.
+    `auto` packs each rank into few waves, `rack` does so for each rack, and `serial` takes one instance at a time. With
+    `canary`, the first wave has one instance. An instance that may not stop even alone gets its own wave, and the
+    safety check before its action decides.
     """
     limit = 1 if mode == "serial" else max(1, max_parallel or len(candidates))
     waves: list[tuple[str, ...]] = []
-    ordered = sorted(candidates, key=lambda c: c.rank)
+    ordered = sorted(candidates, key=lambda candidate: candidate.rank)
     if canary and ordered:
         waves.append((ordered[0].name,))
         ordered = ordered[1:]
-    constraints = Constraints(facts, [c.name for c in ordered], accepted)
-    for _, same in groupby(ordered, key=lambda c: c.rank):
+    constraints = Constraints(facts, [candidate.name for candidate in ordered], accepted)
+    for _, same in groupby(ordered, key=lambda candidate: candidate.rank):
         rank = list(same)
-        for group in _by_rack(rank) if mode == "rack" else [rank]:
+        for group in _group_by_rack(rank) if mode == "rack" else [rank]:
             waves += _pack(group, constraints, limit)
     return tuple(waves)
 
 
 def largest_safe_set(candidates: Sequence[str], facts: GateFacts, accepted: Collection[str] = ()) -> SafeSet:
-    """The most candidates that may go down together; of equally large ones the first found.
+    """Return the largest set of candidates that may stop together.
 
-    Exact by branch and bound while that takes little work, else the best that was found, unproved.
+    The search is exact (branch and bound) within MAX_SEARCH_WORK, and otherwise returns the best set so far.
     """
     constraints = Constraints(facts, candidates, accepted)
     allowed = [name for name in candidates if constraints.allows(constraints.empty, name)]
@@ -96,7 +95,7 @@ def _search(constraints: Constraints, best: Selection) -> tuple[Selection, bool]
     return best, not pending
 
 
-def _by_rack(candidates: Sequence[Candidate]) -> list[list[Candidate]]:
+def _group_by_rack(candidates: Sequence[Candidate]) -> list[list[Candidate]]:
     racks: dict[str | None, list[Candidate]] = defaultdict(list)
     for candidate in candidates:
         racks[candidate.rack].append(candidate)
@@ -104,10 +103,10 @@ def _by_rack(candidates: Sequence[Candidate]) -> list[list[Candidate]]:
 
 
 def _pack(candidates: Sequence[Candidate], constraints: Constraints, limit: int) -> list[tuple[str, ...]]:
-    names = [c.name for c in candidates]
+    names = [candidate.name for candidate in candidates]
     if limit == 1:
         return [(name,) for name in names]
-    by_rack = tuple(c.name for rack in _by_rack(candidates) for c in rack)
+    by_rack = tuple(candidate.name for rack in _group_by_rack(candidates) for candidate in rack)
     orders = dict.fromkeys((by_rack, *constraints.orders(names)))
     packings = (_first_fit(order, constraints, limit) for order in orders)
     return [constraints.names_in(wave) for wave in min(packings, key=len)]

@@ -20,14 +20,14 @@ LAST_SUCCESS = "bdops_check_last_success_timestamp_seconds"
 
 
 def prometheus_text(survey: Survey, previous: str = "") -> str:
-    """The survey as metrics. `previous` is the file's old text: a subject unknown now keeps its last success."""
+    """Return the survey as metrics. A subject that is unknown now keeps its last success from `previous`."""
     from prometheus_client import generate_latest
 
     return generate_latest(_registry(survey, previous)).decode()
 
 
 def write_textfile(survey: Survey, path: Path) -> None:
-    """Replace the textfile whole. Raises OperationFailed when it cannot be written."""
+    """Replace the textfile atomically. Raises OperationFailed."""
     from prometheus_client import write_to_textfile
 
     try:
@@ -38,13 +38,13 @@ def write_textfile(survey: Survey, path: Path) -> None:
 
 
 def show_gauges(gauges: Iterable[Series], path: Path | None) -> None:
-    """Print metrics that are no checks, or replace a textfile with them. Raises OperationFailed."""
+    """Print a command's metrics, or write them to a textfile. Raises OperationFailed."""
     from prometheus_client import CollectorRegistry, Gauge, generate_latest, write_to_textfile
 
     registry = CollectorRegistry()
-    for one in gauges:
-        gauge = Gauge(one.name, one.about, one.labels, registry=registry)
-        for labels, value in one.values.items():
+    for series in gauges:
+        gauge = Gauge(series.name, series.about, series.labels, registry=registry)
+        for labels, value in series.values.items():
             gauge.labels(*map(redact, labels)).set(value)
     if path is None:
         sys.stdout.write(Verbatim(generate_latest(registry).decode()))
@@ -57,7 +57,9 @@ def show_gauges(gauges: Iterable[Series], path: Path | None) -> None:
 
 def _not_written(path: Path, error: OSError) -> OperationFailed:
     return OperationFailed(
-        f"cannot write the textfile: {error.strerror}", where=str(path), hint="its folder must exist and be writable"
+        f"cannot write the textfile: {error.strerror}",
+        where=str(path),
+        hint="Create the directory and make it writable.",
     )
 
 
@@ -68,11 +70,12 @@ def _registry(survey: Survey, previous: str) -> CollectorRegistry:
     severity = Gauge(
         "bdops_check_severity", "0 ok, 1 warning, 2 critical, 3 unknown", ["subject", "code"], registry=registry
     )
-    findings = Gauge(
-        "bdops_check_findings", "Objects that are not as they should be", ["subject", "code"], registry=registry
-    )
+    findings = Gauge("bdops_check_findings", "Objects with a problem", ["subject", "code"], registry=registry)
     value = Gauge(
-        "bdops_check_value", "The numbers that a check judged", ["subject", "code", "name", "unit"], registry=registry
+        "bdops_check_value",
+        "The metrics that a check evaluated",
+        ["subject", "code", "name", "unit"],
+        registry=registry,
     )
     run = Gauge("bdops_check_last_run_timestamp_seconds", "When the checks ran", ["subject"], registry=registry)
     success = Gauge(LAST_SUCCESS, "When every check of the subject had an answer", ["subject"], registry=registry)
