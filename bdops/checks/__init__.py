@@ -1,0 +1,1 @@
+"""The check engine, the advice catalog, and the checks that components share."""

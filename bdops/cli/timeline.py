@@ -50,30 +50,47 @@ NOT_RECORDED = (
 def timeline(session: Session, selector: str | None, since: datetime, now: datetime) -> Timeline:
     """Return the changes in the selected components. Nothing is recorded."""
     # Check whole components, or the omitted instances would seem to have recovered.
-    subjects = [replace(s, names=frozenset()) for s in subjects_of(session, None, selector)]
-    labels = {s.label for s in subjects}
+    subjects = [replace(subject, names=frozenset()) for subject in subjects_of(session, None, selector)]
+    labels = [subject.label for subject in subjects]
     observation = observe(subjects, timeout_s=session.timeout_s, now=now, planned_work=running_work)
     unknown: Unknown = {}
-    noticed: list[TimelineEvent] = []
-    try:
-        history = open_history()
-        for subject in subjects:
-            noticed += _recorded(history, subject.label, observation, since, unknown)
-    except BdopsError as e:
-        unknown[e.message + (f"; {e.hint}" if e.hint else "")] = []
-    dated = [dated_event(label, d) for label, (c, state) in observation.states.items() for d in c.changes.dated(state)]
-    reported_starts = {event.objects[0]: event for event in dated if event.kind == PROCESS}
-    dated = [event for event in dated if event.kind != PROCESS]
-    for cluster in session.inventory().clusters:
-        deployments = [s.target for s in subjects if s.cluster == cluster.name and isinstance(s.target, Deployment)]
-        dated += _starts(cluster, deployments, reported_starts, unknown)
-    by_jobs = _job_events(JobStore(state_dir()).jobs(), labels, since, unknown)
-    events = merge_events(by_jobs, dated, (event for event in noticed if event.subject in labels))
+    noticed = _history_events(labels, observation, since, unknown)
+    dated = _server_events(session.inventory().clusters, subjects, observation, unknown)
+    events = merge_events(_job_events(JobStore(state_dir()).jobs(), labels, since, unknown), dated, noticed)
     for subject in subjects:
         _add_limits(subject, observation, unknown)
-    sentences = [f"{format_list(dict.fromkeys(names))}: {text}" if names else text for text, names in unknown.items()]
-    sentences += [text.format(folder=state_dir()) for text in ALWAYS_UNKNOWN]
-    return Timeline(since=since, events=tuple(event for event in events if event.at >= since), unknown=tuple(sentences))
+    gaps = [f"{format_list(dict.fromkeys(names))}: {text}" if names else text for text, names in unknown.items()]
+    gaps += [text.format(folder=state_dir()) for text in ALWAYS_UNKNOWN]
+    return Timeline(since=since, events=tuple(event for event in events if event.at >= since), unknown=tuple(gaps))
+
+
+def _history_events(
+    labels: Sequence[str], observation: Observation, since: datetime, unknown: Unknown
+) -> list[TimelineEvent]:
+    events: list[TimelineEvent] = []
+    try:
+        history = open_history()
+        for label in labels:
+            events += _recorded(history, label, observation, since, unknown)
+    except BdopsError as error:
+        unknown[error.message + (f"; {error.hint}" if error.hint else "")] = []
+    return [event for event in events if event.subject in labels]
+
+
+def _server_events(
+    clusters: Sequence[Cluster], subjects: Sequence[Subject], observation: Observation, unknown: Unknown
+) -> list[TimelineEvent]:
+    """Return the starts and creations whose times the servers and their hosts report."""
+    states = observation.states.items()
+    reported = [
+        dated_event(label, time) for label, (component, state) in states for time in component.changes.dated(state)
+    ]
+    starts = {event.objects[0]: event for event in reported if event.kind == PROCESS}
+    events = [event for event in reported if event.kind != PROCESS]
+    for cluster in clusters:
+        deployments = [s.target for s in subjects if s.cluster == cluster.name and isinstance(s.target, Deployment)]
+        events += _starts(cluster, deployments, starts, unknown)
+    return events
 
 
 def _recorded(

@@ -13,12 +13,12 @@ from bdops.checks.model import CheckResult, Severity
 from bdops.cli.check_history import recent_series
 from bdops.cli.checking import saved_observation, subjects_of
 from bdops.cli.session import Session
-from bdops.cli.why_logs import BY_HAND, by_hand, from_hosts, is_called
+from bdops.cli.why_logs import BY_HAND, Looked, by_hand, from_hosts, is_called
 from bdops.collect.survey import observe
 from bdops.core.shell import command
 from bdops.core.units import plural
 from bdops.diagnosis.answer import Answer
-from bdops.diagnosis.causes import Problem, Work, host_of, matching, unseen_notes, with_logs
+from bdops.diagnosis.causes import Explanation, Problem, Work, host_of, matching, unseen_notes, with_logs
 from bdops.diagnosis.dependencies import unread_notes, used_by
 from bdops.diagnosis.survey import Survey
 from bdops.errors import UsageError
@@ -50,24 +50,32 @@ def diagnose(
         _require_known(target, survey, instances, () if states else _inventory_hosts(session))
     explanations = survey.graph.explain(survey.graph.symptoms(scope.problems))
     log_report = by_hand([str(log) for log in logs], observation)
+    notes = []
     if not states and not no_logs:
         problems = survey.graph.problems
         log_report += from_hosts(
             session, observation, explanations, problems=problems, meant=scope.servers, but=log_report.read
         )
+    elif not explanations and not logs:
+        notes.append(f"The server logs were not read. {BY_HAND}")
+    if states and not session.named_inventory and len(_clusters(survey)) > 1:
+        notes.append("The states are from several clusters. Add -i INVENTORY to follow causes along `uses`.")
+    return survey, _answer(survey, scope, explanations, log_report, notes)
+
+
+def _answer(
+    survey: Survey, scope: _Scope, explanations: Sequence[Explanation], log_report: Looked, notes: Sequence[str]
+) -> Answer:
     explanations, logged = with_logs(explanations, log_report.logged)
     in_scope = [result for result in survey.results if result.subject in scope.subjects]
     unavailable = [] if explanations else _unavailable(in_scope)
-    notes = [*_work_notes(scope, survey), *_unknown_notes(survey, scope, unavailable)]
+    notes = [*_work_notes(scope, survey), *_unknown_notes(survey, scope, unavailable), *notes]
     details = [*log_report.notes, *_unknown_checks(survey.results, scope)]
     if not explanations:
-        notes += log_report.notes if logs or log_report.unread else ()
-        notes += [f"The server logs were not read. {BY_HAND}"] if (states or no_logs) and not logs else []
+        notes += log_report.notes
         details += unseen_notes(survey.causation, in_scope)
-    if states and not session.named_inventory and len(_clusters(survey)) > 1:
-        notes.append("The states are from several clusters. Add -i INVENTORY to follow causes along `uses`.")
     asked = frozenset(scope.problems)
-    return survey, Answer(
+    return Answer(
         taken_at=survey.taken_at,
         asked=asked,
         incidents=tuple(i for i in survey.incidents if any(not asked.isdisjoint(part.problems) for part in i.parts)),

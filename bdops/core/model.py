@@ -57,9 +57,9 @@ class PropertyRef(SecretRef):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LogFiles:
-    """Where the servers of a system write their logs, unless the inventory names a `log_dir`, and which are whose.
+    """The default log directories of a system, used unless the inventory sets `log_dir`.
 
-    `names` are extended regular expressions by role: what the name of a server's file has in it. "" is for all others.
+    `names` has an extended regular expression for the file names of each role. "" covers all other roles.
     """
 
     places: tuple[str, ...] = ()
@@ -71,47 +71,46 @@ class LogFiles:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tls:
-    """How a client speaks TLS: the same words for every system. Paths are on this machine."""
+    """A client's TLS settings, the same for every system. Paths are on this machine."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = {"extra": "forbid"}
 
     ca: str | None = None
-    """The authorities to trust: a file (PEM, or a truststore in PKCS12 or JKS), or PEM text; null: the system's."""
+    """The trusted CAs: a PEM file, a PKCS12 or JKS truststore, or PEM text. Default: the system's CAs."""
     ca_password: SecretRef | None = None
     """The password of a truststore."""
     cert: str | None = None
-    """The client's own certificate, where the servers ask for one: a PEM file, or a keystore (PKCS12, JKS), which has
-    the key too."""
+    """The client certificate: a PEM file, or a PKCS12 or JKS keystore, which also holds the key."""
     key: str | SecretRef | None = None
-    """The private key of a `cert` in PEM: a file, or where the key itself is to be had; null: it is in `cert`."""
+    """The private key of a PEM `cert`: a file, or a secret reference. Default: the key is in `cert`."""
     key_password: SecretRef | None = None
-    """The passphrase of `key`, or the password of the keystore; where these differ, the key's."""
+    """The passphrase of `key`, or the keystore's password. If they differ, use the key's."""
     key_alias: str | None = None
-    """Which key of the keystore, where it has several."""
+    """The alias of the key, if the keystore has several."""
     verify: bool = True
-    """The server's certificate must be signed by `ca` and name the host's address; false accepts any."""
+    """Whether the server's certificate must be signed by `ca` and match the host's address."""
     verify_name: bool = True
-    """false: it must be signed by `ca`, and may name any host."""
+    """If false, the certificate must be signed by `ca` but can name any host."""
 
     def __post_init__(self) -> None:
         if any("PRIVATE KEY-----" in text for text in (self.ca, self.cert, self.key) if isinstance(text, str)):
-            raise ValueError("a private key does not belong into the inventory: let `key` name its file")
+            raise ValueError("a private key does not belong in the inventory: set `key` to its file")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kerberos:
-    """Who bdops is where servers want Kerberos. Paths are on this machine."""
+    """The Kerberos credentials of bdops. Paths are on this machine."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = {"extra": "forbid"}
 
     principal: str | None = None
-    """`user@REALM`; null: whoever ran `kinit`, or the first one in the keytab."""
+    """`user@REALM`. Default: the principal from `kinit`, or the first one in the keytab."""
     keytab: str | None = None
-    """A file with the principal's key, from which tickets are fetched; null: the ticket cache of `kinit`."""
+    """A keytab from which to obtain tickets. Default: the ticket cache of `kinit`."""
     realm: str | None = None
-    """The servers' realm; null: the principal's, else that of krb5.conf."""
+    """The servers' realm. Default: the principal's realm, or else the one in krb5.conf."""
     krb5_conf: str | None = None
-    """The file that says where the KDCs are; null: the system's."""
+    """The Kerberos configuration file. Default: the system's."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

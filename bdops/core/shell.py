@@ -37,7 +37,7 @@ def quote(word: str) -> str:
 def _survives_redaction(text: str) -> bool:
     """Output is redacted after it is quoted. If that removed a quote, the rest of a name would run as code.
 
-    The text around it is a worst case: a message may have named a secret before, and goes on afterwards.
+    The text around it is a worst case: a message may have named a secret before, and continue afterwards.
     """
     from bdops.core.redaction import redact
 

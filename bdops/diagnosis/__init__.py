@@ -1,0 +1,1 @@
+"""Diagnosis across components: causes, incidents, changes, trends and the timeline."""

@@ -118,22 +118,30 @@ def _incident(
     causation: Causation,
 ) -> Incident:
     parts = {key: _part(results[key], problems, causation) for key, problems in members.items()}
-    ordered = sorted(parts.values(), key=lambda part: part.tier or 0)
+    ordered = sorted(parts.values(), key=_depth)
     root = parts.get(root_key, ordered[0])
-    servers = [part for part in ordered if part.tier in (Tier.SERVER, Tier.MEMBERSHIP)]
-    # A host or a service manager that fails for several systems is the news, not one of its servers.
-    is_local = len({part.result.subject for part in servers}) == 1 and (root.tier or 0) < Tier.SERVER
-    headline = servers[0] if is_local and root.result.code != "HOST_REACHABLE" else root
-    causes = [part for part in ordered if part is not headline and (part.tier or 0) < (headline.tier or 0)]
-    causes = [] if headline is root else causes
-    effects = [part for part in ordered if part is not headline and not any(part is cause for cause in causes)]
-    effects.sort(key=lambda part: ((part.tier or 0) <= Tier.MEMBERSHIP, -part.severity.rank, _distance_from_data(part)))
-    return Incident(root=root, headline=headline, causes=tuple(causes), effects=tuple(effects))
+    headline = _headline(root, ordered)
+    others = [part for part in ordered if part is not headline]
+    first_effect = 0 if headline is root else _depth(headline)
+    effects = sorted((part for part in others if _depth(part) >= first_effect), key=_effect_order)
+    causes = tuple(part for part in others if _depth(part) < first_effect)
+    return Incident(root=root, headline=headline, causes=causes, effects=tuple(effects))
 
 
-def _distance_from_data(part: Part) -> int:
-    """Effects on the stored data matter most to the reader."""
-    return abs((part.tier or 0) - Tier.DATA) * 2 + ((part.tier or 0) > Tier.DATA)
+def _depth(part: Part) -> int:
+    return part.tier or 0
+
+
+def _headline(root: Part, parts: Sequence[Part]) -> Part:
+    """Prefer the check that names the failed server, unless its host is down or several systems are affected."""
+    servers = [part for part in parts if part.tier in (Tier.SERVER, Tier.MEMBERSHIP)]
+    is_local = len({part.result.subject for part in servers}) == 1 and root.result.code != "HOST_REACHABLE"
+    return servers[0] if is_local and _depth(root) < Tier.SERVER else root
+
+
+def _effect_order(part: Part) -> tuple[bool, int, int, int]:
+    """Put last what only repeats that a server is down. At equal severity, effects on the data matter most."""
+    return _depth(part) <= Tier.MEMBERSHIP, -part.severity.rank, abs(_depth(part) - Tier.DATA), _depth(part)
 
 
 def _part(result: CheckResult, problems: Sequence[Problem], causation: Causation) -> Part:
@@ -163,7 +171,7 @@ def _unavailable(incident: Incident) -> set[str]:
 
 
 def _is_outage(part: Part) -> bool:
-    return part.result.code == "HOST_REACHABLE" or Tier.LOG <= (part.tier or 0) <= Tier.MEMBERSHIP
+    return part.result.code == "HOST_REACHABLE" or Tier.LOG <= _depth(part) <= Tier.MEMBERSHIP
 
 
 def _explains(incident: Incident, down: set[str], unknown: Part, outages: Mapping[str, Outage]) -> bool:

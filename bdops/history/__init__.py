@@ -1,1 +1,1 @@
-"""What checks said before: recorded results in a small database of the user's own."""
+"""The recorded check results, in a small database per user."""

@@ -37,7 +37,7 @@ def redact_config(text: str) -> str:
         return text
     try:
         document = json.loads(text)
-        redacted = _redacted(_by_path(document, ""))
+        redacted = _redacted(_redact_at_path(document, ""))
     except (ValueError, RecursionError):
         return redact(redact_yaml(redact_properties(text, _is_secret_key)))
     if redacted == document:
@@ -50,12 +50,12 @@ def _is_secret_key(name: str, sign: str) -> bool:
     return may_name_secret(name) and name != "PWD" and (sign == "=" or "." in name)
 
 
-def _by_path(value: Any, path: str) -> Any:
+def _redact_at_path(value: Any, path: str) -> Any:
     """In a configuration file `{"keystore": {"key": ...}}` means `keystore.key`, and a password may be a number."""
     if isinstance(value, dict):
-        return {key: _by_path(inner, f"{path.rpartition(' ')[2]} {key}") for key, inner in value.items()}
+        return {key: _redact_at_path(inner, f"{path.rpartition(' ')[2]} {key}") for key, inner in value.items()}
     if isinstance(value, list):
-        return [_by_path(inner, path) for inner in value]
+        return [_redact_at_path(inner, path) for inner in value]
     return HIDDEN if may_name_secret(path) and not is_placeholder(str(value)) else value
 
 
@@ -82,11 +82,11 @@ def _redacted(value: Any) -> Any:
 
 def _items(values: Sequence[Any]) -> list[Any]:
     """In a list of arguments, the word after `--password` is a secret."""
-    found, is_secret = [], False
+    items, is_secret = [], False
     for value in values:
-        found.append(_hidden(value) if is_secret else _redacted(value))
+        items.append(_hidden(value) if is_secret else _redacted(value))
         is_secret = type(value) is str and value.startswith("-") and "=" not in value and is_secret_name(value)
-    return found
+    return items
 
 
 def _entries(entries: Mapping[Any, Any]) -> dict[Any, Any]:

@@ -107,14 +107,14 @@ def _xml_elements(text: str) -> Iterator[Span]:
 
 def _xml_attributes(text: str) -> Iterator[Span]:
     for tag in re.finditer(r"<\w++\s[^<]*+", text):
-        found = {each[1]: each for each in re.compile(_XML_ATTRIBUTE).finditer(text, *tag.span())}
-        name = found.get("name") or found.get("key")
-        if name and "value" in found and may_name_secret(name[2]):
-            yield found["value"].start(2) + 1, found["value"].end(2) - 1
+        attributes = {match[1]: match for match in re.compile(_XML_ATTRIBUTE).finditer(text, *tag.span())}
+        name = attributes.get("name") or attributes.get("key")
+        if name and "value" in attributes and may_name_secret(name[2]):
+            yield attributes["value"].start(2) + 1, attributes["value"].end(2) - 1
 
 
 def redact_yaml(text: str) -> str:
-    """Redact YAML. A nested key is judged by its whole path, and a value may span several lines."""
+    """Redact YAML. A nested key is matched by its whole path, and a value may span several lines."""
     return hide(text, (*_yaml_values(text), *_yaml_flow_values(text)))
 
 

@@ -28,9 +28,9 @@ def remember_secret(value: str) -> None:
     if len(value) < MIN_LENGTH or value in _patterns or _COMMON_WORDS.fullmatch(value):
         return
     with _lock:
-        found = {**_patterns, **{spelling: _pattern(spelling) for spelling in _spellings(value)}}
+        patterns = {**_patterns, **{spelling: _pattern(spelling) for spelling in _spellings(value)}}
         # A new dictionary, because other threads read the old one. One secret may contain another: longest first.
-        _patterns = dict(sorted(found.items(), key=lambda item: -len(item[0])))
+        _patterns = dict(sorted(patterns.items(), key=lambda item: -len(item[0])))
 
 
 def without_known(text: str) -> str:

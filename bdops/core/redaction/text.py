@@ -110,7 +110,7 @@ def redact(text: str) -> str:
         text = redact_jaas(redact_properties(text, _is_secret_property))
     for sign, pattern in _PATTERNS:
         if sign in lower:
-            text = hide(text, (found.span(1) for found in re.finditer(pattern, text, re.IGNORECASE)))
+            text = hide(text, (match.span(1) for match in re.finditer(pattern, text, re.IGNORECASE)))
     if "] from [" in text:
         text = hide(text, _changed_settings(text))
     if "value" in text:
@@ -130,7 +130,7 @@ def redact_as_in(error: str, statement: str) -> str:
     if not error or (redacted := redact(statement)) == statement:
         return error
     hidden = {quoted for quoted in re.findall(_IN_QUOTES, statement) if quoted not in redacted}
-    return re.sub(_IN_QUOTES, lambda found: HIDDEN if found[0] in hidden else found[0], error)
+    return re.sub(_IN_QUOTES, lambda match: HIDDEN if match[0] in hidden else match[0], error)
 
 
 def _is_secret_property(name: str, sign: str) -> bool:
