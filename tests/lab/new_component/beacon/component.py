@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from bdops.checks.pages import with_texts
-from bdops.components.beacon.actor import RULES, BeaconActor, gate_facts
+from bdops.components.beacon.operations.driver import RULES, BeaconActor, gate_facts
 from bdops.components.beacon.checks import CHECKS
-from bdops.components.beacon.read import read_state
+from bdops.components.beacon.collect import read_state
 from bdops.components.beacon.state import BeaconState
 from bdops.plugin.component import Component
 

@@ -8,7 +8,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from bdops.components.beacon.read import read_state
+from bdops.components.beacon.collect import read_state
 from bdops.lab.lab import Lab
 from bdops.lab.recipe import Program, ProgressCallback, Recipe
 

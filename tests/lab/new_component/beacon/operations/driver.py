@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from bdops.components.beacon.read import read_state
+from bdops.components.beacon.collect import read_state
 from bdops.components.beacon.state import BeaconState
 from bdops.core.gate import Budget, GateFacts
 from bdops.core.model import Deployment
