@@ -45,7 +45,7 @@ Gates:
     hit = budget.members & chosen
   new: |
     hit = budget.members & chosen - set(in_flight)
-  test: tests/unit/core/test_waves.py::test_what_is_being_restarted_may_be_silent_without_being_in_the_way_and_still_counts_as_down
+  test: tests/unit/core/test_waves.py::test_a_restarting_instance_is_no_obstacle_but_counts_as_down
 - file: bdops/components/kafka/gates/partitions.py
   function: _limits
   change: one replica less than min.insync.replicas is enough
@@ -161,13 +161,13 @@ What is not told is not taken for none:
     severity=Severity.OK,
                 subject=subject,
                 summary=f"not known
-  test: tests/unit/checks/test_engine.py::test_a_reading_that_failed_is_unknown_with_its_reason_and_never_ok
+  test: tests/unit/checks/test_engine.py::test_a_failed_query_is_unknown_with_its_reason
 - file: bdops/core/gate.py
   function: Permission
   change: unknown is as good as ok
   old: '"refuse": 2, "unknown": 3'
   new: '"refuse": 2, "unknown": 0'
-  test: tests/unit/core/test_waves.py::test_what_is_not_known_is_worse_than_a_refusal_and_never_ok
+  test: tests/unit/core/test_waves.py::test_unknown_is_worse_than_a_refusal
 - file: bdops/components/kafka/gates/stop.py
   function: _unread
   change: reassignments that were not read are none
@@ -215,7 +215,7 @@ Plans and their waves:
   change: the leader goes in the same wave as the others
   old: 'ordered = sorted(candidates, key=lambda c: c.rank)'
   new: 'ordered = sorted(candidates, key=lambda c: c.name)'
-  test: tests/unit/core/test_waves.py::test_each_rank_goes_rack_by_rack_and_who_may_not_go_alone_has_a_wave_of_its_own
+  test: tests/unit/core/test_waves.py::test_ranks_go_by_rack_and_a_refused_instance_gets_its_own_wave
 - file: bdops/core/constraints.py
   function: Constraints.add
   change: a wave takes one more than a budget has
@@ -227,19 +227,19 @@ Plans and their waves:
   change: an instance that may not go alone goes with others
   old: 'self._everyone & ~self._forbidden'
   new: 'self._everyone'
-  test: tests/unit/core/test_waves.py::test_each_rank_goes_rack_by_rack_and_who_may_not_go_alone_has_a_wave_of_its_own
+  test: tests/unit/core/test_waves.py::test_ranks_go_by_rack_and_a_refused_instance_gets_its_own_wave
 - file: bdops/core/constraints.py
   function: Constraints._add_domain
   change: a wave takes two racks
   old: everyone ^ own
   new: own & ~everyone
-  test: tests/unit/core/test_waves.py::test_each_rank_goes_rack_by_rack_and_who_may_not_go_alone_has_a_wave_of_its_own
+  test: tests/unit/core/test_waves.py::test_ranks_go_by_rack_and_a_refused_instance_gets_its_own_wave
 - file: bdops/core/waves.py
   function: plan_waves
   change: '`--canary` is forgotten'
   old: 'if canary and ordered:'
   new: 'if False:'
-  test: tests/unit/core/test_waves.py::test_each_rank_goes_rack_by_rack_and_who_may_not_go_alone_has_a_wave_of_its_own
+  test: tests/unit/core/test_waves.py::test_ranks_go_by_rack_and_a_refused_instance_gets_its_own_wave
 - file: bdops/jobs/planning.py
   function: _judge
   change: what a gate refuses is planned all the same

@@ -1,4 +1,4 @@
-"""What somebody meets who adds a component step by step: an answer or a plain error, never a bug."""
+"""An unfinished component gives a result or a clear error, never a traceback."""
 
 from __future__ import annotations
 
@@ -38,14 +38,15 @@ def run(beacon: Path, *words: str) -> subprocess.CompletedProcess[str]:
 
 
 def test_the_texts_of_checks_need_no_title(beacon: Path) -> None:
-    (beacon / "data").mkdir(exist_ok=True)
+    checks = beacon / "checks.py"
+    checks.write_text(checks.read_text().replace(", advice=advice", ""))
     (beacon / "data/checks.md").write_text("## BEACON_DARK\n\nIt is dark.\n\nWhat to do: Light it.\n")
     done = run(beacon, "check")
     assert done.returncode == 2, done.stderr
     assert "Light it" in done.stdout
 
 
-@pytest.mark.parametrize(("part", "words"), [("gate", ("can-stop", "a")), ("actor", ("start", "a", "--dry-run"))])
+@pytest.mark.parametrize(("part", "words"), [("gate", ("can-stop", "a")), ("driver", ("start", "a", "--dry-run"))])
 def test_a_command_names_the_part_that_is_not_written_yet(beacon: Path, part: str, words: tuple[str, ...]) -> None:
     file = beacon / "component.py"
     file.write_text("".join(line for line in file.read_text().splitlines(keepends=True) if f" {part}=" not in line))

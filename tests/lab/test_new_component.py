@@ -1,4 +1,4 @@
-"""A new component is one folder: it has its verbs, its checks, its gate and a restart without anyone noticing."""
+"""A new component is one directory. It gets the shared commands, checks, a safety check and a rolling restart."""
 
 from __future__ import annotations
 
@@ -37,17 +37,17 @@ def run(home: Path, new_state_dir: Callable[[], Path]) -> Iterator[Run]:
 @pytest.mark.parametrize(
     "words", [(), ("run",), ("beacon",), ("beacon", "restart"), ("lab",), *((c,) for c in COMPONENTS)]
 )
-def test_the_help_of_everything_knows_it_or_does_not_mind(run: Run, words: tuple[str, ...]) -> None:
+def test_help_works_and_lists_the_component(run: Run, words: tuple[str, ...]) -> None:
     shown = run(*words, "--help").stdout
     assert "Beacon" in shown or words not in ((), ("beacon",))
 
 
 def test_it_is_checked(run: Run) -> None:
     assert run("beacon", "check", "-o", "json").json["status"] == "ok"
-    assert "3 of 3 shine" in run("check", "-v").stdout
+    assert "0 of 3 beacons are dark" in run("check", "-v").stdout
 
 
-def test_its_gate_answers(run: Run) -> None:
+def test_can_stop_uses_its_gate(run: Run) -> None:
     assert run("beacon", "can-stop", "node1", "-o", "json").json["data"]["verdict"] == "ok"
     refused = run("beacon", "can-stop", "node1", "node2", code=2)
     assert "ships would not see the coast" in refused.stdout

@@ -96,13 +96,13 @@ def test_one_of_several_equally_dead_servers_is_not_the_cause() -> None:
     assert common_cause(found, places) is None
 
 
-def test_a_host_of_which_all_instances_are_hit_comes_before_the_loudest_of_them() -> None:
+def test_a_host_is_blamed_if_all_of_its_instances_are_affected() -> None:
     found = [result("KAFKA_X", *[("prod/kafka/node3",)] * 100), result("ZK_X", ("prod/zk/node3",))]
     cause = common_cause([*found, result("ES_X", ("prod/es/node3",))], PLACES)
     assert cause is not None
     assert cause.name == "prod/node3"
 
 
-def test_a_fault_of_all_servers_of_a_role_is_no_rack_whose_other_servers_are_well() -> None:
+def test_a_fault_of_one_role_does_not_blame_a_rack_with_healthy_servers() -> None:
     places = {name: place for name, place in PLACES.items() if name not in ("prod/zk/node3", "prod/zk/node4")}
     assert common_cause([result("ZK_X", ("prod/zk/node1",), ("prod/zk/node2",))], places) is None

@@ -67,7 +67,7 @@ def test_a_text_is_read_only_when_its_hint_is_shown() -> None:
     assert read == ["text"]
 
 
-def test_a_reading_that_failed_is_unknown_with_its_reason_and_never_ok() -> None:
+def test_a_failed_query_is_unknown_with_its_reason() -> None:
     result = run(Disks(unread={"used_percent": "no answer within 5 s"}))
     assert result.severity is Severity.UNKNOWN
     assert "used_percent: no answer within 5 s" in result.summary
@@ -84,7 +84,7 @@ def test_advice_that_leads_to_the_lines_below_it_stops_before_it() -> None:
     assert first_advice("By hand:\n  rm old") == "By hand:"
 
 
-def test_a_reading_absent_from_a_state_file_is_unknown_and_no_connection_is_blamed() -> None:
+def test_a_field_missing_from_a_state_file_is_unknown() -> None:
     result = run(Disks())
     assert (result.severity, result.cause) == (Severity.UNKNOWN, "check.absent_from_file")
     assert "`bdops disks state save FILE`" in str(result.hint)
@@ -106,7 +106,7 @@ def test_the_inventory_moves_limits_and_switches_checks_off() -> None:
     assert run_checks([DISK], state, component="d", overrides={"DISK_USE": CheckOverride(enabled=False)}) == ()
 
 
-def test_a_check_that_is_off_needs_no_readings() -> None:
+def test_a_disabled_check_needs_no_fields() -> None:
     assert required_fields([DISK], {}) == {"used_percent"}
     assert required_fields([replace(DISK, uses=("inodes",))], {}) == {"used_percent", "inodes"}
     assert required_fields([DISK], {"DISK_USE": CheckOverride(enabled=False)}) == frozenset()

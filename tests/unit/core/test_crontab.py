@@ -22,7 +22,7 @@ def matches(field: str, value: int, low: int, high: int) -> bool:
 
 @pytest.mark.parametrize("seconds", [60, 300, 600, 900, 1800, 3600, 4 * 3600, 24 * 3600])
 @pytest.mark.parametrize("key", ["one", "two", "three"])
-def test_every_so_often_is_so_often_also_over_midnight(seconds: int, key: str) -> None:
+def test_an_interval_holds_across_midnight(seconds: int, key: str) -> None:
     minute, hour, *rest = every(seconds, key).split()
     assert rest == ["*", "*", "*"]
     runs = [60 * h + m for h in range(24) for m in range(60) if matches(minute, m, 0, 59) and matches(hour, h, 0, 23)]
@@ -97,7 +97,7 @@ def test_a_last_line_without_an_end_is_not_swallowed() -> None:
     assert with_block("0 4 * * * true", "check", "x").startswith("0 4 * * * true\n# BEGIN bdops check")
 
 
-def test_what_somebody_wrote_into_a_block_goes_with_it_and_what_is_beside_it_stays() -> None:
+def test_removing_a_block_removes_only_its_content() -> None:
     text = with_block(FOREIGN, "check", "x").replace("x\n", "x\n# by hand\n") + "1 1 * * * true\n"
     assert without_block(text, "check") == FOREIGN + "1 1 * * * true\n"
 
@@ -139,7 +139,7 @@ def job(tmp_path: Path, *argv: str, limit_s: int = 10, news: bool = False) -> Cr
     )
 
 
-def test_a_command_that_ends_well_is_silent_and_one_that_fails_is_not(tmp_path: Path) -> None:
+def test_only_a_failed_command_prints_its_output(tmp_path: Path) -> None:
     script = 'echo "$WORD%s\\n"; echo loud >&2; exit $0'
     assert run(job(tmp_path, "sh", "-c", script, "0")).stdout == ""
     failed = run(job(tmp_path, "sh", "-c", script, "5"))
@@ -147,18 +147,18 @@ def test_a_command_that_ends_well_is_silent_and_one_that_fails_is_not(tmp_path: 
     assert "loud" in failed.stdout
 
 
-def test_a_command_that_tells_news_is_heard_whatever_its_exit_code(tmp_path: Path) -> None:
+def test_a_reporting_command_prints_with_any_exit_code(tmp_path: Path) -> None:
     for code in ("0", "2"):
         assert run(job(tmp_path, "sh", "-c", "echo news; exit $0", code, news=True)).stdout == "news\n"
 
 
 @pytest.mark.parametrize("news", [True, False])
-def test_what_was_interrupted_did_not_take_too_long(tmp_path: Path, news: bool) -> None:
+def test_an_interrupt_is_not_reported_as_a_timeout(tmp_path: Path, news: bool) -> None:
     assert "longer" not in run(job(tmp_path, "sh", "-c", "exit 130", news=news)).stdout
 
 
 @pytest.mark.parametrize("news", [True, False])
-def test_what_takes_too_long_is_stopped_and_said(tmp_path: Path, news: bool) -> None:
+def test_a_command_is_stopped_at_its_time_limit(tmp_path: Path, news: bool) -> None:
     done = run(job(tmp_path, "sleep", "20", limit_s=1, news=news))
     assert "stopped, it took longer than 1 s" in done.stdout
 

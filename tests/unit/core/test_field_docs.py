@@ -10,13 +10,13 @@ from bdops.core.field_docs import field_docstrings
 from bdops.errors import ExitCode
 
 
-def test_the_string_below_a_field_is_what_it_is_for_and_line_breaks_are_none() -> None:
+def test_the_string_below_a_field_is_its_docstring() -> None:
     said = field_docstrings(HdfsRules)
     assert said["blocks_share"] == "The part of its blocks that a DataNode must have again after its restart."
     assert "\n" not in "".join(said.values())
 
 
-def test_fields_of_a_base_come_first_and_the_nearest_word_counts() -> None:
+def test_base_fields_come_first_and_can_be_overridden() -> None:
     said = field_docstrings(HdfsRules)
     assert next(iter(said)) == "gate_timeout_s"
     assert "NameNode" in said["gate_timeout_s"]
@@ -27,7 +27,7 @@ def test_members_of_an_enumeration_are_fields_too() -> None:
     assert set(field_docstrings(ExitCode)) == {code.name for code in ExitCode}
 
 
-def test_a_class_of_others_says_nothing() -> None:
+def test_a_library_class_has_no_field_docstrings() -> None:
     @dataclass
     class Local:
         here: int = 0

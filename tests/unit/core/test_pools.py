@@ -24,13 +24,13 @@ def said(found: GateFacts, *going: str, **more: Any) -> tuple[Permission, str]:
 OK = (Permission.OK, "")
 
 
-def test_so_many_must_stay_and_one_that_takes_no_work_is_none_of_them() -> None:
+def test_idle_members_do_not_count_toward_the_minimum() -> None:
     found = facts({"a": Member(), "b": Member(), "c": Member(), "down": Member(0)}, at_least=2)
     assert said(found, "a") == said(found, "a", "down") == OK
     assert said(found, "a", "b") == (Permission.REFUSE, "1 of 4 would take work, and 2 must")
 
 
-def test_a_pool_that_is_short_already_keeps_nobody_else_from_going() -> None:
+def test_a_short_pool_does_not_block_other_instances() -> None:
     found = facts({"a": Member(4, 4), "draining": Member(0, 3), "down": Member(0)}, at_least=2)
     assert said(found, "down") == said(found, "master") == OK
     assert said(found, "a")[0] is Permission.REFUSE
@@ -45,18 +45,18 @@ def test_the_load_of_a_large_member_does_not_fit_where_that_of_a_small_one_does(
     )
 
 
-def test_what_is_on_a_draining_member_needs_room_too_and_so_does_the_reserve() -> None:
+def test_draining_load_and_the_reserve_need_capacity() -> None:
     members = {"a": Member(10, 3), "b": Member(10, 5)}
     assert said(facts(members), "a") == OK
     assert said(facts(members, fill=0.7), "a")[0] is Permission.REFUSE
     assert said(facts({**members, "c": Member(0, 3)}), "a")[0] is Permission.REFUSE
 
 
-def test_an_overfull_member_takes_no_room_from_the_others() -> None:
+def test_an_overloaded_member_does_not_reduce_free_capacity() -> None:
     assert said(facts({"a": Member(4, 2), "b": Member(4, 9), "c": Member(4, 2)}), "a") == OK
 
 
-def test_what_is_not_told_is_unknown_where_the_answer_depends_on_it() -> None:
+def test_unreported_load_is_unknown_if_the_verdict_depends_on_it() -> None:
     found = facts({"a": Member(8, 2), "b": Member(8, 5), "c": Member(8, None), "d": Member(8, 7)})
     assert said(found, "a") == OK
     assert said(found, "c") == (Permission.UNKNOWN, "load or capacity is not told of c")
@@ -65,7 +65,7 @@ def test_what_is_not_told_is_unknown_where_the_answer_depends_on_it() -> None:
     assert said(found, "a", "b", "c")[0] is Permission.REFUSE
 
 
-def test_waves_are_as_large_as_the_room_allows_and_larger_when_the_risk_is_accepted() -> None:
+def test_capacity_limits_waves_unless_the_risk_is_accepted() -> None:
     found = facts({name: Member(4, 2) for name in "abcdef"}, acceptable=True)
     candidates = [Candidate(name=name) for name in "abcdef"]
     assert plan_waves(candidates, found) == (("a", "b", "c"), ("d", "e", "f"))

@@ -23,7 +23,7 @@ def test_the_time_left_is_counted_from_when_most_was_left(clock: list[float]) ->
     assert drain.words == ", about 30 s left"
 
 
-def test_it_stands_still_when_nothing_gets_less_and_nobody_is_at_work(clock: list[float]) -> None:
+def test_idle_work_that_does_not_decrease_is_stalled(clock: list[float]) -> None:
     drain = Rate(60)
     assert not drain.is_stalled(5)
     clock[0] += 61

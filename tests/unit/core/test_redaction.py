@@ -45,7 +45,7 @@ def test_a_secret_is_hidden(text: str) -> None:
     "text",
     ["broker.id=3", "log.dirs=/data/kafka", "2026-11-26 INFO leader elected", "a: b", "http://node1:9870/jmx"],
 )
-def test_what_is_none_stays(text: str) -> None:
+def test_text_without_secrets_is_unchanged(text: str) -> None:
     assert redact_config(text) == text
 
 

@@ -9,13 +9,13 @@ from bdops.core.times import parse_moment, parse_window
 NOW = datetime(2026, 3, 1, 12, tzinfo=UTC)
 
 
-def test_a_duration_is_so_long_ago_and_a_date_may_be_to_come() -> None:
+def test_a_duration_is_in_the_past_and_a_date_can_be_in_the_future() -> None:
     assert parse_moment("7d", NOW) == NOW - timedelta(days=7)
     assert parse_moment("2126-01-01T00:00Z", NOW) == datetime(2126, 1, 1, tzinfo=UTC)
 
 
 @pytest.mark.parametrize("text", ["", "someday", "99999999w", "-3d", "25:00"])
-def test_what_is_no_time_is_said(text: str) -> None:
+def test_an_invalid_time_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match="time"):
         parse_moment(text, NOW)
 
@@ -29,7 +29,7 @@ def test_a_window_over_midnight_ends_on_the_next_day(clock: str, left_h: float |
 
 
 @pytest.mark.parametrize("text", ["23:00", "25:00-05:00", "03:00-03:00", "night"])
-def test_what_is_no_window_is_said(text: str) -> None:
+def test_an_invalid_window_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match="no window"):
         parse_window(text)
 

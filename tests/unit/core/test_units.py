@@ -23,13 +23,13 @@ def test_durations(text: str, seconds: float) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "10", "ten seconds", "10x", "-5s", "5s later", "s"])
-def test_what_is_no_duration_says_what_one_is(text: str) -> None:
+def test_an_invalid_duration_names_the_format(text: str) -> None:
     with pytest.raises(ValueError, match="such as 1h30m"):
         parse_duration(text)
 
 
 @pytest.mark.parametrize("text", ["", "GB", "10 XB", "-1GB", "1..5GB"])
-def test_what_is_no_size_says_what_one_is(text: str) -> None:
+def test_an_invalid_size_names_the_format(text: str) -> None:
     with pytest.raises(ValueError, match="expected a number with"):
         parse_size(text)
 

@@ -140,7 +140,7 @@ def test_a_quorum_with_one_to_spare_goes_one_by_one() -> None:
     assert plan_waves([Candidate(name=n) for n in NAMES[:3]], quorum(1)) == tuple((n,) for n in NAMES[:3])
 
 
-def test_each_rank_goes_rack_by_rack_and_who_may_not_go_alone_has_a_wave_of_its_own() -> None:
+def test_ranks_go_by_rack_and_a_refused_instance_gets_its_own_wave() -> None:
     leader, a, b, c, refused = NAMES[:5]
     found = GateFacts(
         names=frozenset(NAMES),
@@ -154,7 +154,7 @@ def test_each_rank_goes_rack_by_rack_and_who_may_not_go_alone_has_a_wave_of_its_
     assert plan_waves(chosen, found, canary=True)[:2] == ((a,), (b,))
 
 
-def test_an_overdrawn_budget_refuses_its_members_and_nobody_else() -> None:
+def test_an_overdrawn_budget_refuses_only_its_members() -> None:
     assert evaluate(quorum(0), NAMES[:1]).verdict is Permission.REFUSE
     assert evaluate(quorum(-1), NAMES[3:]).verdict is Permission.OK
 
@@ -178,7 +178,7 @@ def test_those_down_already_keep_other_domains_up() -> None:
     assert evaluate(found, (NAMES[3],)).verdict is Permission.OK
 
 
-def test_what_is_being_restarted_may_be_silent_without_being_in_the_way_and_still_counts_as_down() -> None:
+def test_a_restarting_instance_is_no_obstacle_but_counts_as_down() -> None:
     silent = Obstacle(
         rule="S",
         object="node1",
@@ -198,7 +198,7 @@ def test_an_instance_that_the_state_does_not_know_is_unknown() -> None:
     assert evaluate(GateFacts(names=frozenset()), NAMES[:1]).verdict is Permission.UNKNOWN
 
 
-def test_what_is_not_known_is_worse_than_a_refusal_and_never_ok() -> None:
+def test_unknown_is_worse_than_a_refusal() -> None:
     assert [v.exit_code for v in (Permission.OK, Permission.WAIT, Permission.REFUSE, Permission.UNKNOWN)] == [
         0,
         1,

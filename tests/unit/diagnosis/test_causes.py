@@ -44,7 +44,7 @@ def test_another_host_another_cluster_and_a_disk_that_only_warns_explain_nothing
         assert found.because == ()
 
 
-def test_partitions_for_the_same_reason_are_told_together_and_others_apart() -> None:
+def test_partitions_are_grouped_by_cause() -> None:
     mixed = result(
         "KAFKA_UNDER_REPLICATED",
         *((f"a-{i}", "", ("prod/kafka/node3",)) for i in range(40)),
@@ -56,7 +56,7 @@ def test_partitions_for_the_same_reason_are_told_together_and_others_apart() -> 
     assert sorted((len(e.objects), len(e.because)) for e in found) == [(1, 1), (1, 2), (40, 1)]
 
 
-def test_what_is_at_min_isr_and_under_replicated_is_told_for_all_partitions_at_once() -> None:
+def test_min_isr_and_under_replication_share_one_explanation() -> None:
     at = result("KAFKA_AT_MIN_ISR", *((f"orders-{i}", "", ("prod/kafka/node3",)) for i in range(3)))
     (found,) = why("KAFKA_AT_MIN_ISR", at, UNDER, FENCED)
     assert found.objects == found.because[0].objects == ("orders-0", "orders-1", "orders-2")
@@ -100,7 +100,7 @@ def test_unknown_is_no_cause_and_no_symptom() -> None:
         ("ode3", set()),
     ],
 )
-def test_what_a_word_means(target: str, codes: set[str]) -> None:
+def test_a_target_selects_problems(target: str, codes: set[str]) -> None:
     assert {p.code for p in matching(find_problems([DISK, SERVICE, FENCED]), target)} == codes
 
 
@@ -143,7 +143,7 @@ problems = st.lists(
 
 
 @given(problems)
-def test_explanations_end_and_nobody_explains_himself(found: list[Problem]) -> None:
+def test_chains_end_and_have_no_cycles(found: list[Problem]) -> None:
     causes = CauseGraph(found, CAUSATION)
     for problem in found:
         for link in causes.of(problem):

@@ -22,7 +22,7 @@ def series(*severities: Severity | tuple[Severity, set[str]]) -> Series:
     return Series("prod/kafka", "KAFKA_X", tuple(samples))
 
 
-def test_a_change_says_what_it_was_since_when_and_which_objects() -> None:
+def test_a_change_has_its_severities_time_and_objects() -> None:
     (change,) = changes([series((WARNING, {"a", "b"}), OK, (CRITICAL, {"b", "c"}), (CRITICAL, {"b", "c"}))])
     assert (change.before, change.after) == (WARNING, CRITICAL)
     assert change.since == START + timedelta(minutes=10)
@@ -42,7 +42,7 @@ def test_what_cannot_be_read_any_more_has_lost_no_objects() -> None:
     assert (change.after, change.gone) == (UNKNOWN, ())
 
 
-def test_what_came_and_went_is_told_with_how_often_and_how_long() -> None:
+def test_an_episode_has_its_count_and_duration() -> None:
     (episode,) = episodes([series(OK, WARNING, OK, CRITICAL, UNKNOWN, WARNING, OK)])
     assert (episode.times, episode.worst) == (2, CRITICAL)
     assert episode.longest == timedelta(minutes=15)
@@ -70,7 +70,7 @@ def test_an_object_flaps_in_a_check_that_does_not() -> None:
     assert (flap.object, flap.crossings) == ("a", 4)
 
 
-def test_the_only_object_of_a_check_that_flaps_is_not_told_twice() -> None:
+def test_a_single_flapping_object_is_reported_once() -> None:
     (flap,) = flaps([series(OK, (WARNING, {"a"}), OK, (WARNING, {"a"}), OK)])
     assert flap.object is None
 
@@ -83,7 +83,7 @@ def crossings(*severities: Severity) -> int:
 
 
 @given(states, st.data())
-def test_looking_more_often_or_in_vain_makes_no_flap(found: list[Severity], data: st.DataObject) -> None:
+def test_repeated_and_unknown_samples_are_no_flapping(found: list[Severity], data: st.DataObject) -> None:
     more: list[Severity] = []
     for severity in found:
         more += [severity] * data.draw(st.integers(1, 3))
@@ -98,7 +98,7 @@ def test_crossings_are_what_a_person_counts(found: list[Severity]) -> None:
 
 
 @given(states, states)
-def test_a_change_and_its_way_back_mirror_each_other(before: list[Severity], after: list[Severity]) -> None:
+def test_a_change_and_its_reverse_are_symmetric(before: list[Severity], after: list[Severity]) -> None:
     there, back = changes([series(before[0], after[0])]), changes([series(after[0], before[0])])
     assert [(c.before, c.after) for c in there] == [(c.after, c.before) for c in back]
 

@@ -95,7 +95,7 @@ def test_what_explains_another_cluster_is_still_a_symptom_of_its_own() -> None:
     assert [p.code for p in found.symptoms(found.problems[1:])] == ["ZK_QUORUM"]
 
 
-def test_a_used_cluster_that_does_not_tell_is_named_where_the_cause_could_be_there() -> None:
+def test_an_unchecked_dependency_is_named_if_it_could_be_the_cause() -> None:
     def notes(*results: CheckResult) -> list[str]:
         found = causes(*results)
         return unread_notes(found, found.problems, results)
@@ -112,7 +112,7 @@ def test_used_clusters_are_followed_through_a_circle() -> None:
     assert used_by(["a"], {"a": ["b", "b"], "b": ["c", "a"], "c": ["b"], "d": ["a"]}) == ["b", "c"]
 
 
-def test_a_component_is_explained_only_by_its_own_checks_and_those_of_what_it_stands_on() -> None:
+def test_causes_come_only_from_a_component_and_its_dependencies() -> None:
     for name in COMPONENTS:
         for symptom, rules in component(name).causation.used.items():
             for code in (code for rule in rules for code in rule.codes):

@@ -40,7 +40,7 @@ def recorded(history: History, *states: Any) -> list[tuple[str, tuple[str, ...],
     return [(h.kind, h.objects, h.what, h.not_before, h.at) for h in found]
 
 
-def test_topics_and_settings_that_changed_between_runs_are_told_and_like_ones_fold(tmp_path: Path) -> None:
+def test_changed_topics_and_settings_are_listed_and_folded(tmp_path: Path) -> None:
     assert recorded(History(tmp_path / "h"), kafka("9", a=1, b=1, old=1), kafka("5", a=2, b=1, new=1)) == [
         ("topic", ("a",), "1 partition, 3 replicas -> 2 partitions, 3 replicas", at(0), at(5)),
         ("topic", ("new",), "created: 1 partition, 3 replicas", at(0), at(5)),
@@ -56,7 +56,7 @@ def test_a_run_that_could_not_read_the_topics_deletes_none_and_makes_the_time_le
     ]
 
 
-def test_a_history_of_the_first_format_goes_on(tmp_path: Path) -> None:
+def test_a_history_of_format_1_is_migrated(tmp_path: Path) -> None:
     history = History(tmp_path / "h")
     history.record([RESULT], at(-5))
     with closing(sqlite3.connect(history.file)) as db:

@@ -34,25 +34,25 @@ def days(forecast: Forecast) -> dict[str, float]:
     return {r.name: r.after / timedelta(days=1) for r in forecast.reaches}
 
 
-def test_a_disk_that_fills_by_two_percent_a_day_is_full_when_the_pencil_says() -> None:
+def test_a_linear_trend_gives_the_exact_time() -> None:
     (found,) = told(line(70, 2))
     assert days(found) == pytest.approx({"warning": 2, "critical": 7, "full": 12})
     assert found.per_day == pytest.approx(2)
 
 
-def test_nothing_moves_or_leaves_its_limit_or_would_be_there_in_years_and_nothing_is_told() -> None:
+def test_flat_receding_and_distant_trends_have_no_forecast() -> None:
     assert told(line(70, 0)) == ()
     assert told(line(70, -2)) == ()
     assert told(line(95, -1)) == ()
     assert told(line(10, 0.1)) == ()
 
 
-def test_a_limit_that_is_passed_is_not_told_again_and_the_next_one_is() -> None:
+def test_only_limits_ahead_are_forecast() -> None:
     (found,) = told(line(79, 2), severity=Severity.WARNING)
     assert set(days(found)) == {"critical", "full"}
 
 
-def test_what_is_bad_below_is_told_when_it_falls() -> None:
+def test_a_falling_metric_reaches_its_lower_limit() -> None:
     (found,) = told(line(100, -10), warning=50, critical=20, unit="", name="voters")
     assert days(found) == pytest.approx({"warning": 2, "critical": 5})
     assert told(line(100, 10), warning=50, critical=20, unit="", name="voters") == ()
@@ -69,11 +69,11 @@ def test_a_share_that_nothing_is_used_up_of_is_never_full() -> None:
     assert "full" not in days(found)
 
 
-def test_a_saw_is_going_nowhere() -> None:
+def test_a_sawtooth_has_no_trend() -> None:
     assert told([(i * 3600.0, 60 + (i % 24)) for i in range(96)]) == ()
 
 
-def test_too_few_points_or_too_short_a_time_tell_nothing() -> None:
+def test_a_short_series_has_no_forecast() -> None:
     assert told(line(70, 2)[:5]) == ()
     assert told(line(70, 200, days=0.02, step_s=60)) == ()
 

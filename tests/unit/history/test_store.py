@@ -117,7 +117,7 @@ def test_a_million_bad_objects_are_not_kept(history: History) -> None:
     assert len(found.samples[0].objects) == MAX_OBJECTS
 
 
-def test_a_number_that_is_none_is_left_out(history: History) -> None:
+def test_nan_is_not_recorded(history: History) -> None:
     strange = replace(result(), metrics=(Metric("x", float("nan")), Metric("y", 1.0)))
     history.record([strange], START)
     assert [m.name for m in history.metrics({SUBJECT}, START)] == ["y"]

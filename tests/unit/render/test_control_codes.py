@@ -114,7 +114,7 @@ def test_json_has_the_name_as_it_is() -> None:
     assert json.loads(out.getvalue())["data"]["groups"][0]["group"] == EVIL
 
 
-def test_an_error_says_it_without_its_codes(capsys) -> None:
+def test_an_error_has_no_control_codes(capsys) -> None:
     show_error(OperationFailed(f"group {EVIL}"), "table", "kafka groups")
     assert "\x1b" not in capsys.readouterr().err
 

@@ -1,4 +1,4 @@
-"""Asks every beacon whether it shines."""
+"""Queries every beacon."""
 
 from __future__ import annotations
 
@@ -13,14 +13,16 @@ from bdops.transport.http import Http
 
 
 def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> BeaconState:
-    """Never raises for a server that does not answer; back by `timeout_s`."""
-    asked = read_all({i.name: partial(_is_lit, i, timeout_s) for i in deployment.instances}, timeout_s=timeout_s)
+    """Return the state within the timeout. A server that does not respond is recorded in `unread`."""
+    responses = read_all(
+        {instance.name: partial(_is_lit, instance, timeout_s) for instance in deployment.instances}, timeout_s=timeout_s
+    )
     return BeaconState(
         cluster=deployment.cluster,
         taken_at=datetime.now(UTC),
-        unread={f"lit/{name}": why for name, why in asked.unread.items()},
-        names=tuple(i.name for i in deployment.instances),
-        lit=asked.values,
+        unread={f"lit/{name}": error for name, error in responses.unread.items()},
+        names=tuple(instance.name for instance in deployment.instances),
+        lit=responses.values,
     )
 
 

@@ -1,13 +1,14 @@
-"""What beacons tell the rest of bdops about themselves."""
+"""The beacon component."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
 from bdops.checks.pages import with_texts
-from bdops.components.beacon.operations.driver import RULES, BeaconActor, gate_facts
 from bdops.components.beacon.checks import CHECKS
 from bdops.components.beacon.collect import read_state
+from bdops.components.beacon.gates import RULES, gate_facts
+from bdops.components.beacon.operations.driver import BeaconDriver
 from bdops.components.beacon.state import BeaconState
 from bdops.plugin.component import Component
 
@@ -26,5 +27,5 @@ COMPONENT = Component(
     gate=gate_facts,
     gate_rules=RULES,
     gate_readings=frozenset({"lit"}),
-    driver=lambda deployment, pool: BeaconActor(deployment),
+    driver=lambda deployment, pool: BeaconDriver(deployment),
 )

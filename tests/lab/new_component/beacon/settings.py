@@ -1,4 +1,4 @@
-"""What the inventory may say of beacons."""
+"""The inventory keys of beacons."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ class Settings:
     __pydantic_config__: ClassVar = {"extra": "forbid"}
 
     port: int = 7070
-    """Where it answers HTTP."""
+    """The HTTP port."""
     restart: RestartRules = field(default_factory=RestartRules)
-    """How patient a restart is."""
+    """The timeouts of a restart."""
 
 
 SETTINGS = ComponentSettings(type=Settings, roles=(Role(name="server", ports=("port",)),), shared_process=True)

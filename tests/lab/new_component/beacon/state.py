@@ -1,4 +1,4 @@
-"""What was seen of the beacons of a cluster."""
+"""The state of a cluster's beacons."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import ClassVar, Literal
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BeaconState:
-    """`lit` tells of each instance whether it shines; one that did not answer is in `unread`."""
+    """`lit` has each instance's response. Instances that did not respond are in `unread`."""
 
     __pydantic_config__: ClassVar = {"extra": "forbid"}
 
@@ -24,5 +24,5 @@ class BeaconState:
 
     @property
     def dark(self) -> frozenset[str]:
-        """Those that do not shine, for all that is known."""
+        """The instances that are not known to shine."""
         return frozenset(name for name in self.names if not (self.lit or {}).get(name))

@@ -1,4 +1,4 @@
-"""What the lab is told about beacons."""
+"""The beacons of the lab."""
 
 from __future__ import annotations
 

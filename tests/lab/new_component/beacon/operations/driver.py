@@ -1,4 +1,4 @@
-"""A beacon's side of a job, and its gate: one may be dark at a time."""
+"""The actions of a job on beacons."""
 
 from __future__ import annotations
 
@@ -6,24 +6,15 @@ from collections.abc import Mapping
 from typing import Any
 
 from bdops.components.beacon.collect import read_state
+from bdops.components.beacon.gates import gate_facts
 from bdops.components.beacon.state import BeaconState
-from bdops.core.gate import Budget, GateFacts
+from bdops.core.gate import GateFacts
 from bdops.core.model import Deployment
 from bdops.core.plan import Step
 from bdops.plugin.driver import DONE, BaseDriver, Progress, pending
 
-RULES = {"BEACON_COAST": "One beacon may be dark at a time."}
 
-
-def gate_facts(state: BeaconState) -> GateFacts:
-    spare = 1 - len(state.dark)
-    harm = "ships would not see the coast"
-    names = frozenset(state.names)
-    budget = Budget(rule="BEACON_COAST", members=names, spare=spare, harm=harm, objects=("the coast",))
-    return GateFacts(names=names, budgets=(budget,))
-
-
-class BeaconActor(BaseDriver):
+class BeaconDriver(BaseDriver):
     component = "beacon"
 
     def __init__(self, deployment: Deployment) -> None:

@@ -1,0 +1,3 @@
+beacon.dark.one:
+  text: Start the beacon.
+  command: [bdops, beacon, start, "{instance}"]
