@@ -1,4 +1,4 @@
-"""What hosts tell the rest of bdops about themselves. Of the shape of a component, but read from a Cluster."""
+"""The host component. It has the shape of a component, but reads a Cluster instead of a Deployment."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, cast
 
 from bdops.checks.pages import with_texts
-from bdops.components.host.checks.causation import CAUSATION, silence
+from bdops.components.host.checks.causation import CAUSATION, find_outage
 from bdops.components.host.checks.definitions import CHECKS
 from bdops.components.host.collect.collector import read_state
 from bdops.components.host.operations.other_services import RULES
@@ -18,12 +18,12 @@ from bdops.plugin.driver import Driver
 
 
 def serving(state: HostState) -> Mapping[str, bool | None]:
-    """Hosts serve nothing of their own."""
+    """Return no instances, because hosts have none of their own."""
     return {}
 
 
 def traits(state: HostState) -> Iterator[Attributes]:
-    """The process of each service: another one is a restart. One that runs and names none tells nothing."""
+    """Yield the process ID of each service, so that a change shows a restart."""
     for host in state.hosts or ():
         for service in host.services or ():
             if service.pid or service.state in ("stopped", "failed"):
@@ -31,7 +31,7 @@ def traits(state: HostState) -> Iterator[Attributes]:
 
 
 def driver(cluster: Any, pool: Any) -> Driver[Any]:
-    """The hosts' side of a job."""
+
     from bdops.components.host.operations.driver import HostDriver
 
     return HostDriver(cluster, pool)
@@ -43,8 +43,8 @@ COMPONENT = Component(
     state=HostState,
     checks=with_texts(CHECKS),
     causation=CAUSATION,
-    silence=silence,
-    # The first argument is a Cluster, as that of `actor`: whoever asks for hosts knows that.
+    silence=find_outage,
+    # Callers pass a Cluster for this component, as they do to `driver`.
     read_state=cast("ReadState[HostState]", read_state),
     serving=serving,
     gate_rules=RULES | COMMAND_RULES,

@@ -1,4 +1,4 @@
-"""The state of a cluster's hosts: what one command by SSH told of each."""
+"""The state of a cluster's hosts, as one SSH command per host reports it."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ FORBID = {"extra": "forbid"}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExpectedHost:
-    """A host as the inventory has it. `data_dirs` and `services` (instance names) are what is looked at there.
+    """A host in the inventory, with the directories and services (instance names) to check there.
 
     `instance_dirs` has the data and log directories of each instance whose `data_dirs` are in the inventory.
     """
@@ -31,12 +31,10 @@ class ExpectedHost:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DataDir:
-    """A data directory and the filesystem that it is on.
+    """A data directory and its file system. A number that the host did not report is None.
 
-    exists: false when there is none, or the SSH user cannot see it. mount: the filesystem's mount point.
-    Sizes in bytes; `available` is what is left to ordinary users, so used + available may be less than size.
-    A number that the host did not tell is None. read_only: nobody can write there, as after an error of the disk.
-    stuck: who asks for it waits for ever, as after the loss of a file server.
+    `exists` is also false if the SSH user cannot see the directory. `available_bytes` excludes the space reserved for
+    root. `stuck` means that `df` hangs, as after the loss of a file server.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -67,7 +65,7 @@ class HostService:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Heap:
-    """What a Java process may have for its heap (`-Xmx`), and the limit of its container or service."""
+    """The maximum heap (`-Xmx`) of a Java process in `most_bytes`, and the memory limit of its container or service."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
 
@@ -78,13 +76,11 @@ class Heap:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObservedHost:
-    """One host. `error` says why it could not be asked, `error_code` is the stable code of that.
+    """One host. If it could not be read, `error` and `error_code` have the reason.
 
-    clock_offset_s: the host's clock less this machine's, give or take `clock_error_s` (half the round trip).
-    heaps: of all its Java processes that have a limit of their own. memory_bytes: what the host has.
-    load: how many programs run or wait for a disk, for each CPU, in the last five minutes.
-    cpu_waits, io_waits, memory_waits: in how many percent of these they waited for it, where the kernel tells that.
-    java_bytes: the memory that all its Java processes have, without what is in swap: `swapped_bytes`.
+    `clock_offset_s` is the host's clock minus this machine's, within `clock_error_s` (half the round trip). `load` is
+    the five-minute load average per CPU. The `_waits` fields are the five-minute percentages of /proc/pressure.
+    `java_bytes` and `swapped_bytes` are the resident and the swapped memory of all Java processes.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID
@@ -111,8 +107,8 @@ class ObservedHost:
 class HostState:
     """All hosts of a cluster at one moment (UTC).
 
-    `serving` is what the components' own APIs say of each instance; whoever has read the components fills it
-    in (`dataclasses.replace`) before the checks run. `unread` maps `hosts/NAME` to the reason.
+    Before the checks run, the caller fills `serving` with what each instance's own API reports. `unread` maps
+    `hosts/NAME` to an error.
     """
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID

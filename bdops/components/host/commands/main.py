@@ -1,4 +1,4 @@
-"""bdops host: everything that runs on one host, in the right order across components."""
+"""`bdops host`: commands for all servers on one host, in the right order across systems."""
 
 from __future__ import annotations
 
@@ -22,14 +22,16 @@ if TYPE_CHECKING:
 app = App(help="Restart or maintain everything on one host.")
 
 OPERATIONS = {"look": "reads", "restart": "changes", "maintain": "changes", "drain": "changes", "undrain": "changes"}
-"""What playbooks may call, and whether it changes something."""
+"""The commands that playbooks may call, and whether each changes something."""
 
 HostArgument = Annotated[str, typer.Argument(metavar="HOST", help="One host of the inventory.")]
 
 
 @app.command()
 def restart(ctx: typer.Context, host: HostArgument, accept_risk: rolling.AcceptRisk = None) -> None:
-    """Stop all that runs on a host, start it again, and verify: the gates of all components first.
+    """Restart all servers on a host.
+
+    The safety checks of all systems run first, and each server is verified after its start.
 
     Example: bdops host restart node3 --dry-run
     """
@@ -40,14 +42,16 @@ def restart(ctx: typer.Context, host: HostArgument, accept_risk: rolling.AcceptR
 def maintain(
     ctx: typer.Context,
     host: HostArgument,
-    command: Annotated[list[str], typer.Argument(metavar="COMMAND...", help="What to run while all is stopped.")],
+    command: Annotated[
+        list[str], typer.Argument(metavar="COMMAND...", help="The command to run while the servers are stopped.")
+    ],
     accept_risk: rolling.AcceptRisk = None,
 ) -> None:
-    """Stop all that runs on a host, run a command there, start it again, and verify.
+    """Stop a host's servers, run a command, and start them.
 
-    After a command that reboots the host, the servers start only when the host has a new boot ID.
-    Engines are drained first and come back last. The plan warns of Java processes that the inventory does not know.
-    Doris is never stopped or started: where it may run, this is refused (HOST_SHARED).
+    If the command reboots the host, the servers start only when the host has a new boot ID.
+    YARN, Flink and Trino are drained first and started last. The plan warns of Java processes that are not in the
+    inventory. bdops never stops or starts Doris, so the command is refused where Doris may be running (HOST_SHARED).
 
     Example: bdops host maintain node3 -- reboot
     """
@@ -56,20 +60,22 @@ def maintain(
 
 @app.command()
 def drain(ctx: typer.Context, host: HostArgument, accept_risk: rolling.AcceptRisk = None) -> None:
-    """Take the work off a host: drain and stop its servers of YARN, Flink and Trino. What keeps data stays up.
+    """Drain and stop YARN, Flink and Trino on a host.
+
+    Servers that store data keep running.
 
     Example: bdops host drain node3 --reason 'bad memory'
     """
-    _engines(ctx, host, accept_risk, away=True)
+    _drain_or_undrain(ctx, host, accept_risk, away=True)
 
 
 @app.command()
 def undrain(ctx: typer.Context, host: HostArgument) -> None:
-    """Let a host work again: start its servers of YARN, Flink and Trino.
+    """Start YARN, Flink and Trino on a host again.
 
     Example: bdops host undrain node3
     """
-    _engines(ctx, host, None, away=False)
+    _drain_or_undrain(ctx, host, None, away=False)
 
 
 @app.command(reads=True)
@@ -77,14 +83,14 @@ def look(
     ctx: typer.Context,
     selector: SelectorArgument = None,
     lines: Annotated[
-        int, typer.Option("--lines", min=1, max=5000, help="How many lines from the end of each log.")
+        int, typer.Option("--lines", min=1, max=5000, help="The number of lines to read from the end of each log.")
     ] = 200,
-    no_stacks: Annotated[bool, typer.Option("--no-stacks", help="Leave out the stacks of the JVMs.")] = False,
+    no_stacks: Annotated[bool, typer.Option("--no-stacks", help="Do not take thread dumps.")] = False,
 ) -> None:
-    """The end of the logs, the configuration files and the stacks of what a selector names, secrets hidden.
+    """Collect logs, configuration files and thread dumps.
 
-    Which files: those that the services name in the inventory. `-o json` has it all; playbooks/first-look.yaml puts
-    it into an archive.
+    Secrets are hidden. The files are those that the services in the inventory name. `-o json` includes their content,
+    and playbooks/first-look.yaml puts it into an archive.
 
     Example: bdops host look prod/kafka/node3 -o json
     """
@@ -99,7 +105,7 @@ def look(
     by_host: dict[str, list[Instance]] = {}
     for instance in select(session.inventory(), selector, cluster=session.cluster):
         by_host.setdefault(f"{instance.cluster}/{instance.host.name}", []).append(instance)
-    targets = [FanOutTarget(name, mine[0].host) for name, mine in by_host.items()]
+    targets = [FanOutTarget(name, instances[0].host) for name, instances in by_host.items()]
 
     def work(pool: SshPool, target: FanOutTarget) -> list[Diagnostics]:
         with ThreadPoolExecutor(4) as threads:
@@ -111,28 +117,30 @@ def look(
 
     results = host_batches.run_on_hosts(session, [targets], work, parallel=16)
     host_batches.tell_errors(results)
-    session.show(_evidence_report(results))
+    session.show(_diagnostics_report(results))
 
 
-def _evidence_report(results: Sequence[HostResult[list[Diagnostics]]]) -> Report:
-    """A row for each instance, secrets hidden."""
+def _diagnostics_report(results: Sequence[HostResult[list[Diagnostics]]]) -> Report:
+    """Return one row per instance, with secrets hidden."""
     from bdops.core.redaction import redact_config
     from bdops.core.report import Column, Report, Table
 
     rows = [
         {
-            "instance": e.instance,
-            "pid": e.pid,
-            "has": sorted(e.texts),
-            "missing": "; ".join(f"{name}: {why}" for name, why in e.missing.items()),
-            "texts": {name: redact_config(text) for name, text in e.texts.items()},
+            "instance": diagnostics.instance,
+            "pid": diagnostics.pid,
+            "has": sorted(diagnostics.texts),
+            "missing": "; ".join(f"{name}: {reason}" for name, reason in diagnostics.missing.items()),
+            "texts": {name: redact_config(text) for name, text in diagnostics.texts.items()},
         }
         for result in results
-        for e in result.value or ()
+        for diagnostics in result.value or ()
     ]
     columns = (Column("instance"), Column("pid"), Column("has"), Column("missing"))
-    bad = any(r["missing"] for r in rows) or any(r.outcome != "ok" for r in results)
-    return Report(tables=(Table(name="instances", columns=columns, rows=rows),), status="failed" if bad else "ok")
+    is_incomplete = any(r["missing"] for r in rows) or any(r.outcome != "ok" for r in results)
+    return Report(
+        tables=(Table(name="instances", columns=columns, rows=rows),), status="failed" if is_incomplete else "ok"
+    )
 
 
 def _maintain(
@@ -143,35 +151,50 @@ def _maintain(
     from bdops.cli.job_runner import build_plan, run_planned
     from bdops.cli.resume import resume_if_paused
     from bdops.cli.site import open_site
-    from bdops.components.host.operations.other_services import bystanders
+    from bdops.components.host.operations.other_services import check_other_services
     from bdops.components.host.operations.risks import require_no_secret
     from bdops.jobs.executor import Limits
     from bdops.jobs.maintenance import maintenance
     from bdops.registry import READ_ONLY
 
     session = get_session(ctx)
-    cluster, host = _one_host(session, name)
-    deployments = [d for d in _on_host(cluster, host) if d.component not in READ_ONLY]
-    components = [d.component for d in deployments] + (["host"] if argv else [])
-    # A playbook has one rule for all of its hosts, and not all systems are on each.
-    accepted = rolling.accepted_risks([*(d.component for d in cluster.deployments), "host"], risks)
+    cluster, host = _select_host(session, name)
+    deployments = [deployment for deployment in _on_host(cluster, host) if deployment.component not in READ_ONLY]
+    components = [deployment.component for deployment in deployments] + (["host"] if argv else [])
+    # A playbook passes the same risks for all hosts, and not every system runs on each.
+    accepted = rolling.accepted_risks([*(deployment.component for deployment in cluster.deployments), "host"], risks)
     require_no_secret(argv, accepted)
     with open_site(session, cluster.name, components) as site:
-        there = [i.name for d in deployments for i in d.instances if i.host.name == host.name]
-        if not argv and resume_if_paused(session, site, command, there, Limits(accepted=accepted)):
+        local = [
+            instance.name
+            for deployment in deployments
+            for instance in deployment.instances
+            if instance.host.name == host.name
+        ]
+        if not argv and resume_if_paused(session, site, command, local, Limits(accepted=accepted)):
             return
         parts = maintenance(site.drivers, deployments, host.name, argv)
         planned = build_plan(session, site, command, parts, {"accepted": accepted, "mode": "serial"})
         if argv:
-            everybody = [i for c in session.inventory().clusters for d in c.deployments for i in d.instances]
-            told = (*bystanders(site.pool, host, there, everybody, accepted), *planned.plan.consequences)
-            planned = replace(planned, plan=replace(planned.plan, consequences=told))
-        for left in (d for d in _on_host(cluster, host) if d.component in READ_ONLY):
-            session.say(f"bdops only looks at {left.name}: it does not stop, start or verify it on {host.name}")
+            all_instances = [
+                instance
+                for c in session.inventory().clusters
+                for deployment in c.deployments
+                for instance in deployment.instances
+            ]
+            consequences = (
+                *check_other_services(site.pool, host, local, all_instances, accepted),
+                *planned.plan.consequences,
+            )
+            planned = replace(planned, plan=replace(planned.plan, consequences=consequences))
+        for skipped in (deployment for deployment in _on_host(cluster, host) if deployment.component in READ_ONLY):
+            session.say(
+                f"{skipped.name} is read-only for bdops, and is not stopped, started or verified on {host.name}"
+            )
         run_planned(session, planned, site, Limits())
 
 
-def _engines(ctx: typer.Context, name: str, risks: Collection[str] | None, *, away: bool) -> None:
+def _drain_or_undrain(ctx: typer.Context, name: str, risks: Collection[str] | None, *, away: bool) -> None:
     from bdops.cli.job_runner import build_plan, run_planned
     from bdops.cli.site import open_site
     from bdops.jobs.executor import Limits
@@ -179,10 +202,10 @@ def _engines(ctx: typer.Context, name: str, risks: Collection[str] | None, *, aw
     from bdops.registry import settings
 
     session = get_session(ctx)
-    cluster, host = _one_host(session, name)
-    deployments = [d for d in _on_host(cluster, host) if settings(d.component).engine]
-    accepted = rolling.accepted_risks([d.component for d in cluster.deployments], risks)
-    with open_site(session, cluster.name, [d.component for d in deployments]) as site:
+    cluster, host = _select_host(session, name)
+    deployments = [deployment for deployment in _on_host(cluster, host) if settings(deployment.component).engine]
+    accepted = rolling.accepted_risks([deployment.component for deployment in cluster.deployments], risks)
+    with open_site(session, cluster.name, [deployment.component for deployment in deployments]) as site:
         parts = (stops if away else starts)(site.drivers, deployments, host.name)
         command = f"host {'drain' if away else 'undrain'} {name}"
         planned = build_plan(session, site, command, parts, {"accepted": accepted, "mode": "serial"})
@@ -196,13 +219,16 @@ def _on_host(cluster: Cluster, host: Host) -> list[Deployment]:
     return on_host(cluster, host.name, lambda name: component(name).depends_on)
 
 
-def _one_host(session: Session, name: str) -> tuple[Cluster, Host]:
+def _select_host(session: Session, name: str) -> tuple[Cluster, Host]:
     from bdops.errors import UsageError
     from bdops.inventory.selectors import select_cluster_hosts
 
-    found = select_cluster_hosts(session.inventory(), name, cluster=session.cluster)
-    if len(found) != 1:
-        raise UsageError(f"{name!r} is {len(found)} hosts, and this command takes one", hint="bdops inventory hosts")
-    cluster_name, host = found[0]
+    hosts = select_cluster_hosts(session.inventory(), name, cluster=session.cluster)
+    if len(hosts) != 1:
+        raise UsageError(
+            f"{name!r} selects {len(hosts)} hosts, and this command takes one",
+            hint="List the hosts with `bdops inventory hosts`.",
+        )
+    cluster_name, host = hosts[0]
     cluster = next(c for c in session.inventory().clusters if c.name == cluster_name)
     return cluster, host

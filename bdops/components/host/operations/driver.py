@@ -1,4 +1,4 @@
-"""The host's side of a job: the operator's command (a reboot, an upgrade) between the stops and the starts."""
+"""Runs the operator's command, such as a reboot or an upgrade, between the stops and the starts of a job."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ _KILLED = (129, 137, 143)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Command:
-    """What a step is told that runs a command on a host. `boot_id` tells whether the host has restarted since."""
+    """The arguments of a step that runs a command. `boot_id` shows whether the host has rebooted since planning."""
 
     host: str
     argv: tuple[str, ...]
@@ -33,7 +33,7 @@ class Command:
 
 
 class HostDriver(StatelessDriver):
-    """Runs one command on one host, detached: a lost connection, or a killed bdops, neither kills nor repeats it."""
+    """Runs a command detached, so that neither a lost connection nor a killed bdops interrupts or repeats it."""
 
     component = "host"
     rules = RestartRules(act_timeout_s=ACT_TIMEOUT_S, stable_reads=1)
@@ -44,7 +44,7 @@ class HostDriver(StatelessDriver):
         self._hosts = {h.name: h for h in cluster.hosts}
 
     def command(self, host: str, argv: Sequence[str]) -> Target:
-        """The target that runs `argv` on the host. Raises what the host raises when it cannot be reached."""
+        """Return the target that runs `argv` on a host. The host must be reachable."""
         return Target(
             name=f"{self.cluster_name}/{host}",
             acts=("run",),
@@ -54,18 +54,20 @@ class HostDriver(StatelessDriver):
         )
 
     def actions(self, step: Step) -> ActionTable:
-        """Only the command's own end tells: a resume adopts it on the host, or finds that it never began."""
+        """Return the one action. It has no probe, because a resumed job adopts the command on the host."""
         return {"run": lambda: Action(self._run)}
 
     def effects(self) -> Mapping[str, Effect]:
         return {"run": NoLoss("It runs the operator's own command, which the plan shows.")}
 
     def outdated(self, state: object, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
-        """A restart since the plan would be taken for the one that the command was to cause."""
+        """Report hosts that have rebooted since planning, which would be mistaken for the command's reboot."""
         commands = {step.id: step_arguments(step, Command) for step in steps}
         return {
-            id: [] if reboot.boot_id(self._pool, self._hosts[c.host]) == c.boot_id else [f"{c.host} was restarted"]
-            for id, c in commands.items()
+            step_id: []
+            if reboot.boot_id(self._pool, self._hosts[command.host]) == command.boot_id
+            else [f"{command.host} was restarted"]
+            for step_id, command in commands.items()
         }
 
     def _run(self, step: Step, context: ActionContext) -> None:
@@ -75,17 +77,17 @@ class HostDriver(StatelessDriver):
         adopted = read_detached(self._pool, host, context.action_id, timeout_s=READ_TIMEOUT_S).started
         boot_id = command.boot_id if adopted else reboot.boot_id(self._pool, host)
         start_detached(self._pool, host, context.action_id, command.argv, timeout_s=READ_TIMEOUT_S)
-        ended = wait_detached(self._pool, host, context.action_id, timeout_s=context.timeout_s)
-        if ended.state == "running":
-            raise OperationFailed("the command has not ended yet", where=host.name, code="ACT_TIMEOUT")
+        result = wait_detached(self._pool, host, context.action_id, timeout_s=context.timeout_s)
+        if result.state == "running":
+            raise OperationFailed("the command is still running", where=host.name, code="ACT_TIMEOUT")
         # A shutdown may kill the command, and clear the directory that has its exit status.
-        was_killed = ended.exit_status is None or ended.exit_status in _KILLED
-        if (was_killed or ended.exit_status == 0) and self._reboots(host, command, boot_id, context):
+        was_killed = result.exit_status is None or result.exit_status in _KILLED
+        if (was_killed or result.exit_status == 0) and self._reboots(host, command, boot_id, context):
             reboot.await_reboot(self._pool, host, boot_id, context)
-        elif ended.exit_status != 0:
-            # The folder goes, so that a resume runs the command again.
+        elif result.exit_status != 0:
+            # Without its directory, a resumed job runs the command again.
             forget_detached(self._pool, host, context.action_id, timeout_s=READ_TIMEOUT_S)
-            raise _failed(host, ended)
+            raise _failed(host, result)
         forget_detached(self._pool, host, context.action_id, timeout_s=READ_TIMEOUT_S)
 
     def _reboots(self, host: Host, command: Command, boot_id: str, context: ActionContext) -> bool:
@@ -97,12 +99,13 @@ class HostDriver(StatelessDriver):
         )
 
 
-def _failed(host: Host, ended: DetachedState) -> OperationFailed:
-    lines = redact_config(ended.output).strip().splitlines()
-    how = "was killed" if ended.exit_status is None else f"exits {ended.exit_status}"
+def _failed(host: Host, result: DetachedState) -> OperationFailed:
+    lines = redact_config(result.output).strip().splitlines()
+    how = "was killed" if result.exit_status is None else f"exits {result.exit_status}"
     return OperationFailed(
-        f"the command {how}: {lines[-1] if lines else 'it printed nothing'}",
+        f"the command {how}: {lines[-1] if lines else 'no output'}",
         where=host.name,
-        hint="what was stopped is still stopped, and `bdops jobs undo JOB` starts it. To try again, fix the cause",
+        hint="The servers are still stopped. Fix the cause and resume the job, or start them with `bdops jobs "
+        "undo JOB`.",
         code="COMMAND_FAILED",
     )

@@ -16,7 +16,7 @@ COMMAND_RULES = {
 
 
 def require_no_secret(argv: Sequence[str], accepted: Collection[str]) -> None:
-    """Raises Refused. The plan must store the command exactly, so it cannot be redacted."""
+    """Raise Refused if the command line seems to have a secret. The plan must store it without redaction."""
     line = " ".join(argv)
     if SECRET_IN_PLAN not in accepted and (redact_data(list(argv)) != list(argv) or redact(line) != line):
         raise Refused(

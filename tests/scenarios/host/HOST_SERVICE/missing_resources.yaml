@@ -1,0 +1,15 @@
+description: systemd reports why a service failed.
+state: healthy
+changes:
+  expected: {2: $remove}
+  hosts:
+    2: $remove
+    0:
+      services:
+        0: {state: failed, detail: 'failed (failed), result resources'}
+  serving: {prod/zk/node1: false}
+checks:
+  HOST_SERVICE:
+    severity: critical
+    objects: [zk/node1]
+    causes: [host.service.resources]
