@@ -152,13 +152,12 @@ def _import_all() -> None:
 
 
 def _read_texts() -> None:
-    """What `log` knows of each system is the same for all commands, and takes a tenth of a second to read."""
+    """Parse the log rule files once, because each takes about a tenth of a second."""
     from bdops import components
-    from bdops.logs.loader import load_rules, load_subsystems
+    from bdops.logs.loader import read_system_file
 
-    for name, read in (("logs.yaml", load_rules), ("parts.yaml", load_subsystems)):
-        for file in Path(components.__path__[0]).glob(f"*/{name}"):
-            read(file.parent.name)
+    for file in Path(components.__path__[0]).glob("*/data/log_rules.yaml"):
+        read_system_file(file.parents[1].name)
 
 
 if __name__ == "__main__":
